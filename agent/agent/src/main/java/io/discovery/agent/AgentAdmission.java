@@ -67,8 +67,8 @@ final class AgentAdmission {
                         .tolerates(
                             "host " + address.getHostAddress(),
                             "rpc",
-                            "give that server a certificate and tls.internal_rpc.negotiate, or add"
-                                + " its address to access.trusted_addresses"));
+                            "give that server a certificate and set tls.internal_rpc.negotiate on"
+                                + " it, or add its address to access.trusted_addresses"));
   }
 
   private CompletionStage<?> introduce(InetAddress server) {

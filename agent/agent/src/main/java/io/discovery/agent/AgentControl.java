@@ -155,8 +155,8 @@ final class AgentControl implements Lifecycle {
       return CompletableFuture.failedStage(
           new CommandFailure(
               CommandFailure.Kind.REFUSED,
-              "a service manager runs this agent; restart its unit with systemctl restart, or with"
-                  + " discovery restart -unit=NAME"));
+              "a service manager runs this agent; restart its unit with \"systemctl restart"
+                  + " NAME\" or \"discovery restart -unit=NAME\""));
     }
     return reloading
         .validate()

@@ -246,7 +246,7 @@ final class ClientListeners {
       server.start();
     } catch (BindException e) {
       throw withPortHolder(
-          new IOException(e.getMessage() + "; choose another with -dns-port or ports.dns", e),
+          new IOException(e.getMessage() + "; choose another port with -dns-port or ports.dns", e),
           config.get(DnsKeys.PORT));
     }
     LOG.log(
@@ -262,19 +262,20 @@ final class ClientListeners {
     try {
       Object _ = cluster.listen(port, clients).await(BIND_TIMEOUT_S, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      throw new IOException("the server port could not listen within " + BIND_TIMEOUT_S + " s", e);
+      throw new IOException(
+          "the agent could not open the server port within " + BIND_TIMEOUT_S + " s", e);
     } catch (Exception e) {
       IOException why =
           withPortHolder(
               new IOException(
-                  e.getMessage() + "; choose another with -server-port or ports.server", e),
+                  e.getMessage() + "; choose another port with -server-port or ports.server", e),
               port);
       if (config.get(ServerKeys.EXPECT) != 1) {
         throw why;
       }
       LOG.log(
           System.Logger.Level.WARNING,
-          "other servers cannot join this one: " + why.getMessage() + ", and start again");
+          "other servers cannot join this one: " + why.getMessage() + ", and restart the agent");
       return;
     }
     LOG.log(

@@ -88,8 +88,8 @@ final class ConfigReload {
     } else {
       messages.add(
           String.join(", ", pending)
-              + ": changed, in force after a restart (run discovery restart; on servers with"
-              + " -safe)");
+              + ": changed, in force after a restart (run \"discovery restart\"; on a server,"
+              + " add -safe)");
     }
     return new Reloaded(acceptNewServers(current, backend), messages);
   }

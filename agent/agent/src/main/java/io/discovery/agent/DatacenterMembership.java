@@ -166,8 +166,8 @@ final class DatacenterMembership {
       IOException why =
           ClientListeners.withPortHolder(
               new IOException(
-                  ("gossip cannot listen on %s:%d: %s; choose another with -serf-lan-port or"
-                          + " ports.serf_lan")
+                  ("gossip cannot listen on %s:%d: %s; choose another port with -serf-lan-port"
+                          + " or ports.serf_lan")
                       .formatted(config.get(MemberKeys.BIND), port, e.getMessage()),
                   e),
               port);
@@ -176,7 +176,7 @@ final class DatacenterMembership {
       }
       LOG.log(
           System.Logger.Level.WARNING,
-          "other members cannot join this agent: " + why.getMessage() + ", and start again");
+          "other members cannot join this agent: " + why.getMessage() + ", and restart the agent");
       return;
     }
     LOG.log(

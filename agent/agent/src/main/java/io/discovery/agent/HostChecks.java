@@ -97,7 +97,8 @@ public final class HostChecks {
     if (directory != null
         && !Files.isDirectory(directory)
         && !config.dataDirectory().toAbsolutePath().startsWith(directory)) {
-      failures.add(key + " " + file + " is in a directory that does not exist; create it");
+      failures.add(
+          key + " " + file + " is in a directory that does not exist; create the directory");
     }
   }
 
@@ -141,7 +142,7 @@ public final class HostChecks {
       probe.bind(new InetSocketAddress(added.address(), 0));
     } catch (IOException e) {
       failures.add(
-          "nothing can listen on %s: %s; write an address of this host"
+          "nothing can listen on %s: %s; configure an address that this host has"
               .formatted(host, e.getMessage()));
     }
   }

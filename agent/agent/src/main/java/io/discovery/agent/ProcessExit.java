@@ -26,7 +26,10 @@ final class ProcessExit {
 
   /** The agent stops without leaving, because the removal of its node would free its slots. */
   void stoppedInTurn() {
-    LOG.log(System.Logger.Level.INFO, "agent stops; its node stays for a rolling restart");
+    LOG.log(
+        System.Logger.Level.INFO,
+        "agent stops; its node stays in the cluster, so that it keeps its turn in a"
+            + " rolling restart");
     status.complete(0);
   }
 

@@ -14,8 +14,8 @@ import java.util.List;
 /** The warnings about a valid configuration, for the log of a start and for {@code validate}. */
 public final class StartChecks {
   static final String SERVER_KEYS_ON_CLIENT =
-      "consul_mirror, datacenters, git_sync, notify and queries have no effect on a client agent;"
-          + " put them on the servers";
+      "\"consul_mirror\", \"datacenters\", \"git_sync\", \"notify\" and \"queries\""
+          + " have no effect on a client agent; put them on the servers";
 
   private StartChecks() {}
 
@@ -29,9 +29,9 @@ public final class StartChecks {
     }
     if (ServerKeys.onlyJoins(config.values()) && config.get(MemberKeys.SERVERS).isEmpty()) {
       warnings.add(
-          "this server neither bootstraps nor knows a cluster; join it to a cluster"
-              + " (discovery join ADDRESS),"
-              + " list servers in retry_join, or set bootstrap_expect");
+          "this server knows no cluster and is not configured to form a new one; join"
+              + " it to a cluster (discovery join ADDRESS), list servers in retry_join, or"
+              + " set bootstrap_expect");
     }
     if (config.get(DnsKeys.TRANSFERS).isPresent() && config.get(DnsKeys.PORT) >= 0) {
       if (!config.server()) {
@@ -39,8 +39,8 @@ public final class StartChecks {
       } else if (config.get(DnsKeys.ADDRESSES).stream()
           .allMatch(each -> InetAddress.ofLiteral(each).isLoopbackAddress())) {
         warnings.add(
-            "zone_transfer serves only this machine, because dns listens on loopback; set"
-                + " addresses.dns for other machines");
+            "zone_transfer serves only this machine, because DNS listens on loopback; add"
+                + " an address that other machines can reach to addresses.dns");
       }
     }
     return warnings;

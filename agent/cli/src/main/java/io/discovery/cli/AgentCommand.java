@@ -53,8 +53,8 @@ final class AgentCommand extends Verb {
   @Option(
       names = "-dev",
       description =
-          "Development mode: runs one server on 127.0.0.1. Without -data-dir its data is deleted at"
-              + " the end.")
+          "Development mode: runs one server on 127.0.0.1. Without -data-dir, the data"
+              + " is deleted when the agent stops.")
   private boolean dev;
 
   @Option(
@@ -78,7 +78,7 @@ final class AgentCommand extends Verb {
   @Option(
       names = "-advertise",
       paramLabel = "<address>",
-      description = "Address under which other agents reach this node.")
+      description = "Address at which other agents reach this node.")
   private @Nullable String advertise;
 
   @Option(

@@ -11,16 +11,18 @@ final class UnsupportedCommands {
     String why =
         switch (name) {
           case "exec" ->
-              "an agent never runs a command that another machine sends, because one stolen token"
-                  + " would then open every machine. Use Bolt or SSH; or declare a watch of the"
-                  + " type event with a fixed handler, and start it with \"discovery event\".";
+              "an agent never runs a command that another machine sends, because one stolen"
+                  + " token would then open every machine. Use Bolt or SSH; or declare a watch of"
+                  + " type \"event\" with a fixed handler, and trigger it with \"discovery"
+                  + " event\".";
           case "connect", "intention", "config", "peering", "troubleshoot" ->
               "there is no service mesh.";
           case "login", "logout" ->
               "there are no auth methods. Nodes are identified by their certificates,"
                   + " other clients by tokens: see \"discovery acl\".";
           case "tls" ->
-              "agents use Puppet's certificates, or those of any authority: docs/operate/tls.md.";
+              "agents use Puppet's certificates, or certificates from any other CA; see"
+                  + " docs/operate/tls.md.";
           default -> null;
         };
     return why == null ? null : "There is no command \"" + name + "\": " + why;

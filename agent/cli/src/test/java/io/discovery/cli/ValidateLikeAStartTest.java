@@ -45,7 +45,7 @@ class ValidateLikeAStartTest {
           WHOLE verify_incoming = true                  | 1 | 1 | verify_incoming is true, but no authority
           node_name = 'a'                               | 0 | 1 | data_dir is not set
           WHOLE server = true ports { serf_lan = -1 }   | 0 | 1 | a server needs bootstrap_expect
-          WHOLE server = true                           | 0 | 0 | this server neither bootstraps nor knows a cluster
+          WHOLE server = true                           | 0 | 0 | this server knows no cluster and is not configured to form a new one
           WHOLE cert_file = '/none/c' key_file = '/none/k' | 0 | 1 | cert_file /none/c does not exist
           WHOLE pid_file = '/none/pid'                  | 0 | 1 | pid_file /none/pid is in a directory that
           WHOLE ports { dns = 8500 }                    | 0 | 1 | ports.http and ports.dns are both 8500

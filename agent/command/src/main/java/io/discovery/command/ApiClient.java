@@ -328,7 +328,8 @@ public final class ApiClient {
     try (InputStream in = response.body()) {
       byte[] body = in.readNBytes(MAX_RESPONSE_BYTES);
       if (body.length == MAX_RESPONSE_BYTES) {
-        throw new ApiException("The agent's response has more than 1 GiB; request less at once.");
+        throw new ApiException(
+            "The agent's response is larger than 1 GiB; request less data at once.");
       }
       return response.with(body);
     }
@@ -345,9 +346,9 @@ public final class ApiClient {
     if (e instanceof SSLException) {
       return new ApiException(
           "No TLS connection to the agent at %s: %s. ".formatted(address(), why)
-              + "-ca-file specifies the authority that has signed the agent's certificate,"
-              + " -tls-server-name the name in that certificate, -client-cert and -client-key the"
-              + " certificate of this client.");
+              + "Check -ca-file (the CA that signed the agent's certificate),"
+              + " -tls-server-name (the name in that certificate), and -client-cert and"
+              + " -client-key (this client's certificate).");
     }
     return new ApiException(
         "The agent at "

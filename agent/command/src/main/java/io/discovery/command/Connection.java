@@ -91,8 +91,8 @@ public record Connection(
       boolean anonymous = token.isEmpty() && url.user().isEmpty();
       if (!next.isSameOrigin(before) && !(anonymous && next.tls() == before.tls())) {
         throw new ApiException(
-            ("The server at %s redirects to %s, which is not followed%s; if the agent is"
-                    + " there, specify that address with -http-addr.")
+            ("The server at %s redirects to %s, but this command does not follow that"
+                    + " redirect%s; if the agent is at that address, specify it with -http-addr.")
                 .formatted(url.shown(), next.origin(), anonymous ? "" : " with credentials"));
       }
       return new URI(next.origin() + next.target().reveal());

@@ -9,7 +9,7 @@ public final class FormatOption {
 
   public boolean isJson() {
     if (!format.equals("json") && !format.equals("pretty")) {
-      throw new ApiException("Unknown format: " + format + "; use pretty or json.");
+      throw new ApiException("Unknown format: " + format + "; use \"pretty\" or \"json\".");
     }
     return format.equals("json");
   }

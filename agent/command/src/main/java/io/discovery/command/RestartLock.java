@@ -60,7 +60,9 @@ public final class RestartLock {
   /** Returns whether the cluster does not depend on this server. */
   private boolean needsNoLock() {
     if (!new Deadline(ELECTION_TIMEOUT).until(() -> !leader().isEmpty())) {
-      out.println("The cluster has no leader, so it does not depend on this server.");
+      out.println(
+          "The cluster has no leader, so this server can restart without waiting for"
+              + " the others.");
       return true;
     }
     RaftJson raft = client.get("/v1/operator/raft/configuration").as(RaftJson.class);

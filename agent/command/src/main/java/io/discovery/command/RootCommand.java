@@ -16,7 +16,7 @@ import picocli.CommandLine.TypeConversionException;
     name = "discovery",
     description = "Service discovery for hosts that Puppet or OpenVox manages.",
     footer = {
-      "%nThe manual, with the pages that messages name as docs/...:",
+      "%nPaths such as docs/... in messages refer to the manual:",
       "  /usr/share/discovery/manual/README.md    from a package",
       "  share/discovery/manual/README.md         in a distribution"
     })

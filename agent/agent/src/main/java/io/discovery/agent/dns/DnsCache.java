@@ -187,7 +187,8 @@ public final class DnsCache implements AutoCloseable {
     } catch (IOException e) {
       LOG.log(
           failing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-          "%s is not written: %s; after a restart without servers, DNS may lack names"
+          ("%s cannot be written: %s; if the agent restarts while no server is"
+                  + " reachable, some names may not resolve")
               .formatted(file, FileFailure.why(e)));
       failing = true;
     }

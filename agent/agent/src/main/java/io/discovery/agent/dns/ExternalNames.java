@@ -161,7 +161,7 @@ final class ExternalNames {
         "recursors",
         "no recursor has answered for "
             + question.name()
-            + " and DNS omits its address; check the recursors");
+            + ", so DNS answers omit the address of that host; check the recursors");
     Cached old = valid(question, now);
     return old == null || old.records.isEmpty()
         ? new Cached(List.of(), now, now + SECOND, now + FAILURE_SECONDS * SECOND)

@@ -190,7 +190,8 @@ public final class FallbackDnsCatalog implements DnsCatalog, MetricValues.Source
       if (!inUse) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "no leader is known; DNS answers with this machine's services and the data of "
+            "no leader is known; DNS answers with this machine's services and with cached"
+                + " data as of "
                 + Instant.ofEpochMilli(known.confirmedMillis()));
       }
       inUse = true;

@@ -102,7 +102,7 @@ final class ZoneNotifier implements AutoCloseable {
       } catch (IOException | RuntimeException e) {
         // The other secondaries must still be told.
         disconnect(target);
-        failed(target, e + "; check its address and port in zone_transfer.secondaries");
+        failed(target, e + "; check the secondary's address and port in zone_transfer.secondaries");
       }
     }
     return TICK;
@@ -111,7 +111,8 @@ final class ZoneNotifier implements AutoCloseable {
   private void send(Target target) throws IOException {
     if (target.channel != null) {
       disconnect(target);
-      failed(target, "no answer; check that the secondary runs, and the firewall");
+      failed(
+          target, "no answer; check that the secondary is running and that no firewall blocks it");
     }
     DatagramChannel channel = DatagramChannel.open();
     target.channel = channel;

@@ -101,7 +101,7 @@ public final class KeyRotationLoop implements AutoCloseable {
       step(System.nanoTime());
       store();
     } catch (IOException | RuntimeException e) {
-      warn("a step of the gossip key's rotation has failed and is repeated: " + FileFailure.why(e));
+      warn("a step of the gossip key rotation failed and will be retried: " + FileFailure.why(e));
     }
     return STEP;
   }
@@ -152,7 +152,8 @@ public final class KeyRotationLoop implements AutoCloseable {
       case ADVANCE -> submit(keys, keys.advance(millis), handled);
       case BLOCKED ->
           warn(
-              "gossip is not encrypted yet, because these members fetch no key: "
+              "gossip is not encrypted yet, because these members do not fetch the key from"
+                  + " the servers: "
                   + unsupported
                   + "; upgrade them and set server_certnames on them, or stop them");
     }

@@ -79,26 +79,33 @@ public final class ServerRisks {
             : cutOff(data, port);
     return others.isEmpty() || !own.isEmpty()
         ? own
-        : "These servers run, but do not follow this leader: %s. Check their disks, and their links to the leader, also for large packets."
+        : ("These servers run, but do not follow this leader: %s. Check their disks, and"
+                + " check that packets, including large ones, pass between them and the leader.")
             .formatted(named(others));
   }
 
   private static String cutOff(Path data, int port) {
-    return "This server has no leader, although other servers have one. Check the free space in %s, and the link to the leader on port %d, also for large packets."
+    return ("This server has no leader, although other servers have one. Check the free"
+            + " space in %s, and check that packets, including large ones, pass between"
+            + " this server and the leader on port %d.")
         .formatted(data, port);
   }
 
   private static String duplicate(List<String> nodes) {
     return nodes.isEmpty()
         ? ""
-        : "A second machine uses the node name of %s, so its services are not registered. The log of that node shows both addresses. Set another node_name on one machine."
+        : ("A second machine uses the node name of %s, so the second machine's services"
+                + " are not registered. The log of that node shows both addresses. Change"
+                + " node_name on one of the two machines.")
             .formatted(named(nodes));
   }
 
   private static String silent(List<String> nodes, int port) {
     return nodes.isEmpty()
         ? ""
-        : "Gossip reaches %s, but the servers get no calls from there, so DNS may show outdated health. Check the path to port %d of the servers, and the certificates; \"discovery doctor\" on such a machine shows the cause."
+        : ("Gossip reaches %s, but the servers get no requests from there, so DNS may"
+                + " show outdated health. Check the certificates and the network path to port"
+                + " %d of the servers; \"discovery doctor\" on such a machine shows the cause.")
             .formatted(named(nodes), port);
   }
 
@@ -128,9 +135,9 @@ public final class ServerRisks {
     long kept = registry.nodes().values().stream().filter(GossipOutage::isKept).count();
     return kept == 0
         ? ""
-        : ("Gossip does not reach %d of the machines. They still call the servers, so they"
-                + " stay in DNS. Open port %d for UDP and TCP between all machines; \"discovery"
-                + " members\" on the leader shows the affected machines as failed.")
+        : ("Gossip does not reach %d of the machines. They still reach the servers, so"
+                + " they stay in DNS. Open port %d for UDP and TCP between all machines;"
+                + " \"discovery members\" on the leader shows the affected machines as failed.")
             .formatted(kept, port);
   }
 

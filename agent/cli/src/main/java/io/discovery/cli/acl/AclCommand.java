@@ -34,7 +34,8 @@ public final class AclCommand {
         arity = "0..1",
         paramLabel = "FILE",
         description =
-            "File with the UUID to use as secret, or - for standard input; default a random one.")
+            "File with the UUID to use as the secret, or - for standard input. By"
+                + " default, the secret is random.")
     private String file = "";
 
     @Override
@@ -54,13 +55,16 @@ public final class AclCommand {
     @Parameters(
         index = "0",
         paramLabel = "TYPE",
-        description = "default, agent, dns, or recovery (also called master).")
+        description =
+            "Token type: \"default\", \"agent\", \"dns\" or \"recovery\" (also called"
+                + " \"master\").")
     private String type;
 
     @Parameters(
         index = "1",
         paramLabel = "TOKEN",
-        description = "The secret, @FILE, or - for standard input. An empty one removes the token.")
+        description =
+            "The secret, @FILE, or - for standard input. An empty secret removes the token.")
     private String token;
 
     @Override
@@ -72,7 +76,8 @@ public final class AclCommand {
             // The value is not shown: it is the secret if the arguments were swapped.
             default ->
                 throw new ApiException(
-                    "Unknown token type; write default, agent, dns or recovery before the token.");
+                    "Unknown token type; write \"default\", \"agent\", \"dns\" or \"recovery\""
+                        + " before the token.");
           };
       new AclBody().set("Token", text(token).strip()).put(client(), "/v1/agent/token/" + kind);
       println("ACL token \"" + type + "\" set successfully");

@@ -14,7 +14,7 @@ final class AclGrantOptions {
   @Option(
       names = "-description",
       paramLabel = "<text>",
-      description = "Description of its purpose.")
+      description = "Description of the token or role.")
   private @Nullable String description;
 
   @Option(

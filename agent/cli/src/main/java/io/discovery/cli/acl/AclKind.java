@@ -76,7 +76,7 @@ enum AclKind {
             .toList();
     if (ids.size() != 1) {
       throw new ApiException(
-          "%d %s have an %s with this prefix; copy one from `discovery acl %s list`."
+          ("%d %s have an %s with this prefix; copy the full ID from `discovery acl %s" + " list`.")
               .formatted(ids.size(), plural, idKey, singular()));
     }
     return ids.getFirst();

@@ -51,7 +51,7 @@ final class AclOutput {
     json = format.equals("json");
     if (!json && !format.equals("pretty")) {
       throw new ParameterException(
-          spec.commandLine(), "-format " + format + " is unknown; write pretty or json.");
+          spec.commandLine(), "-format " + format + " is unknown; write \"pretty\" or \"json\".");
     }
   }
 

@@ -25,7 +25,7 @@ final class AclPolicyCommand {
     @Option(
         names = "-description",
         paramLabel = "<text>",
-        description = "Description of its purpose.")
+        description = "Description of the policy.")
     private @Nullable String description;
 
     @Option(
@@ -73,7 +73,9 @@ final class AclPolicyCommand {
 
     @Option(
         names = "-no-merge",
-        description = "Removes everything that is not given, except the name.")
+        description =
+            "Clears every property of the policy that this command does not set, except"
+                + " the name.")
     private boolean noMerge;
 
     @Override

@@ -52,7 +52,9 @@ final class AclRoleCommand {
 
     @Option(
         names = "-no-merge",
-        description = "Removes everything that is not given, except the name.")
+        description =
+            "Clears every property of the role that this command does not set, except the"
+                + " name.")
     private boolean noMerge;
 
     @Override

@@ -40,7 +40,10 @@ final class AclTemplateCommand {
   static final class Read extends ApiVerb {
     @Mixin private AclOutput output;
 
-    @Option(names = "-name", required = true, description = "Its name, such as builtin/service.")
+    @Option(
+        names = "-name",
+        required = true,
+        description = "Name of the template, such as builtin/service.")
     private String name;
 
     @Override

@@ -142,8 +142,8 @@ final class AclTokenCommand {
   @Command(
       name = "update",
       description =
-          "Replaces the policies, roles and identities of a token; the -merge and -append options"
-              + " keep them.")
+          "Replaces the policies, roles and identities of a token; the -merge and"
+              + " -append options keep the existing ones.")
   static final class Update extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private Accessor accessor;
@@ -152,18 +152,20 @@ final class AclTokenCommand {
     @Mixin private Additions additions;
     @Mixin private TemplateUpdateOptions templates;
 
-    @Option(names = "-merge-policies", description = "Keeps its present policies.")
+    @Option(names = "-merge-policies", description = "Keeps the token's current policies.")
     private boolean mergePolicies;
 
-    @Option(names = "-merge-roles", description = "Keeps its present roles.")
+    @Option(names = "-merge-roles", description = "Keeps the token's current roles.")
     private boolean mergeRoles;
 
     @Option(
         names = "-merge-service-identities",
-        description = "Keeps its present service identities.")
+        description = "Keeps the token's current service identities.")
     private boolean mergeServices;
 
-    @Option(names = "-merge-node-identities", description = "Keeps its present node identities.")
+    @Option(
+        names = "-merge-node-identities",
+        description = "Keeps the token's current node identities.")
     private boolean mergeNodes;
 
     @Override
@@ -196,7 +198,9 @@ final class AclTokenCommand {
 
   @Command(
       name = "clone",
-      description = "Creates a token with the same permissions and expiration time.")
+      description =
+          "Creates a token with the same permissions and expiration time as an existing"
+              + " token.")
   static final class Clone extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private Accessor accessor;
@@ -224,7 +228,7 @@ final class AclTokenCommand {
 
     @Option(
         names = "-expanded",
-        description = "Also prints the rules of its policies, roles and identities.")
+        description = "Also prints the rules of the token's policies, roles and identities.")
     private boolean expanded;
 
     @Override

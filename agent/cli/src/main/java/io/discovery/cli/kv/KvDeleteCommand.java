@@ -19,7 +19,9 @@ final class KvDeleteCommand extends ApiVerb {
   @Option(names = "-recurse", description = "Deletes all keys that begin with the prefix.")
   private boolean recurse;
 
-  @Option(names = "-cas", description = "Deletes the key only if its index still is -modify-index.")
+  @Option(
+      names = "-cas",
+      description = "Deletes the key only if its index still equals -modify-index.")
   private boolean cas;
 
   @Option(names = "-modify-index", description = "Index of the key, for -cas.")
@@ -32,7 +34,7 @@ final class KvDeleteCommand extends ApiVerb {
       throw new ApiException("Error! Missing KEY argument");
     }
     if (cas && (recurse || modifyIndex <= 0)) {
-      throw usageError("-cas needs a -modify-index above 0 and no -recurse.");
+      throw usageError("-cas needs a -modify-index above 0, and cannot be combined with -recurse.");
     }
     String query = recurse ? "?recurse=" : cas ? "?cas=" + modifyIndex : "";
     Response answer = client().delete("/v1/kv/" + ApiClient.encodePath(name) + query);

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     name = "export",
     description = {
       "Prints all keys below a prefix with their values as JSON.",
-      "\"discovery kv import\" stores them, in this or another cluster."
+      "\"discovery kv import\" loads this output into the same or another cluster."
     })
 final class KvExportCommand extends ApiVerb {
 

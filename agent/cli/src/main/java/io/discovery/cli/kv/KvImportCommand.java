@@ -88,7 +88,9 @@ final class KvImportCommand extends ApiVerb {
     try (InputStream in = open()) {
       Json.readEach(in, Exported.class, exported -> each.accept(entry(exported)));
     } catch (IllegalArgumentException e) {
-      throw invalid(e.getMessage() + "; give a list as \"kv export\" prints it");
+      throw invalid(
+          e.getMessage()
+              + "; the data must be a JSON list in the format of \"discovery kv export\"");
     } catch (IOException e) {
       throw new ApiException("Error! Failed to read file: " + FileFailure.why(e) + unnamed(e));
     }

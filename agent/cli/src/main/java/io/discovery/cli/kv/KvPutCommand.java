@@ -32,8 +32,8 @@ final class KvPutCommand extends ApiVerb {
   @Option(
       names = "-cas",
       description =
-          "Stores the value only if the index of the key still is -modify-index; 0: only if the key"
-              + " does not exist.")
+          "Stores the value only if the index of the key still equals -modify-index."
+              + " With -modify-index=0, the key must not exist yet.")
   private boolean cas;
 
   @Option(names = "-modify-index", description = "Index of the key, for -cas.")
@@ -44,10 +44,12 @@ final class KvPutCommand extends ApiVerb {
       description = "64-bit number that is stored with the value, for your own use.")
   private String flags = "0";
 
-  @Option(names = "-acquire", description = "Locks the key for the session of -session.")
+  @Option(names = "-acquire", description = "Locks the key for the session given in -session.")
   private boolean acquire;
 
-  @Option(names = "-release", description = "Releases the lock of the session of -session.")
+  @Option(
+      names = "-release",
+      description = "Releases the lock held by the session given in -session.")
   private boolean release;
 
   @Option(

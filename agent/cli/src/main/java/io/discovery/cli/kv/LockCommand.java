@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "lock",
     description = {
-      "Runs a command while holding a lock of the cluster.",
+      "Runs a command while holding a cluster-wide lock.",
       "The command runs on one machine at a time, or with -n on several.",
       "If the lock is lost, the command gets SIGTERM, and SIGKILL 5 s later."
     })
@@ -50,7 +50,7 @@ public final class LockCommand extends ApiVerb {
   @Option(
       names = {"-timeout", "-try"},
       paramLabel = "<duration>",
-      description = "How long to wait for the lock; default without limit.")
+      description = "How long to wait for the lock; unlimited by default.")
   private @Nullable Duration timeout;
 
   @Option(
@@ -66,7 +66,7 @@ public final class LockCommand extends ApiVerb {
 
   @Option(
       names = "-child-exit-code",
-      description = "Exits with 2 if the command fails, instead of 0.")
+      description = "Exits with 2 instead of 0 if the command fails.")
   private boolean childExitCode;
 
   @Option(names = "-pass-stdin", description = "Passes standard input on to the command.")

@@ -12,9 +12,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "force-leave",
     description = {
-      "Marks a failed member as left.",
-      "The cluster then no longer tries to reach it. A member that still runs refutes this and"
-          + " stays in the cluster."
+      "Marks a failed member as \"left\".",
+      "The cluster then no longer tries to reach the member. A member that is still"
+          + " running announces that it is alive, and stays in the cluster."
     })
 public final class ForceLeaveCommand extends ApiVerb {
 

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
     description = {
       "Lists or changes the keys of the gossip encryption on all members.",
       "If the servers manage the key, -rotate replaces it.",
-      "To replace a key of your own: -install the new key, -use it, -remove the old one."
+      "To replace a key that you manage yourself, run -install and then -use with"
+          + " the new key, then -remove with the old key."
     })
 public final class KeyringCommand extends ApiVerb {
   private static final String PATH = "/v1/operator/keyring";
@@ -120,8 +121,8 @@ public final class KeyringCommand extends ApiVerb {
       if (!deadline.until(
           () -> client().get(ROTATION).as(RotationJson.class).phase().equals("complete"))) {
         throw new ApiException(
-            "The rotation is not complete after a minute, and continues. See the log of the"
-                + " leader.");
+            "The key rotation did not finish within a minute, and continues in the"
+                + " background. See the log of the leader.");
       }
     } while (answer.status() == 409);
     println("The new key is in use, and the old one is no longer accepted.");

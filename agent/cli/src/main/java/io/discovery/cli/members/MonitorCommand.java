@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
     name = "monitor",
     description = {
       "Prints new lines of the agent's log until it is interrupted.",
-      "-log-level may be lower than that of the agent itself."
+      "-log-level may be more verbose than the agent's own log level."
     })
 public final class MonitorCommand extends ApiVerb {
 

@@ -12,7 +12,8 @@ import picocli.CommandLine.Command;
       "The agent applies log_level, definitions and watches. Changed definitions and watches also"
           + " take effect without this command.",
       "Prints the configuration changes that need a restart.",
-      "Exits with 1 and names the file if one is refused; the other files are in effect."
+      "If a file is refused, the command names it and exits with 1; the other files"
+          + " take effect."
     })
 public final class ReloadCommand extends ApiVerb {
   private static final int REFUSED = 500;

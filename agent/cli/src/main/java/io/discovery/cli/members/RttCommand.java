@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
     name = "rtt",
     description = {
       "Estimates the round trip time between two nodes.",
-      "The estimate is based on their network coordinates. The default for the second node is that"
-          + " of the agent."
+      "The estimate is based on their network coordinates. The second node defaults"
+          + " to the agent's own node."
     })
 public final class RttCommand extends ApiVerb {
   private static final double NANOS_PER_MILLI = 1e6;

@@ -139,10 +139,10 @@ final class AgentProcess {
     }
     if (safe && runsAsServer()) {
       throw new ApiException(
-          ("Not restarted: this server runs but does not answer at %s, so it is unknown whether the"
-                  + " other servers have a quorum without it. Specify its address with"
-                  + " -http-addr. If the server hangs or its address was changed, run %s on one"
-                  + " server after the other.")
+          ("Not restarted: this server runs but does not answer at %s, so it is unknown"
+                  + " whether the other servers have a quorum without it. Specify its address"
+                  + " with -http-addr. If the server hangs or its address was changed, restart"
+                  + " one server at a time with: %s")
               .formatted(client.address(), ShellWords.of("systemctl", "restart", unit)));
     }
     systemd.run("restart", unit);

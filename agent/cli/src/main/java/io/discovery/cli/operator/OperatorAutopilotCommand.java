@@ -146,7 +146,8 @@ final class OperatorAutopilotCommand extends VerbGroup {
       long read = client().get(CONFIGURATION).as(AutopilotJson.class).modifyIndex();
       if (!client().put(CONFIGURATION + "?cas=" + read, Json.write(changes)).isTrue()) {
         throw new ApiException(
-            "Not updated: the configuration was changed at the same time. Run the command again.");
+            "Not updated: someone else changed the configuration at the same time. Run"
+                + " the command again.");
       }
       println("Configuration updated!");
     }

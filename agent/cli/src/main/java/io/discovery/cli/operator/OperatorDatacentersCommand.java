@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
     name = "datacenters",
     description = {
       "Shows the other datacenters as a server sees them, the nearest first.",
-      "Exits with 1 if one is unreachable, and prints the reason."
+      "Exits with 1 if a datacenter is unreachable, and prints the reason."
     })
 final class OperatorDatacentersCommand extends ApiVerb {
   private static final String PATH = "/v1/operator/datacenters";
@@ -27,7 +27,9 @@ final class OperatorDatacentersCommand extends ApiVerb {
   @Option(
       names = "-remove",
       paramLabel = "<name>",
-      description = "Makes all servers forget this datacenter. It returns if it connects again.")
+      description =
+          "Makes all servers forget the named datacenter. The datacenter reappears if"
+              + " it connects again.")
   private String remove = "";
 
   @Override
@@ -73,7 +75,7 @@ final class OperatorDatacentersCommand extends ApiVerb {
     println(
         result.known()
             ? "Removed datacenter " + remove + "."
-            : "This server knew no datacenter " + remove + ".");
+            : "This server did not know the datacenter " + remove + ".");
     if (!unconfirmed.isEmpty()) {
       throw new ApiException(
           "These servers did not answer: "

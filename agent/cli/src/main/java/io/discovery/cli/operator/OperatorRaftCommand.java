@@ -47,7 +47,9 @@ final class OperatorRaftCommand extends VerbGroup {
     @Override
     protected void run() {
       if (address.isEmpty() == id.isEmpty()) {
-        throw usageError("Specify the server with either -id or -address; list-peers shows both.");
+        throw usageError(
+            "Specify the server with either -id or -address; \"discovery operator raft"
+                + " list-peers\" shows both.");
       }
       String query =
           id.isEmpty() ? "address=" + ApiClient.encode(address) : "id=" + ApiClient.encode(id);

@@ -130,7 +130,8 @@ final class OperatorRecoverCommand extends Verb {
     int complete = voters - recovery.missing().size();
     if (recovery.lossless()) {
       out.println(
-          "Nothing that was acknowledged is lost: %d of %d servers are complete, which is a majority."
+          ("Nothing that was acknowledged is lost: the data of %d of %d servers, a"
+                  + " majority, is complete.")
               .formatted(complete, voters));
       out.println("This is only true if the copies were made after the servers stopped.");
     } else {
@@ -158,8 +159,8 @@ final class OperatorRecoverCommand extends Verb {
                 + " servers of the old cluster do not belong to the new cluster.")
             .formatted(directories.getFirst()));
     out.println(
-        "To add one of them: stop its agent, move the directory raft out of its data directory, and"
-            + " start the agent.");
+        "To add one of them: stop its agent, move the directory \"raft\" out of its"
+            + " data directory, and start the agent.");
   }
 
   @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null without a terminal again

@@ -21,10 +21,10 @@ final class OperatorUsageCommand extends VerbGroup {
     @Option(names = "-all-datacenters", description = "Counts in all datacenters.")
     private boolean global;
 
-    @Option(names = "-billable", description = "Omits the service mesh, whose numbers are 0.")
+    @Option(names = "-billable", description = "Omits the service mesh counts, which are always 0.")
     private boolean billable;
 
-    @Option(names = "-connect", description = "Prints only the service mesh.")
+    @Option(names = "-connect", description = "Prints only the service mesh counts.")
     private boolean connect;
 
     @Override

@@ -18,8 +18,9 @@ import picocli.CommandLine.Option;
     name = "restart",
     description = {
       "Restarts the agent. With -safe, servers restart one at a time.",
-      "Uses systemd if it manages the agent; otherwise asks the agent to restart itself. Does"
-          + " nothing if the agent could not start with its current configuration.",
+      "Uses systemd if it manages the agent; otherwise asks the agent to restart"
+          + " itself. Does nothing if the agent would fail to start with its current"
+          + " configuration.",
       "With -safe, a server restarts only while the other servers are healthy and have a quorum"
           + " without it. A leader first transfers leadership. So this command can be run on all"
           + " servers at once."
@@ -117,7 +118,8 @@ public final class RestartCommand extends ApiVerb {
               .formatted(Durations.format(wait), lock.waitsFor()));
     }
     out.println(
-        "Not restarted yet after %s: %s. The restart continues in the background; follow it with %s"
+        ("Not restarted yet after %s: %s. The restart continues in the background; to"
+                + " follow it, run: %s")
             .formatted(
                 Durations.format(wait),
                 lock.waitsFor(),

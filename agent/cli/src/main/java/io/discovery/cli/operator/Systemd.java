@@ -42,7 +42,8 @@ record Systemd(Path directory, String systemctl) {
     int status = await(process);
     if (status != 0) {
       throw new ApiException(
-          "%s failed with status %d; run this as root".formatted(String.join(" ", line), status));
+          "\"%s\" failed with status %d; run this command as root"
+              .formatted(String.join(" ", line), status));
     }
   }
 

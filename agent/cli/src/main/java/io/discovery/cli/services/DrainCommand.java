@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
       "Removes a service instance from DNS and load balancers, or lowers its SRV weight.",
       "Its checks continue, and its definition file is not changed. \"discovery maint\" lists"
           + " drained services.",
-      "Exits with 1 if the servers do not show the change."
+      "Exits with 1 if the change has not reached the servers."
     })
 public final class DrainCommand extends ApiVerb {
 
@@ -36,7 +36,9 @@ public final class DrainCommand extends ApiVerb {
               + " needs multiples of 256.")
   private int weight;
 
-  @Option(names = "-disable", description = "Restores the weight of the definition.")
+  @Option(
+      names = "-disable",
+      description = "Ends the drain and restores the weight from the service's definition.")
   private boolean disable;
 
   @Option(

@@ -65,10 +65,9 @@ final class InterventionEffect {
     if (node.isEmpty() || localChecks == null || new Deadline(WAIT).until(this::isInCatalog)) {
       return "";
     }
-    return "The agent has stored the change, but the servers do not show it, so clients do not"
-        + " see it yet. The agent sends the change as soon as it can. Check the servers"
-        + " with: discovery"
-        + " operator raft list-peers";
+    return "The agent has stored the change, but the servers do not have it yet, so"
+        + " clients do not see it. The agent sends the change as soon as it can. Check"
+        + " the servers with: discovery operator raft list-peers";
   }
 
   private boolean isInCatalog() {
@@ -105,7 +104,7 @@ final class InterventionEffect {
       CheckJson check = local(other);
       if (check != null) {
         found.add(
-            "Still in force for the %s: %s. It ends with %s -disable."
+            "Still in force for the %s: %s. To end it, use \"discovery %s\" with -disable."
                 .formatted(
                     other.serviceId().isEmpty() ? "node" : "service",
                     check.output(),

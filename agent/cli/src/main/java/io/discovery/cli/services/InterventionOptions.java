@@ -19,7 +19,9 @@ final class InterventionOptions {
   @Option(
       names = "-for",
       paramLabel = "<time>",
-      description = "Ends automatically after this time, such as 30m or 2h; default never.")
+      description =
+          "Ends the drain or maintenance after this time, such as 30m or 2h; unlimited"
+              + " by default.")
   private String time = "";
 
   @Option(

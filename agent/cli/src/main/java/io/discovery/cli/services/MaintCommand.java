@@ -35,7 +35,7 @@ public final class MaintCommand extends ApiVerb {
   @Option(
       names = "-node",
       paramLabel = "<name>",
-      description = "Another node, also one of external services; default this one.")
+      description = "Node to act on, which may be an external node; default this node.")
   private String node = "";
 
   @Override

@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
     name = "services",
     description = {
       "Registers services with the local agent or deregisters them.",
-      "Permanent services need no command: put a definition file into a directory of -config-dir."
+      "Permanent services need no command: put a definition file into a directory"
+          + " that the agent reads with -config-dir."
     },
     subcommands = {ServicesCommand.Deregister.class, ServicesCommand.Register.class})
 public final class ServicesCommand extends VerbGroup {

@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
       "Checks definition and configuration files with the rules of the agent.",
       "Prints the errors and warnings that the agent would report at startup. Exits with 1 if a"
           + " file is invalid.",
-      "A problem is only a warning if an option, another file or a different host could resolve"
-          + " it."
+      "A problem counts as a warning, not an error, if an agent option, another"
+          + " file or running on a different host could resolve it."
     })
 public final class ValidateCommand extends Verb {
 
@@ -133,7 +133,8 @@ public final class ValidateCommand extends Verb {
       if (fails) {
         errors.add(refusal.reason());
       } else if (explained) {
-        warnings.add("warning: no agent starts with only these files: " + refusal.reason());
+        warnings.add(
+            "warning: these files alone are not enough to start an agent: " + refusal.reason());
       }
     }
     AgentConfig config = found.config();

@@ -30,7 +30,7 @@ public final class WhyCommand extends ApiVerb {
   @Option(
       names = "-node",
       paramLabel = "<name>",
-      description = "Only the instances on this node, with details from its own agent.")
+      description = "Only the instances on this node, with details from that node's agent.")
   private String node = "";
 
   @Option(names = "-tag", paramLabel = "<tag>", description = "Explains a query with this tag.")
