@@ -214,7 +214,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     if (contact.reachable()) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "no server can be reached; queries are answered with the last known data: " + why);
+          "no server can be reached; queries are answered with the last known data; cause: " + why);
       contact = new Contact(contact.status(), contact.cluster(), contact.at(), false);
     } else if (server.isEmpty() && ++failures == FAILURES_BEFORE_WARNING) {
       LOG.log(

@@ -162,7 +162,7 @@ final class AcceptedConnection {
     closed = true;
     helloTimer.cancel();
     List.copyOf(calls.values()).forEach(call -> call.cancel(false));
-    CallFailure gone = new CallFailure(true, "its connection has ended");
+    CallFailure gone = new CallFailure(true, "the connection to that agent has ended");
     List.copyOf(reverseCalls.values()).forEach(call -> call.completeExceptionally(gone));
     if (identified != null && !closedIntentionally) {
       handler.disconnected(identified);
@@ -324,21 +324,22 @@ final class AcceptedConnection {
 
   private void consensusMessage(PeerIdentity from, Frame frame) {
     if (purpose == ConnectionPurpose.CALLS) {
-      throw new IllegalArgumentException("a consensus message on a connection for calls");
+      throw new IllegalArgumentException("a consensus message arrived on a connection for calls");
     }
     Message message = MessageCodec.decode(frame.getRaft());
     if (!message.from().equals(from.server())) {
-      throw new IllegalArgumentException("a consensus message with the sender " + message.from());
+      throw new IllegalArgumentException(
+          "a consensus message names the wrong sender " + message.from());
     }
     handler.received(message);
   }
 
   private void request(PeerIdentity from, Request request) {
     if (purpose != ConnectionPurpose.CALLS) {
-      throw new IllegalArgumentException("a call on a connection for consensus messages");
+      throw new IllegalArgumentException("a call arrived on a connection for consensus messages");
     }
     if (calls.containsKey(request.getId())) {
-      throw new IllegalArgumentException("a call with the id of a call in progress");
+      throw new IllegalArgumentException("a call reuses the id of a call in progress");
     }
     if (calls.size() >= MAX_CALLS) {
       answer(

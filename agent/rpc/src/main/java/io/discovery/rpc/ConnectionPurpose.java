@@ -36,7 +36,7 @@ public enum ConnectionPurpose {
         return each;
       }
     }
-    throw new IllegalArgumentException("a connection with an unknown purpose");
+    throw new IllegalArgumentException("the connection has an unknown purpose");
   }
 
   /** Returns the purpose of the connection for a consensus message. */

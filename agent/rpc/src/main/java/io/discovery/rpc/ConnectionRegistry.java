@@ -97,7 +97,8 @@ final class ConnectionRegistry implements MetricValues.Source {
     limit.used(connection, ConnectionLimit.Use.SERVING);
     count();
     return full
-        ? "too many connections: at most %d from one address and %d in total; raise limits.rpc_max_conns_per_client if all are needed"
+        ? ("too many connections: at most %d from one address and %d in total; if one"
+                + " address needs more, raise limits.rpc_max_conns_per_client")
             .formatted(perClient, client ? MAX_CLIENTS : MAX_SERVERS)
         : null;
   }
@@ -133,9 +134,8 @@ final class ConnectionRegistry implements MetricValues.Source {
       AcceptedConnection oldest = parts.keySet().iterator().next();
       forget(oldest);
       oldest.refuse(
-          "incomplete frames use too much memory, and this connection's frame was incomplete"
-              + " for the longest"
-              + " time");
+          "partly received messages use too much memory, and this connection has the oldest of"
+              + " them");
     }
   }
 

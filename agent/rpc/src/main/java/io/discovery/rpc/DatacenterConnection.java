@@ -82,7 +82,8 @@ public final class DatacenterConnection {
       return;
     }
     if (sent.size() >= MAX_CALLS || !writer.write(call.frame(id, peer.datacenter()))) {
-      answer.completeExceptionally(new CallFailure(false, "too many calls to it are in progress"));
+      answer.completeExceptionally(
+          new CallFailure(false, "too many calls to that server are in progress"));
       return;
     }
     sent.put(id, answer);
@@ -140,7 +141,7 @@ public final class DatacenterConnection {
     long id = request.getId();
     int bytes = request.getBody().size();
     if (answering.containsKey(id)) {
-      throw new IllegalArgumentException("a call with the id of a call in progress");
+      throw new IllegalArgumentException("a call reuses the id of a call in progress");
     }
     if (answering.size() >= MAX_CALLS || answeringBytes + bytes > ConnectionRegistry.MAX_BYTES) {
       answer(id, Reply.of(Reply.Status.BUSY, "too many calls are in progress; try again"));

@@ -154,7 +154,7 @@ final class DatacenterHandshake {
           !dialed.isEmpty(),
           why ->
               fail(
-                  ("TLS with %s failed: %s (with two authorities, both datacenters need"
+                  ("TLS with %s failed: %s (if the datacenters have different CAs, both need"
                           + " ca_file in \"datacenters\")")
                       .formatted(datacenter, why)));
     }

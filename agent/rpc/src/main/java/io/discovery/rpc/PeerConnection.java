@@ -261,7 +261,7 @@ final class PeerConnection {
   /** Answers a reverse call of the server. */
   private void reverseCall(OutgoingConnection from, Request request) {
     if (!from.isHelloReceived()) {
-      throw new IllegalArgumentException("a call before the hello");
+      throw new IllegalArgumentException("a call arrived before the hello");
     }
 
     // If too much data is waiting, the reply is dropped and the server's call times out.

@@ -61,8 +61,8 @@ public record PeerIdentity(
     if (hello.getOldestProtocol() > NEWEST_PROTOCOL
         || hello.getNewestProtocol() < OLDEST_PROTOCOL) {
       throw new IllegalArgumentException(
-          ("the peer supports the protocol versions %d to %d, this server %d to %d; upgrade"
-                  + " the older one")
+          ("the peer supports the protocol versions %d to %d, but this server supports %d to %d;"
+               + " upgrade the older agent")
               .formatted(
                   hello.getOldestProtocol(),
                   hello.getNewestProtocol(),
@@ -94,7 +94,7 @@ public record PeerIdentity(
    */
   @Nullable String rejectionReason(PeerIdentity other, ConnectionPurpose purpose) {
     if (!datacenter.equals(other.datacenter)) {
-      return ("%s is in datacenter \"%s\", but %s is in \"%s\"; set the key datacenter to"
+      return ("%s is in datacenter \"%s\", but %s is in \"%s\"; set \"datacenter\" to"
               + " the same value on both")
           .formatted(roleAndName(), datacenter, other.roleAndName(), other.datacenter);
     }

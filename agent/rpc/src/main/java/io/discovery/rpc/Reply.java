@@ -59,7 +59,7 @@ public record Reply(Status status, Supplier<byte[]> encoding) {
           return each;
         }
       }
-      throw new IllegalArgumentException("a reply with the unknown status " + code);
+      throw new IllegalArgumentException("a reply has the unknown status " + code);
     }
   }
 

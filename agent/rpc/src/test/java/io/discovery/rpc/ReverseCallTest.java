@@ -102,7 +102,7 @@ class ReverseCallTest {
     CompletionStage<Reply> answer = server.call("web1", IDENTIFY);
     Object _ = get(asked);
     connections.close();
-    assertEquals("its connection has ended", failure(answer).getMessage());
+    assertEquals("the connection to that agent has ended", failure(answer).getMessage());
   }
 
   /** An older version would treat the call as an error and close the connection. */

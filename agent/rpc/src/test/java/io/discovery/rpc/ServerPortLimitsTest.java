@@ -129,8 +129,7 @@ class ServerPortLimitsTest {
     }
     String why = next(open.getFirst()).getRefusal().getWhy();
     assertEquals(
-        "incomplete frames use too much memory, and this connection's frame was incomplete"
-            + " for the longest time",
+        "partly received messages use too much memory, and this connection has the oldest of them",
         why);
   }
 }

@@ -105,7 +105,8 @@ final class BackgroundWriter {
             stored.complete(null);
           } else {
             String why =
-                "applied, but not stored, so a restart would undo it: " + FileFailure.why(failure);
+                "the change was applied, but not stored, so a restart would undo it: "
+                    + FileFailure.why(failure);
             stored.completeExceptionally(
                 failure instanceof StorageFull ? new StorageFull(why) : new GossipFailure(why));
           }
@@ -132,7 +133,7 @@ final class BackgroundWriter {
             System.Logger.Level.WARNING,
             "members and keys not stored for the next start: "
                 + FileFailure.why(e)
-                + "; the next change repeats the write");
+                + "; the agent tries again at the next change");
         return e;
       }
     }

@@ -323,7 +323,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
               return without.isEmpty()
                   ? keys(use, relayFactor)
                   : failed(
-                      "not every member has this key: "
+                      "these members do not have this key: "
                           + String.join(", ", without)
                           + "; install it on them first, or use -force, which disconnects these"
                           + " members");

@@ -178,10 +178,10 @@ final class GossipEvents implements GossipThread.Events {
           // The agent continues to serve its clients, although Serf's rule would stop it.
           LOG.log(
               System.Logger.Level.ERROR,
-              "most members know the agent at "
+              "the agent at "
                   + outvoted.other()
-                  + " under the same node name as this agent; set another node_name on one"
-                  + " of the two");
+                  + " has the same node name as this agent, and most members know the other agent"
+                  + " by that name; set another node_name on one of the two");
       case Output.Event.Noticed noticed ->
           LOG.log(
               noticed.warning() ? System.Logger.Level.WARNING : System.Logger.Level.INFO,

@@ -38,7 +38,9 @@ final class MalformedMessageLog {
     if (Long.bitCount(number) == 1 && Long.numberOfTrailingZeros(number) % 4 == 0) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "%s dropped from=%s times=%d why=%s; if the sender is a member, compare its encrypt key, or check its log for why the servers give it no key"
+          ("%s dropped from=%s times=%d why=%s; if the sender is a member, compare"
+                  + " \"encrypt\" on both agents, or look in the sender's log for why it gets no"
+                  + " gossip key from the servers")
               .formatted(what, from, number, why));
     }
   }

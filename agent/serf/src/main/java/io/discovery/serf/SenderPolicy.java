@@ -106,8 +106,8 @@ final class SenderPolicy {
     return isLocal(from)
         ? "run both agents as the same user, or add %s to access.trusted_addresses"
             .formatted(address)
-        : ("let that agent join a server with a certificate or an agent token, or add %1$s to"
-                + " access.trusted_addresses of the servers, or run `%2$s` on a server")
+        : ("give that agent a certificate or an agent token and have it join a server, or add %1$s"
+               + " to access.trusted_addresses of the servers, or run `%2$s` on a server")
             .formatted(address, ShellWords.of("discovery", "join", address));
   }
 

@@ -125,7 +125,10 @@ final class Streams implements AutoCloseable {
     StreamConnection removed = limit.opened(from, added);
     if (removed != null) {
       closed.add(
-          from, MAX_ACCEPTED + " are open; find out which program opens so many on that host");
+          from,
+          MAX_ACCEPTED
+              + " streams are open, which is the limit; find out which program on that host opens"
+              + " so many");
       close(removed);
     }
   }
@@ -196,7 +199,8 @@ final class Streams implements AutoCloseable {
       if (message != null) {
         received(connection, message, report);
       } else if (connection.kind == StreamConnection.Kind.INCOMING && received() > MAX_RECEIVED) {
-        throw new IOException("the open streams have sent too many bytes together");
+        throw new IOException(
+            "the total data received on all open gossip streams exceeds the limit");
       }
     } catch (MalformedMessage e) {
       malformed.add(connection.other, "stream", String.valueOf(e.getMessage()));

@@ -160,7 +160,8 @@ final class LeaderOperations {
     long alive = others.stream().filter(this::isAlive).count();
     if (alive <= others.size() / 2) {
       return Reply.refused(
-              "leaving would stop the cluster: of the %d other voters %d answer, %d are needed; start"
+              ("leaving would stop the cluster: of the %d other voters, %d answer, but %d"
+                          + " are needed; start")
                       .formatted(others.size(), alive, others.size() / 2 + 1)
                   + " more servers first, or force this server to leave")
           .now();

@@ -361,7 +361,8 @@ public final class ServerCluster
             machine -> Consensus.open(directory, initialState, machine, transport, fatal));
     if (!opened.identity().equals(initialState.ifNew())) {
       throw new IOException(
-          "data directory %s: raft/forming names server %s of cluster %s, raft/identity names %s"
+          ("data directory %s: raft/forming names server %s of cluster %s, but"
+                  + " raft/identity names %s")
               .formatted(directory.path(), self, formed.cluster(), opened.identity()));
     }
     AutopilotLoop loop =
@@ -387,7 +388,7 @@ public final class ServerCluster
   public String replacedBy(UUID successor) {
     return ("cluster %s was rebuilt as %s from a surviving log (discovery operator recover), and"
             + " %s contains the state from before the rebuild; to have this server join, stop its"
-            + " agent, move the directory raft out of its data directory and start it")
+            + " agent, move the directory \"raft\" out of its data directory, and start the agent")
         .formatted(cluster, successor, directory.path());
   }
 

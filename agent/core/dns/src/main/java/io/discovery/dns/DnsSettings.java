@@ -50,9 +50,9 @@ public record DnsSettings(
   public DnsSettings {
     datacenter = FoldedNames.fold(datacenter);
     requireName("datacenter", datacenter, "letters, digits and hyphens");
-    requireName("domain", domain, "a name such as discovery.");
+    requireName("domain", domain, "a name such as \"discovery.\"");
     if (!altDomain.isEmpty()) {
-      requireName("alt_domain", altDomain, "a name such as consul., or leave it out");
+      requireName("alt_domain", altDomain, "a name such as \"consul.\", or omit alt_domain");
     }
     requireTtl("service_ttl", serviceTtls.defaultTtl());
     serviceTtls.byName().forEach((name, ttl) -> requireTtl("service_ttl." + name, ttl));

@@ -211,7 +211,10 @@ public final class TopicCache {
               ? byTopic.size() - unknown >= scope.maxTopics || bytes > scope.maxBytes
               : unknown >= scope.maxUnknown;
       if ((unused || tooMany) && !each.topic.equals(pinned)) {
-        remove(each, "too many names of this datacenter are in use", outcome);
+        remove(
+            each,
+            "the cache for this datacenter is full, because too many names are being looked up",
+            outcome);
         bytes -= each.bytes;
         unknown -= exists ? 0 : 1;
       }

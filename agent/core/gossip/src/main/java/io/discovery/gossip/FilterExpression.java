@@ -33,7 +33,8 @@ public final class FilterExpression {
   public static Pattern compile(String expression) {
     if (expression.length() > Limits.QUERY_BYTES) {
       throw refused(
-          "it is longer than the " + Limits.QUERY_BYTES + " bytes of a query", expression);
+          "it is longer than the " + Limits.QUERY_BYTES + " bytes that a query may have",
+          expression);
     }
     if (expandedLength(expression) > MAX_EXPANDED) {
       throw refused("it has too many repetitions", expression);

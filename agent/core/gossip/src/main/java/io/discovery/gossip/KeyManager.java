@@ -37,7 +37,7 @@ final class KeyManager {
               : refused("the key is not installed on this member: install it first");
       case KeyRequest.Remove remove ->
           keyring.keys().getFirst().equals(remove.key())
-              ? refused("the primary key cannot be removed: use another one first")
+              ? refused("the primary key cannot be removed: make another key the primary key first")
               : change(keyring.without(remove.key()));
     };
   }

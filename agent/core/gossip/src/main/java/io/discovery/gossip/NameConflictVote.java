@@ -59,7 +59,8 @@ final class NameConflictVote implements PendingQueries.Replies {
                   + self.endpoint()
                   + " has the same name as the member at address="
                   + other
-                  + ": most members know this agent; rename the other one"));
+                  + ": most members know this agent by that name; set a different node_name on the"
+                  + " other member"));
     }
   }
 }

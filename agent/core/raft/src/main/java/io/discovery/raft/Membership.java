@@ -41,7 +41,7 @@ final class Membership {
     String why =
         mayChange()
             ? refusal(change)
-            : "another change is in progress, or this leader is new" + RETRY;
+            : "another change is in progress, or the leader has only just been elected" + RETRY;
     if (why != null) {
       server.effects.outcomes.add(
           new Output.Resolved(

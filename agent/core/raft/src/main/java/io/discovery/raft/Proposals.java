@@ -43,7 +43,7 @@ final class Proposals {
     if (length > RaftCore.MAX_PAYLOAD_BYTES) {
       return new Outcome.Rejected(
           Outcome.Reason.TOO_LARGE,
-          "write refused: %d bytes in one entry, at most %d are allowed; split it"
+          "write refused: it has %d bytes, but at most %d are allowed; split it into smaller writes"
               .formatted(length, RaftCore.MAX_PAYLOAD_BYTES));
     }
     if (waiting.size() + inLog.size() >= MAX_COUNT || bytes + length > MAX_BYTES) {

@@ -9,8 +9,8 @@ public final class UnsupportedFeatureLevel extends IllegalStateException {
 
   UnsupportedFeatureLevel(int level, int supported) {
     super(
-        "the cluster is at feature level %d, this program supports levels up to %d; no entry of"
+        "the cluster is at feature level %d, but this program supports levels up to %d; no entry of"
                 .formatted(level, supported)
-            + " that level was applied; start a version that supports it on this server");
+            + " the higher level was applied; upgrade discovery on this server");
   }
 }

@@ -118,7 +118,7 @@ class MembersTest extends ServerOfThree {
   void aLeaderRefusesChangesBeforeItHasCommittedAnEntryOfItsTerm() {
     lead();
     step(new Input.Change(9, ADD_D));
-    assertTrue(refusal().contains("this leader is new"), refusal());
+    assertTrue(refusal().contains("the leader has only just been elected"), refusal());
     assertNull(configuration().find(D));
   }
 
@@ -286,7 +286,7 @@ class MembersTest extends ServerOfThree {
     String why =
         String.valueOf(
             assertThrows(UnsupportedFeatureLevel.class, () -> receive(commits)).getMessage());
-    assertTrue(why.contains("feature level 3, this program supports levels up to 0"), why);
+    assertTrue(why.contains("feature level 3, but this program supports levels up to 0"), why);
   }
 
   @Test

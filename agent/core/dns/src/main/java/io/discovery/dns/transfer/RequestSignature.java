@@ -39,10 +39,11 @@ record RequestSignature(TSIGRecord request, @Nullable TsigKey key, int error) {
     return switch (error) {
       case Rcode.NOERROR -> "";
       case Rcode.BADKEY ->
-          "the TSIG key is unknown; compare key_name and key_algorithm in"
+          "the TSIG key is unknown; compare the client's key with key_name and key_algorithm in"
               + " zone_transfer.secondaries";
       case Rcode.BADSIG ->
-          "the TSIG signature is wrong; compare key_secret in zone_transfer.secondaries";
+          "the TSIG signature is wrong; compare the client's secret with key_secret in"
+              + " zone_transfer.secondaries";
       case Rcode.BADTIME ->
           "the client's clock differs from that of this server; synchronize both clocks";
       default -> "the TSIG signature is truncated; use a key without truncation";

@@ -130,7 +130,7 @@ public final class TransferResponder {
           Rcode.REFUSED,
           "no entry of zone_transfer.secondaries matches this address "
               + (key == null ? "without a key" : "with the key " + key)
-              + "; add an entry, or let the client sign with the key of its entry");
+              + "; add an entry, or configure the client to sign with the key in its entry");
     }
     return request;
   }

@@ -116,7 +116,8 @@ final class NameConflicts {
             + otherId
             + " address="
             + other.endpoint()
-            + ": only the first one is a member; set another node_name on one of them"
+            + ": only the machine that joined first is a member; set another node_name on one of"
+            + " them"
             + (id.equals(otherId) ? ", and empty its data directory, which is a copy" : ""));
   }
 }

@@ -129,7 +129,7 @@ final class PushPull {
       }
       case StreamMessage.Refused refused -> "the other member refused: " + refused.why();
       case StreamMessage.StreamPing _, StreamMessage.Pong _, StreamMessage.OneWay _ ->
-          "the answer is not from a member of a pool";
+          "the peer did not answer like a gossip member";
     };
   }
 

@@ -25,7 +25,7 @@ final class Fields {
     this.bytes = bytes;
     MessagePackToken token = new MessagePackToken();
     if (!token.read(bytes, at, end) || token.kind != MessagePackToken.Kind.MAP) {
-      throw new MalformedMessage("a record is expected, but there is another value");
+      throw new MalformedMessage("a record was expected, but a value of another type was found");
     }
     if (token.value > MAX_FIELDS) {
       throw new MalformedMessage(

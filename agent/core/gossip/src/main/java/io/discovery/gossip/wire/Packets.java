@@ -54,7 +54,7 @@ public final class Packets {
       throws MalformedMessage {
     if (packet.length > 0 && (packet[0] & 0xff) == MessageType.LABEL) {
       throw new MalformedMessage(
-          "the packet has a label, so it is for another pool: this one uses no labels");
+          "the packet has a label, so it is for another gossip pool (this pool uses no labels)");
     }
     if (keyring.encrypts()) {
       return Compound.split(plain(decrypted(packet, keyring, verifyIncoming)));

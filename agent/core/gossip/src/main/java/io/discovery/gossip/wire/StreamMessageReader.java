@@ -80,7 +80,8 @@ public final class StreamMessageReader {
     switch (type) {
       case MessageType.LABEL ->
           throw new MalformedMessage(
-              "the message has a label, so it is for another pool: this one uses no labels");
+              "the message has a label, so it is for another gossip pool (this pool uses no"
+                  + " labels)");
       case MessageType.ENCRYPTED -> {
         if (!keyring.encrypts()) {
           throw new MalformedMessage(
@@ -94,7 +95,8 @@ public final class StreamMessageReader {
           MessageType.COMPRESSED,
           MessageType.ERROR -> {
         if (keyring.encrypts() && verifyIncoming) {
-          throw new MalformedMessage("the message is not encrypted, but this member requires it");
+          throw new MalformedMessage(
+              "the message is not encrypted, but this member requires encryption");
         }
       }
       default -> throw StreamMessageParser.unknown(type);

@@ -62,7 +62,7 @@ final class ValueScanner {
     // A value has at least one byte.
     if (at + expected > bound) {
       throw new MalformedMessage(
-          "the message announces more than the possible " + bound + " bytes");
+          "the message announces a size above the limit of " + bound + " bytes");
     }
   }
 }

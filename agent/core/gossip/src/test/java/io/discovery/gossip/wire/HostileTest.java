@@ -42,9 +42,9 @@ class HostileTest {
           06 83 'Join' c3 'Nodes' 00 'UserStateLen' d3ffffffffffffffff | the field UserStateLen is not between 0 and 20971520
           08 81 'UserMsgLen' ce7fffffff                        | the field UserMsgLen is not between 0 and 20971520
           08 81 'UserMsgLen' 00                                | the message of the Serf layer is empty
-          00 dfffffffff                                        | the message announces more than the possible 20971520 bytes
-          00 81 dbffffffff                                     | the message announces more than the possible 20971520 bytes
-          00 81 'Node' c6ffffffff                              | the message announces more than the possible 20971520 bytes
+          00 dfffffffff                                        | the message announces a size above the limit of 20971520 bytes
+          00 81 dbffffffff                                     | the message announces a size above the limit of 20971520 bytes
+          00 81 'Node' c6ffffffff                              | the message announces a size above the limit of 20971520 bytes
           09 82 'Algo' 01 'Buf' a0                             | the compression algorithm 1 is unknown
           09 82 'Algo' 00 'Buf' a0                             | the compressed message has no end code
           """)
@@ -63,7 +63,7 @@ class HostileTest {
       delimiter = '|',
       textBlock =
           """
-          07                                     | a record is expected, but there is another value
+          07                                     | a record was expected, but a value of another type was found
           07 00                                  | the packet contains no message
           07 02 0000 0000                        | the message is empty
           07 ff ffff                             | the packet is truncated

@@ -104,7 +104,7 @@ class PacketsTest {
     byte[] packet = HexFormat.of().parseHex("f4036c616e00");
 
     assertEquals(
-        "the packet has a label, so it is for another pool: this one uses no labels",
+        "the packet has a label, so it is for another gossip pool (this pool uses no labels)",
         refusal(packet, Keyring.NONE, false));
   }
 

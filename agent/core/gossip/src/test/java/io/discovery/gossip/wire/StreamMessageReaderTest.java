@@ -98,7 +98,7 @@ class StreamMessageReaderTest {
     byte[] first = {MessageType.PUSH_PULL};
 
     assertEquals(
-        "the message is not encrypted, but this member requires it",
+        "the message is not encrypted, but this member requires encryption",
         refusal(first, RecordedMessage.KEYRING, true));
     assertNull(
         new StreamMessageReader(RecordedMessage.KEYRING, false).read(ByteBuffer.wrap(first)));

@@ -57,8 +57,8 @@ final class BootstrapReport {
       promised(promise, accepted, clusters, parts);
     } else if (clusters.isEmpty() && settings.expect() == 0) {
       parts.add(
-          "this server has no bootstrap_expect, so it waits for a cluster to join; run discovery"
-              + " join ADDRESS, or set bootstrap_expect to form one");
+          "this server has no bootstrap_expect, so it waits for a cluster to join; run \"discovery"
+              + " join ADDRESS\", or set bootstrap_expect to form a new cluster");
     } else if (clusters.isEmpty()) {
       alone(now, parts);
     } else {
@@ -68,11 +68,12 @@ final class BootstrapReport {
     mismatched(now, parts);
     conflicts(now, parts);
     if (full != null) {
-      parts.add("no plan can be accepted: " + full);
+      parts.add("this server cannot accept a plan to form the cluster: " + full);
     }
     if (state.isFull() && promise == null) {
       parts.add(
-          "this server has refused the plans of %d servers and cannot store more refusals; stop its"
+          ("this server has refused the plans of %d servers to form a cluster, and"
+                      + " cannot store more refusals; stop its")
                   .formatted(BootstrapState.MAX_REFUSED)
               + " agent, remove raft/forming in its data directory, and start it again");
     }
@@ -112,7 +113,7 @@ final class BootstrapReport {
     } else {
       parts.add(
           polling.haveAllBeenTried()
-              ? "waiting for the server with the lowest id to propose a plan"
+              ? "waiting for the server with the lowest id to propose a plan to form the cluster"
               : "waiting until each address has been tried");
     }
     List<String> busy = new ArrayList<>();
@@ -122,7 +123,9 @@ final class BootstrapReport {
       }
     }
     if (!busy.isEmpty()) {
-      parts.add("other servers have accepted a plan without this one: " + String.join(", ", busy));
+      parts.add(
+          "other servers have accepted a plan to form a cluster without this server: "
+              + String.join(", ", busy));
     }
   }
 
@@ -132,7 +135,7 @@ final class BootstrapReport {
     parts.add(
         clusters.size() == 1
             ? "found cluster %s; waiting to join it".formatted(each.getFirst())
-            : "found %d clusters: %s; remove the servers of all but one of them from"
+            : "found %d clusters: %s; keep the servers of only one cluster in"
                     .formatted(clusters.size(), String.join(", ", each))
                 + " retry_join, and restart this agent");
   }
@@ -184,7 +187,7 @@ final class BootstrapReport {
           }
         });
     if (each.isEmpty()) {
-      return "no server: retry_join names no other one";
+      return "no server, because retry_join names no other server";
     }
     int more = outcomes.size() - MAX_SHOWN;
     return String.join(", ", each) + (more > 0 ? " and %d more".formatted(more) : "");
@@ -199,12 +202,12 @@ final class BootstrapReport {
       }
       if (!status.datacenter().equals(settings.datacenter())) {
         parts.add(
-            "%s is in datacenter %s, this server in %s: use the same datacenter, or remove"
+            "%s is in datacenter %s, but this server is in %s: use the same datacenter, or remove"
                     .formatted(status.address(), status.datacenter(), settings.datacenter())
                 + " that server from retry_join");
       } else if (status.expect() != settings.expect() && settings.expect() > 0) {
         parts.add(
-            "%s has bootstrap_expect %d, this server %d: use the same value"
+            "%s has bootstrap_expect %d, but this server has %d: use the same value"
                 .formatted(status.address(), status.expect(), settings.expect()));
       } else if (status.address().equals(settings.address())) {
         parts.add(

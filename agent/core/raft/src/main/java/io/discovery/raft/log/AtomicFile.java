@@ -83,7 +83,7 @@ final class AtomicFile {
           name,
           FileHeader.BYTES,
           "the file has " + b.remaining() + " bytes, not " + expected,
-          "It was cut or extended after it had been written.",
+          "It was truncated or extended after it had been written.",
           LogCorruption.RESTORE);
     }
     byte[] content = new byte[length];

@@ -96,7 +96,8 @@ public final class BootstrapFile {
     throw new LogCorruption(
         FileNames.FORMING,
         FileHeader.BYTES,
-        "it belongs to server %s of cluster %s, but the log in the same directory to server %s of cluster %s"
+        ("it belongs to server %s of cluster %s, but the log in the same directory"
+                + " belongs to server %s of cluster %s")
             .formatted(state.self(), state.cluster(), identity.server(), identity.cluster()),
         "One of the two is from another server, or from an older backup.",
         LogCorruption.RESTORE);

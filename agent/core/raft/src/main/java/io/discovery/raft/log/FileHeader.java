@@ -31,7 +31,7 @@ record FileHeader(int magic, UUID cluster, long first, long second, int flags) {
   private static final int VERSION = 2;
   private static final String OLDER =
       "Start that version, or move this data directory away and start with an empty one: services"
-          + " and checks register themselves again, keys and values must be written again.";
+          + " and checks register themselves again, but keys and values must be written again.";
   private static final int CRC_AT = BYTES - Integer.BYTES;
 
   FileHeader(int magic, UUID cluster, long first, long second) {
@@ -70,7 +70,7 @@ record FileHeader(int magic, UUID cluster, long first, long second, int flags) {
       throw new LogCorruption(
           name,
           Integer.BYTES,
-          "format version " + version + ", this program supports " + VERSION,
+          "the file has format version " + version + ", but this program supports " + VERSION,
           "The file was written by another version of the program.",
           version > VERSION ? "Start that version, or a newer one." : OLDER);
     }
@@ -88,7 +88,10 @@ record FileHeader(int magic, UUID cluster, long first, long second, int flags) {
       throw new LogCorruption(
           name,
           2 * Integer.BYTES,
-          "the file belongs to cluster " + header.cluster + ", this server to cluster " + cluster,
+          "the file belongs to cluster "
+              + header.cluster
+              + ", but this server belongs to cluster "
+              + cluster,
           "A file of another server was copied here.",
           LogCorruption.RESTORE);
     }

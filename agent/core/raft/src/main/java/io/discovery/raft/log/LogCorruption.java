@@ -15,7 +15,7 @@ public final class LogCorruption extends IOException {
   static final String RESTORE =
       "Check the disk (its kernel messages, SMART). Then restore this data directory from a backup,"
           + " or move it away and start with an empty one: services and checks register themselves"
-          + " again, keys and values must be restored.";
+          + " again, but keys and values must be restored.";
 
   /**
    * @param file name in the log's directory

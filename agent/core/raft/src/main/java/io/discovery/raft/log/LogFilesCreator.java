@@ -44,7 +44,7 @@ final class LogFilesCreator {
           FileNames.IDENTITY,
           0,
           "the file is missing, but a log exists",
-          "Without it the server and the cluster of this log are unknown.",
+          "Without this file, it is unknown which server and cluster the log belongs to.",
           LogCorruption.RESTORE);
     }
   }

@@ -74,7 +74,7 @@ final class LogRecovery {
   }
 
   private DurableMark openMark() throws IOException {
-    mustExist(FileNames.MARK, "Without it a log that ends too early is not detected.");
+    mustExist(FileNames.MARK, "Without it the server cannot detect a truncated log.");
     return DurableMark.open(disk, identity.cluster());
   }
 
@@ -195,7 +195,7 @@ final class LogRecovery {
       throw new LogCorruption(
           tail.name(),
           tail.end(),
-          "the log ends with index %d, but %d was durable"
+          "the log ends with index %d, but entries up to index %d had been synced to disk"
               .formatted(tail.lastIndex(), Math.max(mark.index(), base)),
           "Acknowledged entries have been lost after they had been written.",
           LogCorruption.RESTORE);
@@ -222,7 +222,8 @@ final class LogRecovery {
     }
     for (String name : damagedSnapshots) {
       notices.add(
-          "damaged snapshot removed file=raft/%s; nothing is lost, the log before it was complete;"
+          ("damaged snapshot removed file=raft/%s; nothing is lost, because the log"
+                      + " still has the entries that the snapshot covered;")
                   .formatted(name)
               + " check the disk (its kernel messages, SMART)");
       disk.delete(name);
@@ -234,7 +235,7 @@ final class LogRecovery {
       notices.add(
           "torn tail cut "
               + where(tail)
-              + "; these entries were being written when the process stopped, none was"
+              + "; these entries were being written when the process stopped, and none was"
               + " acknowledged; nothing to do");
     } else if (tail.torn()) {
       // The hard state is written before the tail is cut: without the tail, a restart could not
@@ -245,10 +246,9 @@ final class LogRecovery {
       notices.add(
           "torn tail cut "
               + where(tail)
-              + "; these entries were being written when the machine stopped; a single server has"
-              + " lost nothing, a member of a larger cluster votes again once it has caught up with"
-              + " a leader;"
-              + " nothing to do");
+              + "; these entries were being written when the machine stopped; if this is the only"
+              + " server, it has lost nothing; otherwise it votes again once it has caught up with"
+              + " a leader; nothing to do");
     }
     tail.makeDurable();
   }

@@ -137,7 +137,10 @@ final class LogScan {
   private SegmentReader open(Disk.Handle file, String name) throws IOException {
     FileHeader header = FileHeader.read(file, name, FileHeader.SEGMENT, cluster);
     if (header.first() != FileNames.firstIndex(name)) {
-      throw damage(name, 0, "the header contains the first index " + header.first());
+      throw damage(
+          name,
+          0,
+          "the file name does not match the header, whose first index is " + header.first());
     }
     if (lastIndex < 0) {
       lastIndex = header.first() - 1;
@@ -148,7 +151,7 @@ final class LogScan {
       throw damage(
           name,
           0,
-          "the header contains the preceding term %d, but that is %d"
+          "the header says that the preceding entry has term %d, but that entry has term %d"
               .formatted(header.second(), lastTerm));
     }
     lastWriteAt = FileHeader.BYTES;
@@ -192,7 +195,8 @@ final class LogScan {
       throw damage(
           name,
           position,
-          "entry %d has term %d, but term %d in the snapshot".formatted(base, lastTerm, baseTerm));
+          "entry %d has term %d in the log, but term %d in the snapshot"
+              .formatted(base, lastTerm, baseTerm));
     }
   }
 

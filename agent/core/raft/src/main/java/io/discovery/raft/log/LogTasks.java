@@ -137,7 +137,7 @@ public final class LogTasks {
         answers.accept(new Input.Persisted(last.term(), last.index()));
       } catch (StorageFull e) {
         refused = true;
-        refusedWhy = e.getMessage() + "; writes resume automatically then";
+        refusedWhy = e.getMessage() + "; writes resume automatically once there is space";
         answers.accept(new Input.NotPersisted(last.term(), refusedWhy));
       }
     }
@@ -212,7 +212,7 @@ public final class LogTasks {
     problems.accept(
         "snapshot failed index="
             + source.wanted().index()
-            + "; writes continue, and it is tried again later; check the disk",
+            + "; writes continue, and the snapshot is tried again later; check the disk",
         why);
     answers.accept(new Input.SnapshotFailed());
   }

@@ -75,7 +75,7 @@ final class SegmentReader {
           throw new LogCorruption(
               name,
               position,
-              "a valid record of unknown type " + type,
+              "an intact record has the unknown type " + type,
               "It was written by a newer version of the program.",
               "Start that version.");
     };

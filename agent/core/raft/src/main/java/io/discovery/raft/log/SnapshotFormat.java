@@ -71,7 +71,7 @@ final class SnapshotFormat {
         name,
         position,
         what,
-        "The snapshot was changed or cut after it had been written.",
+        "The snapshot was changed or truncated after it had been written.",
         LogCorruption.RESTORE);
   }
 

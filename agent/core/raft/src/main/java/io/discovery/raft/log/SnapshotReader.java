@@ -31,7 +31,10 @@ final class SnapshotReader extends InputStream {
       throw new LogCorruption(
           name,
           0,
-          "the header is of index " + header.first() + " and term " + header.second(),
+          "the file name does not match the header, which has index "
+              + header.first()
+              + " and term "
+              + header.second(),
           "The file was renamed.",
           "Restore its old name.");
     }

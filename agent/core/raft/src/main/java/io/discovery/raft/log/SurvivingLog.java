@@ -99,8 +99,8 @@ public final class SurvivingLog {
       if (state.tailCut()) {
         whole = false;
         findings.add(
-            "the end of the log was cut at an earlier start, and no leader has replicated it"
-                + " since");
+            "the end of the log was cut at an earlier start, and this server has not caught up with"
+                + " a leader since");
       }
       return state;
     } catch (LogCorruption damage) {
@@ -150,7 +150,8 @@ public final class SurvivingLog {
     if (end < durable) {
       whole = false;
       findings.add(
-          "the log can be read up to entry %d, but had at least %d".formatted(end, durable));
+          "the log can be read up to entry %d, but it once reached at least entry %d"
+              .formatted(end, durable));
     }
   }
 

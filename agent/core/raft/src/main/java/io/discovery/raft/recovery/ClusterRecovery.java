@@ -42,7 +42,8 @@ public record ClusterRecovery(
     for (SurvivingServer each : found) {
       if (!each.cluster().equals(best.cluster())) {
         throw new IllegalArgumentException(
-            "%s belongs to cluster %s, %s to cluster %s; only servers of one cluster can be compared"
+            ("%s belongs to cluster %s, but %s belongs to cluster %s; only servers of"
+                    + " one cluster can be compared")
                 .formatted(best.place(), best.cluster(), each.place(), each.cluster()));
       }
       best = each.isBetterThan(best) ? each : best;

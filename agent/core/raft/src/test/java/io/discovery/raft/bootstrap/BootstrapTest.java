@@ -222,7 +222,10 @@ class BootstrapTest {
     assertNotNull(server.step(0, new Input.Queried(peerStatus)).persist());
     Output output = server.step(1, new Input.NotPersisted("disk full"));
     assertNull(output.persist());
-    assertTrue(server.statusText().contains("no plan can be accepted: disk full"));
+    assertTrue(
+        server
+            .statusText()
+            .contains("this server cannot accept a plan to form the cluster: disk full"));
     assertEquals(SECOND + 1, output.wakeAt());
     assertNotNull(server.step(output.wakeAt(), new Input.TimePassed()).persist());
   }
