@@ -64,7 +64,7 @@ final class DockerRunner {
     probe.onTimeout(
         () -> {
           String output = tail.text();
-          String why = "No result in time from container " + container;
+          String why = "Timed out waiting for a result from container " + container;
           return redacted(
               CheckResult.critical(output.isEmpty() ? why : why + "\n\n" + output), docker);
         });

@@ -64,8 +64,8 @@ final class PuppetVerdict {
                   + SUMMARY
                   + ": "
                   + unusable.why()
-                  + "; run puppet agent -t to write it again, and see systemctl status"
-                  + " discovery-puppet.service");
+                  + "; run \"puppet agent -t\" to write the file again, and see \"systemctl status"
+                  + " discovery-puppet.service\"");
     };
   }
 
@@ -77,7 +77,8 @@ final class PuppetVerdict {
         + state.directory()
         + "/"
         + SUMMARY
-        + "; run puppet agent -t, see systemctl status discovery-puppet.path, or set state_dir";
+        + "; run \"puppet agent -t\", see \"systemctl status discovery-puppet.path\", or set"
+        + " state_dir";
   }
 
   private static CheckResult evaluate(RunSummary run, State state, Duration maxAge, long now) {
@@ -96,8 +97,8 @@ final class PuppetVerdict {
       }
       String remedy =
           failures.isEmpty()
-              ? "; see systemctl status puppet, or run puppet agent -t"
-              : "; see the log of that run, or run puppet agent -t";
+              ? "; see \"systemctl status puppet\", or run \"puppet agent -t\""
+              : "; see the log of that run, or run \"puppet agent -t\"";
       return critical(
           state, text + (state.inProgress() && stale ? "; a run is in progress" : "") + remedy);
     }
@@ -133,7 +134,7 @@ final class PuppetVerdict {
       failures.add("it was aborted before the end of the catalog");
     }
     if (report.failed() && failures.isEmpty()) {
-      failures.add("its report has the status failed");
+      failures.add("its report has the status \"failed\"");
     }
     if (report.postrunFailed()) {
       failures.add("postrun_command failed");
@@ -150,15 +151,15 @@ final class PuppetVerdict {
         when + ": " + plural(run.resources(), "resource") + ", " + run.changed() + " changed";
     RunSummary.Report report = run.report();
     if (report != null && report.held()) {
-      text += ", guarded changes held until this machine's turn (see discovery rolling status)";
+      text += ", guarded changes held until this machine's turn (see \"discovery rolling status\")";
     } else if (run.noopEvents() > 0) {
       text += ", " + plural(run.noopEvents(), "change") + " held back by noop";
     }
     if (report == null) {
-      return text + "; no report, so the catalog may be a cached one";
+      return text + "; there is no report, so Puppet may have used a cached catalog";
     }
     return report.cachedCatalogStatus().equals("explicitly_requested")
-        ? text + "; cached catalog, as use_cached_catalog requests"
+        ? text + "; the cached catalog was used, because use_cached_catalog is set"
         : text;
   }
 
@@ -169,7 +170,7 @@ final class PuppetVerdict {
   private static String disabled(String why) {
     return "the Puppet agent is disabled"
         + (why.isEmpty() ? "" : " (" + why + ")")
-        + "; enable it with puppet agent --enable";
+        + "; enable it with \"puppet agent --enable\"";
   }
 
   private static CheckResult critical(State state, String text) {

@@ -107,7 +107,7 @@ record RunSummary(
       expect(Event.ID.StreamEnd, "it contains more than one document");
       Long lastRun = number("time.last_run");
       if (lastRun == null) {
-        throw new Malformed("it has no time of the run (time.last_run)");
+        throw new Malformed("it lacks the time of the run (time.last_run)");
       }
       boolean complete = sections.contains("resources") && sections.contains("events");
       return new RunSummary(

@@ -60,13 +60,13 @@ class PuppetVerdictTest {
         "agent-ok      | PASSING  | : 7 resources, 0 changed",
         "noop          | PASSING  | : 8 resources, 0 changed, 1 change held back by noop",
         "failed        | CRITICAL | ' failed: 2 of 10 resources failed; see the log of that run, or"
-            + " run puppet agent -t'",
+            + " run \"puppet agent -t\"'",
         "restart       | CRITICAL | ' failed: 1 of 9 resources failed, 1 failed to restart; see the"
-            + " log of that run, or run puppet agent -t'",
+            + " log of that run, or run \"puppet agent -t\"'",
         "prerun        | CRITICAL | ' failed: no catalog was applied; see the log of that run, or"
-            + " run puppet agent -t'",
+            + " run \"puppet agent -t\"'",
         "agent-compile | CRITICAL | ' failed: no catalog was applied; see the log of that run, or"
-            + " run puppet agent -t'",
+            + " run \"puppet agent -t\"'",
       })
   void theSummariesOfAllVersionsAreEvaluatedAlike(String run, CheckStatus status, String rest)
       throws Exception {
@@ -81,8 +81,8 @@ class PuppetVerdictTest {
       delimiter = '|',
       value = {
         "3600  | PASSING  | : 9 resources, 2 changed",
-        "3601  | CRITICAL | ' is older than max_age 1h0m0s; see systemctl status puppet, or run"
-            + " puppet agent -t'",
+        "3601  | CRITICAL | ' is older than max_age 1h0m0s; see \"systemctl status puppet\", or run"
+            + " \"puppet agent -t\"'",
         "-300  | PASSING  | : 9 resources, 2 changed",
         "-301  | WARNING  | ' is in the future, so its age is unknown; correct this host''s clock'",
       })
@@ -99,14 +99,14 @@ class PuppetVerdictTest {
           agent-ok      | cached_catalog_status: on_failure            | CRITICAL | failed: the server was unreachable or sent no catalog, so the cached one was used; see
           noop          | cached_catalog_status: on_failure            | CRITICAL | so the cached one was used; see
           failed        | cached_catalog_status: on_failure            | CRITICAL | so the cached one was used, 2 of 10 resources failed; see
-          agent-ok      | cached_catalog_status: explicitly_requested  | PASSING  | 0 changed; cached catalog, as use_cached_catalog requests
+          agent-ok      | cached_catalog_status: explicitly_requested  | PASSING  | 0 changed; the cached catalog was used, because use_cached_catalog is set
           agent-ok      | status: failed, transaction_completed: false | CRITICAL | failed: it was aborted before the end of the catalog; see
           agent-compile | status: failed, transaction_completed: false | CRITICAL | failed: no catalog was applied; see
-          agent-ok      | status: failed, transaction_completed: true  | CRITICAL | failed: its report has the status failed; see
+          agent-ok      | status: failed, transaction_completed: true  | CRITICAL | failed: its report has the status \"failed\"; see
           failed        | status: failed, transaction_completed: true  | CRITICAL | failed: 2 of 10 resources failed; see
           agent-ok      | status: unchanged, turn: postponed           | PASSING  | guarded changes held until this machine's turn
           agent-ok      | status: unchanged, postrun_command: failed   | CRITICAL | failed: postrun_command failed; see
-          agent-ok      |                                              | PASSING  | 0 changed; no report, so the catalog may be a cached one
+          agent-ok      |                                              | PASSING  | 0 changed; there is no report, so Puppet may have used a cached catalog
           """)
   void theReportShowsFailuresThatTheSummaryDoesNot(
       String run, @Nullable String report, CheckStatus status, String part) throws Exception {
@@ -124,7 +124,7 @@ class PuppetVerdictTest {
     assertEquals(
         WHEN
             + " is older than max_age 1h0m0s and failed: 2 of 10 resources failed; see the log of"
-            + " that run, or run puppet agent -t",
+            + " that run, or run \"puppet agent -t\"",
         evaluate("7.23-failed", 4000).output());
   }
 
@@ -134,16 +134,16 @@ class PuppetVerdictTest {
     assertEquals(
         new CheckResult(
             CheckStatus.WARNING,
-            "the Puppet agent is disabled (RAID repair); enable it with puppet agent --enable; "
+            "the Puppet agent is disabled (RAID repair); enable it with \"puppet agent --enable\"; "
                 + WHEN
                 + ": 9 resources, 2 changed"),
         PuppetVerdict.evaluate(disabled, HOUR, RUN + 60));
     assertEquals(
         CheckResult.critical(
             WHEN
-                + " is older than max_age 1h0m0s; see systemctl status puppet, or run puppet agent"
-                + " -t; the Puppet agent is disabled (RAID repair); enable it with puppet agent"
-                + " --enable"),
+                + " is older than max_age 1h0m0s; see \"systemctl status puppet\", or run \"puppet"
+                + " agent -t\"; the Puppet agent is disabled (RAID repair); enable it with \"puppet"
+                + " agent --enable\""),
         PuppetVerdict.evaluate(disabled, HOUR, RUN + 4000));
     assertEquals(
         CheckStatus.CRITICAL,
@@ -168,13 +168,14 @@ class PuppetVerdictTest {
     PuppetVerdict.Found none = new PuppetVerdict.Found.Missing();
     assertEquals(
         CheckResult.critical(
-            "no Puppet run has been seen: there is no /d/last_run_summary.yaml; run puppet agent"
-                + " -t, see systemctl status discovery-puppet.path, or set state_dir"),
+            "no Puppet run has been seen: there is no /d/last_run_summary.yaml; run \"puppet agent"
+                + " -t\", see \"systemctl status discovery-puppet.path\", or set state_dir"),
         PuppetVerdict.evaluate(new PuppetVerdict.State("/d", none, null, false), HOUR, RUN));
     assertEquals(
         CheckResult.critical(
-            "the first Puppet run is in progress: there is no /d/last_run_summary.yaml; run puppet"
-                + " agent -t, see systemctl status discovery-puppet.path, or set state_dir"),
+            "the first Puppet run is in progress: there is no /d/last_run_summary.yaml; run"
+                + " \"puppet agent -t\", see \"systemctl status discovery-puppet.path\", or set"
+                + " state_dir"),
         PuppetVerdict.evaluate(new PuppetVerdict.State("/d", none, null, true), HOUR, RUN));
   }
 
@@ -183,8 +184,8 @@ class PuppetVerdictTest {
     assertEquals(
         CheckResult.critical(
             "the result of the last Puppet run is unknown: /d/last_run_summary.yaml: it is empty;"
-                + " run puppet agent -t to write it again, and see systemctl status"
-                + " discovery-puppet.service"),
+                + " run \"puppet agent -t\" to write the file again, and see \"systemctl status"
+                + " discovery-puppet.service\""),
         PuppetVerdict.evaluate(
             new PuppetVerdict.State(
                 "/d", new PuppetVerdict.Found.Unusable("it is empty"), null, false),
@@ -200,7 +201,7 @@ class PuppetVerdictTest {
         "``                               | it is empty",
         "`---\n`                          | it has no sections",
         "`- a\n- b\n`                     | it has no sections",
-        "`time:\n  total: 1\n`            | it has no time of the run (time.last_run)",
+        "`time:\n  total: 1\n`            | it lacks the time of the run (time.last_run)",
         "`time:\n  last_run: soon\n`      | time.last_run is not a whole number",
         "`time:\n  last_run: 1.5e3\n`     | time.last_run is not a whole number",
         "`time: {last_run: 1}\ntime: {}\n`| a section occurs twice",

@@ -124,7 +124,7 @@ class ScriptChecksTest {
         new ProcessResult.NotStarted(
             "fork/exec "
                 + wrong
-                + ": no such file or directory; check the interpreter in its first line"),
+                + ": no such file or directory; check the interpreter in the script's first line"),
         start(LONG, wrong.toString()).get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
   }
 

@@ -43,7 +43,9 @@ final class HistoryFile {
       history.read(in, System.currentTimeMillis());
       Files.delete(file);
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.INFO, "history of checks not read, it starts empty: " + e);
+      LOG.log(
+          System.Logger.Level.INFO,
+          "history of checks not read, so the agent starts with an empty history: " + e);
     }
   }
 

@@ -106,7 +106,8 @@ public final class RegistrationStore {
   private static String skipped(IOException why) {
     return "stored registration skipped why="
         + FileFailure.why(why)
-        + "; correct the line and restart, or remove it and register again";
+        + "; correct the line and restart the agent, or remove the line and repeat the"
+        + " registration";
   }
 
   /** The current lines by their subject; lines of an unknown format are included. */

@@ -72,8 +72,8 @@ final class StoreWriter {
       waiting.remove(one);
       one.stored.completeExceptionally(
           new LocalAgent.NotPersisted(
-              "in force, but not stored, so a restart loses it: the disk does not respond;"
-                  + " repair the disk and repeat the request",
+              "the change is in force, but not stored, so a restart loses it: the disk does not"
+                  + " respond; repair the disk and repeat the request",
               new IOException(e)));
     }
     return one.stored;
@@ -96,10 +96,10 @@ final class StoreWriter {
       }
       String remedy = e instanceof StorageFull ? "" : "; repair " + store.dataDirectory();
       String message =
-          "in force, but not stored yet, so a restart would lose it: "
+          "the change is in force, but not stored yet, so a restart would lose it: "
               + FileFailure.why(e)
               + remedy
-              + ", then the next registration stores this one, too";
+              + "; after that, the next registration also stores this change";
       all.forEach(
           each -> each.stored.completeExceptionally(new LocalAgent.NotPersisted(message, e)));
     }

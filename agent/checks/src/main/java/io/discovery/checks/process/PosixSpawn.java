@@ -113,7 +113,7 @@ final class PosixSpawn {
 
   private static String reason(int error) {
     return switch (error) {
-      case ENOENT -> "no such file or directory; check the interpreter in its first line";
+      case ENOENT -> "no such file or directory; check the interpreter in the script's first line";
       case EACCES -> "permission denied";
       default -> "errno " + error;
     };

@@ -230,7 +230,7 @@ final class Announcements {
   }
 
   private static final String IN_PROGRESS =
-      "waiting for the end of the Puppet run, which is in progress; 5m at most";
+      "waiting for the end of the Puppet run, which is in progress; the wait lasts 5m at most";
 
   private String noRun() {
     return "waiting for the end of a Puppet run; no run is in progress, so the wait ends after "

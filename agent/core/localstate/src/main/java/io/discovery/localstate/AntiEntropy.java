@@ -229,7 +229,12 @@ final class AntiEntropy {
       separate.addAll(flight.subjects());
       return;
     }
-    step.warn("catalog refused subject=" + flight.subjects() + " why=" + why + "; retried in 30s");
+    step.warn(
+        "catalog refused subject="
+            + flight.subjects()
+            + " why="
+            + why
+            + "; the agent retries in 30s");
     for (SyncItem subject : flight.subjects()) {
       if (subject instanceof SyncItem.OfCheck
           && flight.subjects().size() > 1

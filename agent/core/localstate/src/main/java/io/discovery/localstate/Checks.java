@@ -196,9 +196,8 @@ final class Checks {
       step.warn(
           "check started"
               + what
-              + "; "
-              + ShellWords.of("discovery", "history", check.id())
-              + " shows it");
+              + "; to see its results, run: "
+              + ShellWords.of("discovery", "history", check.id()));
     } else {
       flapping = flapping.minus(check.id());
       step.notice("check stopped" + what);
@@ -262,7 +261,7 @@ final class Checks {
   /** Handles a run without a result long after its timeout. */
   private void overdue(long run, StepContext step) {
     step.stop(run);
-    String why = "No result, although the timeout of the check has passed";
+    String why = "The check returned no result, although its timeout has passed";
     step.warn("check run lost run=" + run + "; it is cancelled and counts as critical");
     finished(run, CheckStatus.CRITICAL, why, step);
   }

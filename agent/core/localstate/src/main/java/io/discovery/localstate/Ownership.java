@@ -302,7 +302,8 @@ final class Ownership {
         + id
         + " file="
         + path
-        + "; it returns after a reload, a restart or a change of the file; remove it there as well";
+        + "; it returns after a reload, a restart or a change of the file, unless you also remove"
+        + " it from the file";
   }
 
   /**

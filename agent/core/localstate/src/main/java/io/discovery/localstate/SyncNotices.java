@@ -175,8 +175,8 @@ final class SyncNotices {
         };
     step.notice(
         named(subject, " registered", name)
-            + " source=catalog; this agent does not declare it and deregisters it with its next"
-            + " full comparison; to keep it, register it with the agent, or under a node"
+            + " source=catalog; this agent does not declare it, and will deregister it at the next"
+            + " full sync with the catalog; to keep it, register it with the agent, or under a node"
             + " without an agent");
   }
 

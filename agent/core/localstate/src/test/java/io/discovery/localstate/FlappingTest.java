@@ -81,8 +81,8 @@ class FlappingTest {
     then(CRITICAL, PASSING);
     assertEquals(
         List.of(
-            "check started flapping id=port service=web change=36%; discovery history port shows"
-                + " it"),
+            "check started flapping id=port service=web change=36%; to see its results, run:"
+                + " discovery history port"),
         logged());
     assertEquals(Set.of("port"), machine.view.flapping());
     assertTrue(

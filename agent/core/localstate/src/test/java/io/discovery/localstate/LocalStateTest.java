@@ -340,7 +340,10 @@ class LocalStateTest {
     m.take(new Input.Finished(first, CheckStatus.PASSING, "late"));
     m.commit();
     assertEquals(CheckStatus.CRITICAL, m.status("lost"));
-    assertTrue(Objects.requireNonNull(m.inCatalog("lost")).output().startsWith("No result"));
+    assertTrue(
+        Objects.requireNonNull(m.inCatalog("lost"))
+            .output()
+            .startsWith("The check returned no result"));
   }
 
   @Test

@@ -110,7 +110,8 @@ public final class PuppetRuns {
             Level.WARNING,
             "puppet run lock not read reason=\""
                 + e
-                + "\"; let the agent's user read it, or services are announced during runs");
+                + "\"; let the agent's user read the lock file; otherwise new services are"
+                + " announced before a Puppet run has ended");
       }
       return 0;
     }

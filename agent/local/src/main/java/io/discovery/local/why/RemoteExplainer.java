@@ -92,7 +92,8 @@ final class RemoteExplainer {
               ExplanationStep.Link.REGISTRATION,
               ExplanationStep.Finding.STOPS,
               "datacenter " + reach.name() + " has no such instance, or hides it from DNS",
-              "run discovery why on the machine in that datacenter that should run the service"));
+              "in that datacenter, run \"discovery why\" on the machine that should have the"
+                  + " service"));
     }
     return new Explanation(request, steps, chains);
   }
@@ -102,6 +103,7 @@ final class RemoteExplainer {
         ExplanationStep.Link.CLUSTER,
         finding,
         text,
-        "check the network to that datacenter and its servers; run discovery operator datacenters");
+        "check the network to that datacenter and its servers; run: discovery operator"
+            + " datacenters");
   }
 }

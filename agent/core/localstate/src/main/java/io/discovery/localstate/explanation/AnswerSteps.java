@@ -52,7 +52,7 @@ final class AnswerSteps {
     return Optional.of(
         Link.ACCESS.note(
             token(dns) + " may hide instances from this agent",
-            "a server knows all instances; run on a server: "
+            "to see all instances, run on a server: "
                 + ShellWords.of("discovery", "why", question.service())));
   }
 
@@ -99,8 +99,8 @@ final class AnswerSteps {
                   + "\": the name of a service must be one label of at most "
                   + MAX_LABEL
                   + " bytes, without a dot",
-              "rename the service, or select it with a prepared query; the HTTP API returns it as"
-                  + " it is"));
+              "rename the service, or select it with a prepared query; the HTTP API accepts the"
+                  + " current name"));
     }
     return steps;
   }
@@ -154,7 +154,7 @@ final class AnswerSteps {
   }
 
   private static String token(DnsRules dns) {
-    return dns.ofQuery() ? "the token of the query" : "the token of DNS";
+    return dns.ofQuery() ? "the token of the query" : "the DNS token";
   }
 
   private static ExplanationStep denied(DnsRules dns, String resource, String name) {
@@ -165,8 +165,8 @@ final class AnswerSteps {
             + ":read"
             + (dns.ofQuery()
                 ? "; if the token was deleted or has expired, give the query another token"
-                : "; that token is acl.tokens.dns of this agent, else acl.tokens.default, else the"
-                    + " anonymous token"));
+                : "; DNS uses this agent's acl.tokens.dns or, if that is not set,"
+                      + " acl.tokens.default; if neither is set, it uses the anonymous token"));
   }
 
   private Optional<ExplanationStep> address(Instance instance) {
@@ -181,8 +181,8 @@ final class AnswerSteps {
     if (alias == null || !HOST_NAME.matcher(alias).matches()) {
       String text = address + "is neither an IP address nor a host name, so ";
       String remedy =
-          "write only the IP address or host name, without scheme, port, path or blanks; the port"
-              + " has a key of its own";
+          "write only the IP address or host name, without scheme, port, path or blanks; put the"
+              + " port in the key \"port\"";
       return Optional.of(
           target.ipv6()
               ? Link.ADDRESS.note(text + "clients can use only its tagged IPv6 address", remedy)
@@ -197,8 +197,8 @@ final class AnswerSteps {
       return Optional.of(
           Link.ADDRESS.note(
               address
-                  + "is a name, and other instances have IPv4 addresses, so it is omitted"
-                  + " from answers to A queries",
+                  + "is a host name, and other instances have IPv4 addresses, so this instance is"
+                  + " omitted from answers to A queries",
               "register its IP address, or ask for SRV records"));
     }
     return target.followed()
@@ -208,6 +208,7 @@ final class AnswerSteps {
                 address
                     + "is outside the domain, so DNS returns only an alias (CNAME), which the"
                     + " client's resolver must follow",
-                "if programs cannot resolve the name, set recursors or register the IP address"));
+                "if programs cannot resolve the name, set \"recursors\" or register the IP"
+                    + " address"));
   }
 }

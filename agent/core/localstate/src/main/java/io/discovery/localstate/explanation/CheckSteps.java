@@ -94,8 +94,9 @@ final class CheckSteps {
     }
     String text = "the agent on " + node + " cannot be reached by the other agents";
     String remedy =
-        "check that the machine and its agent are running: systemctl status discovery; if the agent"
-            + " runs: discovery doctor on that node; if the node was removed permanently: "
+        "check that the machine and its agent are running (\"systemctl status discovery\"); if they"
+            + " are, run \"discovery doctor\" on that node; if the node was removed permanently,"
+            + " run: "
             + ShellWords.of("discovery", "force-leave", "-prune", node);
     return protectedNow ? Link.NODE.note(text, remedy) : Link.NODE.stops(text, remedy);
   }
@@ -114,7 +115,8 @@ final class CheckSteps {
     String text = "it is at " + check.output() + reason(check);
     String remedy =
         check.output().startsWith("drained by " + Turn.DRAIN_AUTHOR + " until")
-            ? "wait for the end of this machine's turn; discovery rolling status shows the progress"
+            ? "wait for the end of this machine's turn; \"discovery rolling status\" shows the"
+                  + " progress"
             : ShellWords.of("discovery", "drain", "-disable", "-service", check.serviceId()) + on();
     return service.weights().passing() == 0
         ? Link.INTERVENTION.stops(text.replaceFirst("at drained", "drained"), remedy)
@@ -234,7 +236,7 @@ final class CheckSteps {
   }
 
   private String report(Check check) {
-    return "find out why the service no longer reports its status: it must do so on "
+    return "find out why the service no longer reports its status; it must report to the agent on "
         + node
         + " with PUT /v1/agent/check/pass/"
         + check.id();

@@ -101,7 +101,7 @@ final class DefinitionLocations {
                   + ", although "
                   + file.path()
                   + " declares it",
-              "to restore the service, run discovery reload; to remove it permanently,"
+              "to restore the service, run \"discovery reload\"; to remove it permanently,"
                   + " remove the file");
       case Owner.File file ->
           Link.DEFINITION.stops(

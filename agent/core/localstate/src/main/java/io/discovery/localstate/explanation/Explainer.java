@@ -75,7 +75,7 @@ public final class Explainer {
     } else if (!catalog.leader()) {
       steps.add(
           Link.CLUSTER.note(
-              "the cluster has no leader: it returns the last known data and accepts no changes",
+              "the cluster has no leader, so it returns the last known data and accepts no changes",
               "check which servers are running, and start the others: discovery members"));
     }
   }
@@ -190,7 +190,7 @@ public final class Explainer {
               "",
               Link.DEFINITION.stops(
                   "nothing on " + node + " declares a service \"" + question.service() + '"',
-                  "write a definition file, and check it with discovery validate; "
+                  "write a definition file, and check it with \"discovery validate\"; "
                       + refusedFiles())));
       return;
     }
@@ -218,12 +218,14 @@ public final class Explainer {
         Link.QUESTION.stops(
             "there is no node \"" + node + '"',
             near.isEmpty()
-                ? "discovery catalog nodes lists all nodes"
+                ? "\"discovery catalog nodes\" lists all nodes"
                 : "did you mean " + String.join(" or ", near) + "?"));
   }
 
   private String refusedFiles() {
     long refused = evidence.files().stream().filter(file -> !file.problems().isEmpty()).count();
-    return refused == 0 ? "no file is refused now" : refused + " are refused now";
+    return refused == 0
+        ? "the agent currently refuses no file"
+        : "the agent currently refuses " + refused + " of its files";
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 /** Explains that an instance is on a machine without an agent. */
 final class ExternalSteps {
   static final String REMEDY =
-      "read the check's output; discovery external shows which machine runs the check";
+      "read the check's output; \"discovery external\" shows which machine runs the check";
 
   private ExternalSteps() {}
 
@@ -41,7 +41,7 @@ final class ExternalSteps {
                     "the check " + each.id() + " has no output, so it may never have run",
                     "list the check's target host in external_check_targets on the servers,"
                         + " or run consul-esm;"
-                        + " discovery external shows what the servers run"))
+                        + " \"discovery external\" shows which checks the servers run"))
         .toList();
   }
 

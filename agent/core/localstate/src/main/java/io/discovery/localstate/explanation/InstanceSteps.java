@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Collects the steps of one instance. */
 final class InstanceSteps {
   private static final String RESERVED =
-      "correct the definition, or the policy on the servers; see `discovery reservations`";
+      "correct the definition, or the policy on the servers; see \"discovery reservations\"";
 
   private final ExplanationRequest question;
   private final ExplanationInput evidence;
@@ -149,7 +149,8 @@ final class InstanceSteps {
               : leaderless("the cluster has no leader");
       case SETTLING ->
           Link.REGISTRATION.stops(
-              "it is new, and the agent waits briefly for a check in another file (settle_new)",
+              "it is new, and the agent waits briefly (settle_new) in case another file declares a"
+                  + " check for it",
               "wait a moment, then ask again");
       case KEPT ->
           evidence.catalog().leader() && evidence.catalog().problem().isEmpty()
@@ -187,9 +188,9 @@ final class InstanceSteps {
     return Optional.of(
         selection.protects()
             ? Link.THRESHOLD.note(
-                share + ": too few, so unhealthy instances are returned, too",
-                "repair what their checks report; to turn this off, set protect_threshold to 0 in"
-                    + " the definition")
+                share + "; because too few are healthy, unhealthy instances are returned, too",
+                "repair the unhealthy instances; to stop returning them, set protect_threshold to 0"
+                    + " in the definition")
             : Link.THRESHOLD.fine(share));
   }
 

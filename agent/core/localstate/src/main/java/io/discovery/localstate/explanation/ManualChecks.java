@@ -29,9 +29,8 @@ record ManualChecks(String node, String place, boolean showsSecrets) {
 
   private String whereToFind() {
     return (place.isEmpty() ? "" : ", as " + place + " declares it")
-        + "; root on "
-        + node
-        + " gets the whole command from discovery why";
+        + "; to see the whole command, run \"discovery why\" as root on "
+        + node;
   }
 
   private static String curl(CheckKind.Http http) {

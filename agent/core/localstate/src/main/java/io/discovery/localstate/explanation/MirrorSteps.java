@@ -45,7 +45,7 @@ final class MirrorSteps {
     return Link.DEFINITION.note(
         "%s, which was last read %s ago, at %s; its health has not been updated since"
             .formatted(ORIGIN, AgeText.text(age), Instant.ofEpochMilli(since.getAsLong())),
-        "the leader's log says why; if Consul is gone for good, set consul_mirror.enabled to false"
-            + " on the servers, which removes the instance");
+        "the leader's log says why Consul cannot be read; if Consul is gone for good, set"
+            + " consul_mirror.enabled to false on the servers, which removes the instance");
   }
 }

@@ -37,8 +37,8 @@ public final class QueryExplanation {
     if (selection.connect()) {
       steps.add(
           Link.QUERY.stops(
-              subject + " selects proxies of a service mesh, and there is none",
-              "remove connect from the query"));
+              subject + " selects proxies of a service mesh, but service mesh is not supported",
+              "remove \"connect\" from the query"));
     } else if (selection.service().isEmpty()) {
       steps.add(
           Link.QUERY.stops(
@@ -57,8 +57,8 @@ public final class QueryExplanation {
   public static Explanation missing(ExplanationRequest question, Collection<String> names) {
     List<String> near = NearNames.of(question.query(), names);
     String list =
-        "GET /v1/query lists the queries; a template is looked up by name, not by its ID, and a"
-            + " server's log says whether the server has refused a file";
+        "GET /v1/query lists the queries; a template is looked up by name, not by its ID; if a file"
+            + " declares the query, check in a server's log whether the file was refused";
     return stopped(
         question,
         Link.QUERY.stops(
@@ -116,7 +116,7 @@ public final class QueryExplanation {
     steps.add(
         Link.FAILOVER.note(
             "the datacenter " + datacenter + " is skipped, because it cannot be reached",
-            "discovery operator datacenters shows why"));
+            "\"discovery operator datacenters\" shows why"));
   }
 
   /**
@@ -130,7 +130,7 @@ public final class QueryExplanation {
         steps.add(
             Link.FAILOVER.note(
                 "the datacenter \"" + each + "\" is skipped, because it is unknown",
-                "correct the query; discovery catalog datacenters lists all datacenters"));
+                "correct the query; \"discovery catalog datacenters\" lists all datacenters"));
       }
     }
     if (tried.size() > 1) {

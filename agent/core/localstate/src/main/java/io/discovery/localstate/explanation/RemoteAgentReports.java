@@ -124,8 +124,7 @@ public final class RemoteAgentReports {
     String service = known.question().service();
     String why =
         account instanceof Report.Unavailable silent
-            ? silent.why()
-                + "; only that agent has its definition files and the times of its checks"
+            ? silent.why() + "; only that agent knows the definition files and when the checks ran"
             : "its agent was not asked, because too many nodes are affected;"
                 + " to ask it: "
                 + ShellWords.of("discovery", "why", service, "-node", chain.node());

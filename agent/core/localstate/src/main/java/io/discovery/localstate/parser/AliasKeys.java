@@ -15,8 +15,8 @@ final class AliasKeys {
       DefinitionKey.text("alias_node", NameRules.LONGEST)
           .byDefault("this machine")
           .doc(
-              "The node of that service; without `alias_service`, the check mirrors the health of"
-                  + " the node.");
+              "The node on which `alias_service` runs; without `alias_service`, the check mirrors"
+                  + " the health of the node.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("alias", List.of(SERVICE, NODE), List.of(), false, AliasKeys::read);

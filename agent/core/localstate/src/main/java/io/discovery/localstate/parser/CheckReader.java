@@ -117,7 +117,8 @@ final class CheckReader {
     }
     Optional<CheckStatus> status = CheckStatus.ofWireName(given);
     if (status.isEmpty()) {
-      CheckKeys.STATUS.refuse(fields, "is not a status", "write passing, warning or critical");
+      CheckKeys.STATUS.refuse(
+          fields, "is not a status", "write \"passing\", \"warning\" or \"critical\"");
     }
     return status.orElse(CheckStatus.CRITICAL);
   }

@@ -13,7 +13,7 @@ final class DockerKeys {
               ValueForm.Shape.of(
                   "[A-Za-z0-9][A-Za-z0-9_.-]*",
                   "is not the id or the name of a container",
-                  "write an id or a name that docker ps shows"))
+                  "write an id or a name that \"docker ps\" shows"))
           .doc("The id or the name of the container in which `args` runs.");
 
   private static final DefinitionKey SHELL =
@@ -34,11 +34,11 @@ final class DockerKeys {
       CONTAINER.refuse(
           fields,
           "a docker check needs a command",
-          "write \"args\": [\"/bin/check\"], a program in the container");
+          "write \"args\": [\"/bin/check\"] with the path of a program in the container");
     }
     String shell = SHELL.text(fields);
     if (!shell.isEmpty() && !ScriptKeys.SCRIPT.given(fields)) {
-      fields.notice(SHELL.name(), "has no effect together with args", "no change is needed");
+      fields.notice(SHELL.name(), "has no effect together with \"args\"", "no change is needed");
     }
     return new CheckKind.Docker(
         CONTAINER.text(fields),

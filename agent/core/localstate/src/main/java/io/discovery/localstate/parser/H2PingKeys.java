@@ -15,7 +15,7 @@ final class H2PingKeys {
       DefinitionKey.bool("h2ping_use_tls")
           .byDefault("true")
           .doc(
-              "Whether the connection uses TLS; without it, the server must accept HTTP/2 without"
+              "Whether the connection uses TLS; without TLS, the server must accept HTTP/2 without"
                   + " an upgrade (h2c).");
 
   static final CheckKindSchema KIND =

@@ -9,11 +9,11 @@ final class OsServiceKeys {
       ValueForm.Shape.of(
           "[A-Za-z0-9:_.@\\\\][A-Za-z0-9:_.@\\\\-]{0,254}",
           "is not the name of a systemd unit",
-          "write a name that systemctl list-units shows");
+          "write a name that \"systemctl list-units\" shows");
 
   private static final DefinitionKey UNIT =
       DefinitionKey.text("os_service", UNIT_NAME)
-          .doc("The systemd unit that must be active: `nginx`, `backup.timer`.");
+          .doc("The systemd unit that must be active, such as `nginx` or `backup.timer`.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema(

@@ -30,14 +30,16 @@ final class ResolverKeys {
               "sha256",
               ValueForm.Shape.of(
                   "[0-9a-f]{64}", "is not a SHA-256 digest", "write what sha256sum prints"))
-          .doc("The digest of that file when it is correct.");
+          .doc("The expected SHA-256 digest of `file`.");
 
   private static final DefinitionKey UNIT =
       DefinitionKey.text("unit", OsServiceKeys.UNIT_NAME).doc("The systemd unit of the resolver.");
 
   private static final DefinitionKey RESOLVER =
       DefinitionKey.of("resolver", new ValueForm.Part(List.of(DOMAIN, FILE, SHA256, UNIT)))
-          .doc("How the machine forwards the domain; `{}` only tests that it does.");
+          .doc(
+              "How the machine's resolver forwards the domain to the agent; with `{}`, the check"
+                  + " only tests that forwarding works.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("resolver", List.of(RESOLVER), List.of(), true, ResolverKeys::read);

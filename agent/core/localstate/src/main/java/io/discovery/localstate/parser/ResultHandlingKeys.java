@@ -38,7 +38,9 @@ final class ResultHandlingKeys {
   private static final DefinitionKey RETRY =
       DefinitionKey.time("retry_interval")
           .byDefault("`interval`")
-          .doc("The interval between runs until enough consecutive results confirm a change.");
+          .doc(
+              "The interval between runs while a change of status is not yet confirmed by enough"
+                  + " consecutive results.");
 
   private static final DefinitionKey DEREGISTER =
       DefinitionKey.time("deregister_critical_service_after")
@@ -55,12 +57,14 @@ final class ResultHandlingKeys {
   private static final DefinitionKey LOW_FLAPS =
       DefinitionKey.whole("low_flap_threshold", 0, 100)
           .byDefault("20")
-          .doc("The percent state change at which the check stops flapping.");
+          .doc(
+              "The rate of status changes, in percent, at which the check no longer counts as"
+                  + " flapping.");
 
   private static final DefinitionKey HIGH_FLAPS =
       DefinitionKey.whole("high_flap_threshold", 0, 100)
           .byDefault("30")
-          .doc("The percent state change at which the check starts flapping.");
+          .doc("The rate of status changes, in percent, at which the check counts as flapping.");
 
   private static final DefinitionKey HOLD =
       DefinitionKey.bool("hold_while_flapping")
@@ -116,7 +120,9 @@ final class ResultHandlingKeys {
     for (DefinitionKey key : List.of(SUCCESSES, WARNING, FAILURES)) {
       if (key.whole(fields, 0) > 1) {
         String reason =
-            "has no effect on a check of the kind " + kind + ", which does not count results";
+            "has no effect on a check of the kind "
+                + kind
+                + ", which does not count consecutive results";
         fields.notice(key.name(), reason, "no change is needed");
       }
     }

@@ -48,7 +48,7 @@ final class ScriptKeys {
       key.refuse(fields, trust.reason(), trust.remedy());
     }
     if (isLine && ARGS.given(fields)) {
-      SCRIPT.refuse(fields, "the check also has args", "keep one of the two");
+      SCRIPT.refuse(fields, "the check also has \"args\"", "keep one of the two");
     }
     CommandLine command =
         isLine

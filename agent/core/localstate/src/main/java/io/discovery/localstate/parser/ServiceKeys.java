@@ -56,9 +56,9 @@ final class ServiceKeys {
   static final DefinitionKey TAGGED_ADDRESSES =
       DefinitionKey.of("tagged_addresses", new ValueForm.Named(List.of(ADDRESS, PORT)))
           .doc(
-              "Additional addresses by role, each with `address` and `port`. An IP address of the"
-                  + " service is the default of `lan_ipv4` and `wan_ipv4`, or `lan_ipv6` and"
-                  + " `wan_ipv6`.");
+              "Additional addresses by role, each with `address` and `port`. If the service's"
+                  + " address is an IP address, it is the default for `lan_ipv4` and `wan_ipv4`, or"
+                  + " for `lan_ipv6` and `wan_ipv6`.");
 
   static final DefinitionKey META =
       DefinitionKey.of(
@@ -104,7 +104,9 @@ final class ServiceKeys {
   static final DefinitionKey MAX_UNAVAILABLE =
       DefinitionKey.of(RestartBudget.KEY, new ValueForm.Count(RESTART_LIMIT))
           .byDefault("1")
-          .doc("How many instances rolling restarts may leave unavailable: 2, or \"25%\".");
+          .doc(
+              "How many instances rolling restarts may leave unavailable: a number such as 2, or a"
+                  + " percentage such as \"25%\".");
 
   static final int MAX_CONTACTS = 8;
 
@@ -132,17 +134,18 @@ final class ServiceKeys {
   static final DefinitionKey PORT_NAME = DefinitionKey.text("name").doc("The name of the port.");
 
   static final DefinitionKey PORT_DEFAULT =
-      DefinitionKey.bool("default").doc("Whether this is the port of the service.");
+      DefinitionKey.bool("default")
+          .doc("Whether this port is registered as the port of the service.");
 
   static final DefinitionKey PORTS =
       DefinitionKey.of("ports", new ValueForm.Parts(List.of(PORT_NAME, PORT, PORT_DEFAULT)))
           .doc(
-              "Instead of `port`: a list of `name`, `port` and `default`. Only the default port is"
-                  + " registered.");
+              "An alternative to `port`: a list of ports, each with `name`, `port` and `default`."
+                  + " Only the default port is registered.");
 
   static final DefinitionKey SOCKET_PATH =
       DefinitionKey.text("socket_path")
-          .doc("No effect: only proxies of a service mesh connect to it.");
+          .doc("Has no effect, because only the proxies of a service mesh would use this socket.");
 
   static final DefinitionKey LOCALITY =
       DefinitionKey.of(
@@ -157,7 +160,9 @@ final class ServiceKeys {
 
   static final DefinitionKey KIND =
       DefinitionKey.oneOf("kind", TYPICAL)
-          .doc("Only `typical`: the proxies and gateways of a service mesh are not supported.");
+          .doc(
+              "Only `typical` is accepted, because the proxies and gateways of a service mesh are"
+                  + " not supported.");
 
   /** Keys of Consul's service mesh, which clients send with empty values. */
   static final List<DefinitionKey> MESH =

@@ -93,7 +93,7 @@ final class ServiceReader {
       ServiceKeys.ANNOUNCE.refuse(
           fields,
           "is accepted only in definition files",
-          "remove it, and register the service once it listens");
+          "remove the key, and register the service only once it is listening");
     }
     return announce;
   }
@@ -113,7 +113,7 @@ final class ServiceReader {
     CheckReader.noticeWithoutEffect(
         fields,
         ServiceKeys.SOCKET_PATH.name(),
-        "has no effect: only proxies of a service mesh connect to it");
+        "has no effect, because only the proxies of a service mesh would use this socket");
     CheckReader.noticeWithoutEffect(
         fields,
         ServiceKeys.LOCALITY.name(),
@@ -302,7 +302,10 @@ final class ServiceReader {
     } else if (value.length() > ServiceKeys.MAX_META_VALUE) {
       META.refuse(
           fields,
-          "has a value longer than " + ServiceKeys.MAX_META_VALUE + " characters under " + key,
+          "has a value longer than "
+              + ServiceKeys.MAX_META_VALUE
+              + " characters for the key "
+              + key,
           "shorten it");
     } else if (key.equals(InstanceSelection.THRESHOLD)) {
       validateThreshold(fields, value);
@@ -315,7 +318,9 @@ final class ServiceReader {
       fields.refuse(
           "meta",
           "has a " + InstanceSelection.THRESHOLD + " that is not a whole number from 0 to 100",
-          "write \"" + InstanceSelection.THRESHOLD + "\": 50 in the service itself");
+          "write \""
+              + InstanceSelection.THRESHOLD
+              + "\": 50 as a key of the service, outside \"meta\"");
     }
   }
 

@@ -91,7 +91,7 @@ public final class QueryReader {
     QuerySelection selection = selection(ofService);
     for (Fields each : List.of(fields, ofService)) {
       if (each.has("merge")) {
-        each.refuse("merge", "is at the wrong place", "write it in service.failover");
+        each.refuse("merge", "is in the wrong place", "write it in service.failover");
       }
     }
     Fields ofDns = fields.childOrEmpty("dns");
@@ -130,7 +130,10 @@ public final class QueryReader {
     String service = fields.text("service", "");
     if (service.isEmpty()) {
       refuse(
-          fields, "service", "Must provide a Service name to query", "write it in service.service");
+          fields,
+          "service",
+          "Must provide a Service name to query",
+          "write the name in the key service.service");
     }
     Fields failover = fields.childOrEmpty("failover");
     long nearest = failover.integer("nearest_n", 0, Integer.MIN_VALUE, Integer.MAX_VALUE);

@@ -69,8 +69,8 @@ class ExplainerTest {
         unanswered(
             fixture().registered("there;echo hi", WEB, UNHEALTHY, NODE_FAILED),
             "the agent on there;echo hi cannot be reached",
-            "if the agent runs: discovery doctor on that node; if the node was removed permanently:"
-                + " discovery force-leave -prune 'there;echo hi'"));
+            "if they are, run \"discovery doctor\" on that node; if the node was removed"
+                + " permanently, run: discovery force-leave -prune 'there;echo hi'"));
   }
 
   private static Stream<Arguments> withInstances() {

@@ -122,7 +122,7 @@ class InstanceStepsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "false, web, token of DNS may not read the service, acl.tokens.dns",
+    "false, web, DNS token may not read the service, acl.tokens.dns",
     "true, a, token of the query may not read the node, another token"
   })
   void theTokenThatHidesAnInstanceIsNamed(

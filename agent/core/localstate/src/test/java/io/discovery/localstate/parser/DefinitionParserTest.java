@@ -104,8 +104,8 @@ class DefinitionParserTest {
                 assertEquals(announce, accepted(json).services().getFirst().announce(), json));
     byte[] waits = bytes("{\"Name\": \"web\", \"Announce\": \"after_run\"}");
     assertEquals(
-        "body:1:29: announce: is accepted only in definition files (\"after_run\"); remove it, and"
-            + " register the service once it listens",
+        "body:1:29: announce: is accepted only in definition files (\"after_run\"); remove the key,"
+            + " and register the service only once it is listening",
         refuse(DefinitionParser.service("body", waits, false)).problems().getFirst().toString());
     accept(
         DefinitionParser.service(

@@ -76,7 +76,8 @@ class RefusedDefinitionsTest {
           new Refused(
               service("\"meta\": {\"protect_threshold\": \"half\"}"),
               "service.meta: has a protect_threshold that is not a whole number from 0 to 100"
-                  + " ({…}); write \"protect_threshold\": 50 in the service itself"),
+                  + " ({…}); write \"protect_threshold\": 50 as a key of the service, outside"
+                  + " \"meta\""),
           new Refused(
               service("\"check\": {\"id\": \"_node_maintenance\", \"ttl\": 5}"),
               "service.check.id: begins with a prefix that is reserved for the agent's own checks"
@@ -123,7 +124,7 @@ class RefusedDefinitionsTest {
                   + " write a separate check for each kind"),
           new Refused(
               check("\"script\": \"/bin/x -y\", \"args\": [\"/bin/x\"], \"interval\": 5"),
-              "check.script: the check also has args; keep one of the two"),
+              "check.script: the check also has \"args\"; keep one of the two"),
           new Refused(
               check("\"args\": \"/bin/x -y\", \"interval\": 5"),
               "check.args: is a string, not a list; write it between [ and ]"),
@@ -146,7 +147,8 @@ class RefusedDefinitionsTest {
               "check.ttl: must be greater than zero (\"0s\"); write \"ttl\": \"30s\""),
           new Refused(
               check("\"ttl\": \"30s\", \"status\": \"ok\""),
-              "check.status: is not a status (\"ok\"); write passing, warning or critical"),
+              "check.status: is not a status (\"ok\"); write \"passing\", \"warning\" or"
+                  + " \"critical\""),
           new Refused(
               check("\"tcp\": \"localhost\", \"interval\": 5"),
               "check.tcp: is not host:port (\"localhost\"); write localhost:8140 or [::1]:8140"),
@@ -171,15 +173,15 @@ class RefusedDefinitionsTest {
           new Refused(
               check("\"docker_container_id\": \"db\", \"interval\": 5"),
               "check.docker_container_id: a docker check needs a command; write \"args\":"
-                  + " [\"/bin/check\"], a program in the container"),
+                  + " [\"/bin/check\"] with the path of a program in the container"),
           new Refused(
               check("\"docker_container_id\": \"../x\", \"args\": [\"x\"], \"interval\": 5"),
               "check.docker_container_id: is not the id or the name of a container (\"../x\");"
-                  + " write an id or a name that docker ps shows"),
+                  + " write an id or a name that \"docker ps\" shows"),
           new Refused(
               check("\"os_service\": \"-H evil\", \"interval\": 5"),
               "check.os_service: is not the name of a systemd unit (\"-H evil\"); write a name that"
-                  + " systemctl list-units shows"),
+                  + " \"systemctl list-units\" shows"),
           new Refused(
               check("\"udp\": \"localhost\", \"interval\": 5"),
               "check.udp: is not host:port (\"localhost\"); write localhost:8140 or [::1]:8140"),
