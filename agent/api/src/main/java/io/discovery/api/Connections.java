@@ -25,7 +25,7 @@ final class Connections {
   private static final System.Logger LOG = System.getLogger("io.discovery.http");
   private static final long NO_TIMER = -1;
   private static final String REMEDY =
-      "find the client that opens so many, or raise limits.http_max_conns_per_client";
+      "find the client that opens so many connections, or raise limits.http_max_conns_per_client";
 
   private final Context loop;
   private final LongSupplier clock;

@@ -170,8 +170,8 @@ final class Dispatcher {
     if (exchange.request().isFromRemoteAgent() && row.scope() != Route.Scope.ANY_AGENT) {
       throw new HttpProblem(
           403,
-          "request refused: it cannot be forwarded to another node; send it directly to the agent"
-              + " of that node");
+          "request refused: this request cannot be forwarded to another node; send it directly to"
+              + " the agent of that node");
     }
     if (forwarding.mustForward(row, exchange)) {
       forwarding.serve(row, exchange);

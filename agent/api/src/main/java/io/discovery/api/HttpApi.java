@@ -240,7 +240,8 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
         address.isInetSocket() ? address.host() + ":" + address.port() : "unix://" + address.path();
     String option = scheme.equals("ui") ? "" : "-" + scheme + "-port, ";
     return new IOException(
-        "%1$s cannot listen on %2$s: %3$s; choose another with %5$sports.%4$s or addresses.%4$s"
+        ("%1$s cannot listen on %2$s: %3$s; choose another port or address with %5$sports.%4$s or"
+             + " addresses.%4$s")
             .formatted(scheme.toUpperCase(Locale.ROOT), where, cause.getMessage(), scheme, option),
         cause);
   }

@@ -61,7 +61,9 @@ final class OtherDatacenters {
     if (exchange.request().caller() instanceof Caller.Remote
         && !(own && row.scope().ofDatacenter())) {
       throw new HttpProblem(
-          403, "request refused: it is not for the datacenter " + of.datacenter());
+          403,
+          "request refused: a request from another datacenter must be for this datacenter, "
+              + of.datacenter());
     }
     if (requested.isEmpty()
         || own

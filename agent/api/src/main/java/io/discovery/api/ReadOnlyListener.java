@@ -116,7 +116,8 @@ public final class ReadOnlyListener {
     String host = Objects.requireNonNullElse(request.getHeader(HttpHeaders.HOST), "");
     if (!browsers.isOwnName(host)) {
       throw HttpProblem.denied(
-          "this agent does not know the name %s; if it is legitimate, add it to access.allowed_hosts"
+          ("this agent does not know the name %s in the Host header; if the name is legitimate, add"
+               + " it to access.allowed_hosts")
               .formatted(LogText.value(host.substring(0, Math.min(host.length(), MAX_SHOWN)))));
     }
     String path = PercentEncoding.decodePath(Objects.requireNonNullElse(request.path(), ""));
@@ -128,7 +129,8 @@ public final class ReadOnlyListener {
     }
     boolean onlyNames = pattern.equals(KEYS) && Query.parse(request.query()).has("keys");
     if (WITH_VALUES.contains(pattern) && !showValues && !onlyNames) {
-      throw HttpProblem.denied("this port hides the values of keys; set ui_config.show_values");
+      throw HttpProblem.denied(
+          "this port hides the values of keys; to show them, set ui_config.show_values");
     }
   }
 }

@@ -126,7 +126,8 @@ class FilteredReadsTest {
     HttpResponse<String> refused =
         api.send("GET", target("health/service/web", "metrics in ServiceTags"), "", TOKEN, ADMIN);
     assertEquals(400, refused.statusCode());
-    assertTrue(refused.body().endsWith("here it is spelled Service.Tags"), refused::body);
+    assertTrue(
+        refused.body().endsWith("on this endpoint it is spelled Service.Tags"), refused::body);
   }
 
   @Test

@@ -82,7 +82,8 @@ class InterventionEndpointsTest {
   @CsvSource({
     "maintenance, 400, Missing value for enable",
     "maintenance?enable=maybe, 400, Invalid value for enable",
-    "maintenance?enable=true&for=soon, 400, Invalid for: \"soon\" is not a duration; write 30m",
+    "maintenance?enable=true&for=soon, 400, Invalid ?for= value: \"soon\" is not a duration; write"
+        + " 30m",
     "maintenance?enable=true&for=0s, 400, Invalid for",
     "maintenance?enable=true&reason=a%0Ab, 400, Invalid reason: write one line",
     "service/maintenance/?enable=true, 400, Missing service ID",

@@ -78,11 +78,7 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
         .read("role/", Permission.ACL_READ, this::roleById, "A role by id.")
         .read("role/name/", Permission.ACL_READ, this::roleByName, "A role by name.")
         .read("roles", Permission.ACL_READ, this::roles, "All ACL roles.")
-        .read(
-            "templated-policies",
-            Permission.ACL_READ,
-            _ -> templates(),
-            "All templates of policies.")
+        .read("templated-policies", Permission.ACL_READ, _ -> templates(), "All policy templates.")
         .read(
             "templated-policy/name/",
             Permission.ACL_READ,

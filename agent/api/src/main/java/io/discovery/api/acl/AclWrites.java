@@ -37,7 +37,8 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
   private static final String CLONE = "/clone";
   private static final String NO_LOGIN =
       "auth methods, binding rules, login and logout are not supported: a Puppet certificate needs"
-          + " no login; for other clients, use `discovery acl token create` and `delete`";
+          + " no login; for other clients, use `discovery acl token create` and `discovery acl"
+          + " token delete`";
   private static final String NO_LEGACY =
       "the legacy ACL API is not supported: put the rules into a policy (/v1/acl/policy) and link"
           + " it to a token (/v1/acl/token)";

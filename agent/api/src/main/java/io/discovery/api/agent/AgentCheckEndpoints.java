@@ -193,7 +193,8 @@ public record AgentCheckEndpoints(AgentParts agent) implements Endpoints {
       String output = fields.text("Output", "");
       Optional<CheckStatus> status = CheckStatus.ofWireName(fields.text("Status", ""));
       if (status.isEmpty()) {
-        fields.refuse("Status", "Invalid check status", "write passing, warning or critical");
+        fields.refuse(
+            "Status", "Invalid check status", "write \"passing\", \"warning\" or \"critical\"");
       }
       return new Update(status.orElse(CheckStatus.CRITICAL), output);
     }

@@ -57,7 +57,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
             "definitions",
             Permission.DIAGNOSTICS,
             this::definitions,
-            "Problems of definition files.")
+            "Problems in definition files.")
         .get(
             "host",
             Permission.DIAGNOSTICS,
@@ -228,8 +228,8 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
   private static String reloadProblems(List<String> quarantined) {
     StringBuilder text =
         new StringBuilder(
-            "reloaded, but not everything is in effect; a definition file is read again when it"
-                + " changes:");
+            "reloaded, but not everything is in effect. A definition file is read again when it"
+                + " changes. The problems are:");
     int named = Math.min(quarantined.size(), QUARANTINED_NAMED);
     for (String problem : quarantined.subList(0, named)) {
       text.append('\n').append(problem);

@@ -44,7 +44,8 @@ public record AgentTokenEndpoint() implements Endpoints {
             // The unknown word may be the secret.
             exchange.setAudited(false);
             throw HttpProblem.notFound(
-                "unknown kind of token: write default, agent, dns or agent_recovery");
+                "unknown kind of token: write \"default\", \"agent\", \"dns\" or"
+                    + " \"agent_recovery\"");
           }
         };
     exchange.body(

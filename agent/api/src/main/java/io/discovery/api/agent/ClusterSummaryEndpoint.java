@@ -53,7 +53,8 @@ public record ClusterSummaryEndpoint(AgentParts of, long startedAt) implements E
 
   @Override
   public void addTo(Routes routes) {
-    String docs = "Whether this agent has joined; servers, leader, datacenters.";
+    String docs =
+        "Whether this agent has joined, and the servers, leader and datacenters it knows.";
     routes
         .at("/v1/agent/", Route.Scope.AGENT)
         .get("cluster", Permission.AGENT_READ, this::answer, docs);

@@ -106,7 +106,9 @@ public record InterventionEndpoints(LocalAgent local) implements Endpoints {
     Optional<Duration> time = Durations.parse(given).filter(Duration::isPositive);
     if (time.isEmpty()) {
       throw HttpProblem.bad(
-          "Invalid for: \"" + given + "\" is not a duration; write 30m, 2h or 1h30m, or omit it");
+          "Invalid ?for= value: \""
+              + given
+              + "\" is not a duration; write 30m, 2h or 1h30m, or omit it");
     }
     return time;
   }

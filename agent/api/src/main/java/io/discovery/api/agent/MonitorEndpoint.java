@@ -66,12 +66,17 @@ public final class MonitorEndpoint implements Endpoints {
     String level = exchange.query().text("loglevel").toLowerCase(Locale.ROOT);
     if (!level.isEmpty() && !LEVELS.contains(level)) {
       throw HttpProblem.bad(
-          "Unknown log level: " + level + "; write trace, debug, info, warn or error");
+          "Unknown log level: "
+              + level
+              + "; write \"trace\", \"debug\", \"info\", \"warn\" or \"error\"");
     }
     if (listeners.incrementAndGet() > MAX_LISTENERS) {
       listeners.decrementAndGet();
       throw new HttpProblem(
-          429, "log refused: " + MAX_LISTENERS + " clients already read it; stop one of them");
+          429,
+          "request refused: "
+              + MAX_LISTENERS
+              + " clients are already reading this agent's log; stop one of them");
     }
     Response response = exchange.response();
     response.putHeader(HttpHeaders.CONTENT_TYPE, ResponseContent.Kind.TEXT.type());

@@ -50,7 +50,7 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
   public void addTo(Routes routes) {
     routes
         .at(PATH, Route.Scope.ANY_AGENT)
-        .get("", Permission.DIAGNOSTICS, this::explain, "Why a service is in DNS or not.");
+        .get("", Permission.DIAGNOSTICS, this::explain, "Why a service is or is not in DNS.");
   }
 
   /**

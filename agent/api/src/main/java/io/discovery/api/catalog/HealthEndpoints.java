@@ -102,7 +102,9 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
     @Nullable CheckStatus status = CheckStatus.ofWireName(state).orElse(null);
     if (status == null && !state.equals(ANY)) {
       throw HttpProblem.bad(
-          "Unknown check state \"" + state + "\": write any, passing, warning or critical");
+          "Unknown check state \""
+              + state
+              + "\": write \"any\", \"passing\", \"warning\" or \"critical\"");
     }
     InstanceFilter filter = InstanceFilter.of(exchange.query());
     return new CatalogRead(

@@ -96,7 +96,9 @@ record RegistrationBody(String datacenter) {
     String address = fields.text("Address", "");
     if (address.isEmpty() && !nameOnly) {
       fields.refuse(
-          "Address", "Must provide address if SkipNodeUpdate is not set", "write its IP address");
+          "Address",
+          "Must provide address if SkipNodeUpdate is not set",
+          "write the node's IP address");
     }
     BodyProblems.checkName(fields, "Address", address);
     String id = fields.text("ID", "");
@@ -184,7 +186,7 @@ record RegistrationBody(String datacenter) {
     }
     Optional<CheckStatus> status = CheckStatus.ofWireName(given);
     if (status.isEmpty()) {
-      fields.refuse("Status", "is not a status", "write passing, warning or critical");
+      fields.refuse("Status", "is not a status", "write \"passing\", \"warning\" or \"critical\"");
     }
     return status.orElse(CheckStatus.CRITICAL);
   }

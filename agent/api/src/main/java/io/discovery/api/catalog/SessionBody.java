@@ -49,7 +49,7 @@ record SessionBody(String datacenter, String node, Duration shortestTtl) {
       throw BodyProblems.undecoded(fields.problems().all());
     }
     if (on.isEmpty()) {
-      throw HttpProblem.asConsul("Must provide Node: write its name, or leave the key out");
+      throw HttpProblem.asConsul("Must provide Node: write the node's name, or omit \"Node\"");
     }
     Duration ttl = ttl(ttlText);
     return new Session(
@@ -81,7 +81,7 @@ record SessionBody(String datacenter, String node, Duration shortestTtl) {
         .orElseThrow(
             () ->
                 HttpProblem.asConsul(
-                    "Invalid Behavior setting '" + given + "': write release or delete"));
+                    "Invalid Behavior setting '" + given + "': write \"release\" or \"delete\""));
   }
 
   private Duration ttl(String text) {
@@ -115,7 +115,8 @@ record SessionBody(String datacenter, String node, Duration shortestTtl) {
       fields.refuse(
           "LockDelay",
           "invalid duration",
-          "write \"15s\", or a number: seconds if it is below 1000, otherwise nanoseconds");
+          "write a duration such as \"15s\", or a number (read as seconds if below 1000, otherwise"
+              + " as nanoseconds)");
       return LOCK_DELAY;
     }
     Duration delay = given.get();

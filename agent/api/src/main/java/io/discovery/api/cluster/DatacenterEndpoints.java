@@ -84,14 +84,18 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
         || name.equalsIgnoreCase(agent.datacenter())
         || !Directory.isName(name)) {
       throw HttpProblem.bad(
-          "\"" + name + "\" is not another datacenter; discovery operator datacenters lists them");
+          "\""
+              + name
+              + "\" is not one of the other datacenters; to list them, run: discovery operator"
+              + " datacenters");
     }
     if (reports().stream().anyMatch(each -> each.declared() && each.reach().name().equals(name))) {
       throw HttpProblem.bad(
           "datacenter "
               + name
-              + " is declared in the configuration; remove its entry in \"datacenters\", or its"
-              + " discovery::remote_datacenter, and the servers forget the datacenter at once");
+              + " is declared in the configuration; remove its entry in \"datacenters\" or its"
+              + " discovery::remote_datacenter resource. The servers then forget the datacenter at"
+              + " once");
     }
     boolean known = agent.datacenters().reach(name) != null;
     exchange.after(

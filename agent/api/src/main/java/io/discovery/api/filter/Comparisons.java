@@ -119,12 +119,12 @@ final class Comparisons {
     List<String> similar = new ArrayList<>();
     collectSimilar(elements, "", path, similar);
     if (!similar.isEmpty()) {
-      return "here it is spelled " + String.join(" or ", similar);
+      return "on this endpoint it is spelled " + String.join(" or ", similar);
     }
     String parent = String.join(".", path.subList(0, known));
     return field.childNames().isEmpty()
         ? "%s has no fields of its own; %s".formatted(parent, example(parent, field))
-        : "instead of %s write one of %s"
+        : "replace \"%s\" with one of %s"
             .formatted(path.get(known), String.join(", ", field.childNames()));
   }
 
@@ -163,8 +163,9 @@ final class Comparisons {
     }
     return switch (field) {
       case Field.Keys _ ->
-          "the field is a map; write \"KEY\" in %1$s, or compare %1$s[\"KEY\"]".formatted(selector);
-      case Field.Many _ -> "the field is a list; write \"VALUE\" in %s".formatted(selector);
+          "the field is a map; write `\"KEY\" in %1$s`, or compare %1$s[\"KEY\"]"
+              .formatted(selector);
+      case Field.Many _ -> "the field is a list; write `\"VALUE\" in %s`".formatted(selector);
       case Field.Simple.NUMBER -> "the field is a number; write %s == NUMBER".formatted(selector);
       case Field.Simple.FLAG -> "the field is a boolean; write %s == true".formatted(selector);
       default -> "the field is a string; write %s == \"VALUE\"".formatted(selector);

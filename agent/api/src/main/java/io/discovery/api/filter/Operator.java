@@ -73,7 +73,7 @@ enum Operator {
       return "; write .* for any text, or a backslash before a literal *, + or ?";
     }
     if (problem.contains("Perl") || problem.contains("named capture")) {
-      return "; RE2 has no lookaround, combine \"matches\" and \"not matches\" instead";
+      return "; RE2 has no lookaround, so combine \"matches\" and \"not matches\" instead";
     }
     if (problem.contains("missing") || problem.contains("unexpected")) {
       return "; pair the bracket, or write a backslash before a literal one";

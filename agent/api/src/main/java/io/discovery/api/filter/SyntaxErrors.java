@@ -64,11 +64,13 @@ final class SyntaxErrors {
         UPPER_CASE,
         new Mistake(
             "(?i:nil|null)\\b",
-            "filters cannot compare with $0: write \"is empty\", or \"KEY\" not in MAP"),
-        new Mistake("[^\\s()]+", "\"is\" does not compare with $0: write \"==\" or \"!=\"")),
+            "filters cannot compare with $0: write `is empty` or `\"KEY\" not in MAP`"),
+        new Mistake("[^\\s()]+", "\"is\" cannot be followed by $0: compare with \"==\" or \"!=\"")),
     KEY(
         "a key between quotation marks",
-        new Mistake("[0-9]+", "[$0] selects no element: write \"VALUE\" in LIST, or LIST.FIELD"),
+        new Mistake(
+            "[0-9]+",
+            "an index such as [$0] is not supported: write `\"VALUE\" in LIST` or `LIST.FIELD`"),
         new Mistake("'([^']*)'?", "$0 has single quotation marks: write [\"$1\"]"),
         new Mistake("[^\\s\\]]+", "the key $0 has no quotation marks: write [\"$0\"]")),
     BRACKET("a closing bracket"),

@@ -246,7 +246,7 @@ public final class Authentication {
         && (settings.acls() || settings.enforcing())
         && access.isOutdated()) {
       throw HttpProblem.denied(
-          "no leader has confirmed the policies for "
+          "this agent's copy of the policies has not been confirmed by a leader for "
               + Durations.format(access.config().maxStale())
               + "; repair the servers, or raise access.max_stale");
     }

@@ -80,7 +80,7 @@ public final class BrowserGuard {
 
   private void refuse(Request request, String header, String value, String key) {
     String remedy =
-        "if the header %s: %s is legitimate, add its value to %s"
+        "if the value of the %s header (%s) is legitimate, add it to %s"
             .formatted(
                 header,
                 LogText.value(value.substring(0, Math.min(value.length(), MAX_SHOWN))),

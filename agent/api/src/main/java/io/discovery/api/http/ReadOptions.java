@@ -108,7 +108,7 @@ public record ReadOptions(
             .orElseThrow(
                 () ->
                     HttpProblem.bad(
-                        "Invalid wait time: \"" + text + "\" is not a duration, write 30s or 5m"));
+                        "Invalid wait time: \"" + text + "\" is not a duration; write 30s or 5m"));
     if (wait.isZero()) {
       return HttpLimits.WAIT_DEFAULT;
     }

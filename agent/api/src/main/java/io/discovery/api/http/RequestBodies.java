@@ -122,7 +122,8 @@ public final class RequestBodies {
       refuseEarly(
           exchange,
           ResponseContent.text(
-              429, "request refused: too many bodies are being received; retry later"));
+              429,
+              "request refused: this agent is receiving too many request bodies; retry later"));
     }
 
     void finish() {

@@ -43,11 +43,11 @@ public final class Tenancy {
       HttpExchange exchange, String parameter, CharSequence header, String feature) {
     String inHeader = Objects.requireNonNullElse(exchange.request().getHeader(header), "");
     if (!isDefault(inHeader)) {
-      throw refusal("header", header, inHeader, feature + ENTERPRISE, "write default");
+      throw refusal("header", header, inHeader, feature + ENTERPRISE, "write \"default\"");
     }
     String value = exchange.query().text(parameter);
     if (!isDefault(value)) {
-      throw refusal("query parameter", parameter, value, feature + ENTERPRISE, "write default");
+      throw refusal("query parameter", parameter, value, feature + ENTERPRISE, "write \"default\"");
     }
   }
 

@@ -79,7 +79,7 @@ public final class ExternalDefinition {
       check.refuse(
           KEY,
           "has " + Secret.HIDDEN + " in place of a secret",
-          "read the definition from /v1/health/node/NODE as a client that may write the node");
+          "to get the real secret, read /v1/health/node/NODE with write permission on the node");
     }
     return text.equals("{}") ? "" : text;
   }

@@ -122,16 +122,16 @@ class FilterTest {
       quoteCharacter = '%',
       textBlock =
           """
-          Nam == x           | Selector "Nam" is not valid: instead of Nam write one of Name, Port, Down,
-          Checks.X == 1      | Selector "Checks.X" is not valid: instead of X write one of Status, Tags
+          Nam == x           | Selector "Nam" is not valid: replace "Nam" with one of Name, Port, Down,
+          Checks.X == 1      | Selector "Checks.X" is not valid: replace "X" with one of Status, Tags
           Name.x == 1        | Selector "Name.x" is not valid: Name has no fields of its own; the field is a string
-          name == x          | Selector "name" is not valid: here it is spelled Name
-          WeightsPassing == 1 | Selector "WeightsPassing" is not valid: here it is spelled Weights.Passing
-          meta.os == x       | Selector "meta.os" is not valid: here it is spelled Meta["os"]
-          Tags.0 == a        | Selector "Tags.0" is not valid: the field is a list; write "VALUE" in Tags
+          name == x          | Selector "name" is not valid: on this endpoint it is spelled Name
+          WeightsPassing == 1 | Selector "WeightsPassing" is not valid: on this endpoint it is spelled Weights.Passing
+          meta.os == x       | Selector "meta.os" is not valid: on this endpoint it is spelled Meta["os"]
+          Tags.0 == a        | Selector "Tags.0" is not valid: the field is a list; write `"VALUE" in Tags`
           Port matches 8     | "Port" does not support matches: the field is a number; write Port == NUMBER
-          Meta == x          | "Meta" does not support == or !=: the field is a map; write "KEY" in Meta, or compare Meta["KEY"]
-          Tags == a          | "Tags" does not support == or !=: the field is a list; write "VALUE" in Tags
+          Meta == x          | "Meta" does not support == or !=: the field is a map; write `"KEY" in Meta`, or compare Meta["KEY"]
+          Tags == a          | "Tags" does not support == or !=: the field is a list; write `"VALUE" in Tags`
           Name is empty      | "Name" does not support is empty: the field is a string; write Name == "" or Name != ""
           Weights == x       | "Weights" does not support == or !=: compare one of its fields: Passing
           Port == x          | "Port" cannot be "x": write a whole number
@@ -168,8 +168,8 @@ class FilterTest {
           NOT Down == t      | NOT has capital letters: write operators in lower case
           !Down == t         | "!" is not an operator: write "not"
           Name in ["a", "b"] | [ begins a list, but only a single value is allowed: join comparisons with "or"
-          Name is x          | "is" does not compare with x: write "==" or "!="
-          Meta is nil        | filters cannot compare with nil: write "is empty", or "KEY" not in MAP
+          Name is x          | "is" cannot be followed by x: compare with "==" or "!="
+          Meta is nil        | filters cannot compare with nil: write `is empty` or `"KEY" not in MAP`
           Name not == x      | "not ==" is not an operator: write "!="
           Name not x         | "x" is unexpected: write "in", "contains" or "matches" before it
           Name == x y        | y follows a complete comparison: write "and" or "or" before it, or put a value with spaces
@@ -183,7 +183,7 @@ class FilterTest {
           Name == web-1      | web-1 is not a plain name: write "web-1"
           Meta.my-key == 4   | the key in Meta.my-key is not a plain name: write Meta["my-key"]
           Meta[x] == 1       | the key x has no quotation marks: write ["x"]
-          Tags[0] == a       | [0] selects no element: write "VALUE" in LIST
+          Tags[0] == a       | an index such as [0] is not supported: write `"VALUE" in LIST`
           Meta["x" == 1      | "== 1" is unexpected: write a closing bracket before it
           Name == "web       | the quotation mark of "web is not closed: add " after the value
           Name == "a\\"b"    | \\" does not escape a quotation mark: put the value between backticks

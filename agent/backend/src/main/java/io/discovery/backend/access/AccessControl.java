@@ -164,8 +164,8 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser
           ? "run the command as root, or add the user to access.trusted_users"
-          : "use the agent on that machine, or HTTPS with a certificate, or add the address to"
-              + " access.trusted_addresses";
+          : "use the agent on the client's own machine, use HTTPS with a certificate, or add the"
+              + " client's address to access.trusted_addresses";
     }
     if (via instanceof Caller.Host) {
       return "give that agent a certificate, or add its address to access.trusted_addresses";

@@ -140,7 +140,8 @@ public final class ClientAuthorization {
       PeerIdentity peer, Call call, Command command) {
     if (CommandRequirements.isReservedForServers(command)) {
       throw new CommandFailure(
-          CommandFailure.Kind.REFUSED, AccessControl.DENIED + ": only servers submit this command");
+          CommandFailure.Kind.REFUSED,
+          AccessControl.DENIED + ": only servers may submit this command");
     }
     Grant grant = Grants.ofAgent(access.settings(), identity(peer, call.token()));
     Snapshot state = catalog.published().snapshot();

@@ -140,7 +140,8 @@ public final class ClientRpcHandler {
     if (!authorization.permissions(from, call).readsRegistry()) {
       throw new IllegalArgumentException(
           AccessControl.DENIED
-              + ": the tokens of this agent may not read all nodes and services; ask a server");
+              + ": the tokens of this agent lack the permission to read all nodes and services;"
+              + " send the request to a server");
     }
     return agents.apply(from, request);
   }

@@ -68,7 +68,7 @@ public record Reservations(List<AclPolicy> policies) {
         .findFirst()
         .map(
             foreign ->
-                "%s, which allows only the machine's own address, %s or %s, and not %s"
+                "%s, which allows only the machine's own address (%s or %s), not %s"
                     .formatted(
                         reserved(service, own), machine.address(), machine.certname(), foreign))
         .orElse(null);

@@ -26,7 +26,7 @@ final class Restore {
   private static final long LATEST_TIME_MILLIS = 253_402_300_799_999L;
 
   private static final String SUPERSEDED =
-      "another restore has begun since, or this one was cancelled: restore again";
+      "this restore was cancelled, or a newer one has begun; start the restore again";
 
   private Restore() {}
 
@@ -48,7 +48,7 @@ final class Restore {
     if (c.number() != restoring.parts()) {
       return cancelled(
           at,
-          "part %d of the state was expected, but part %d arrived: restore again"
+          "part %d of the state was expected, but part %d arrived; start the restore again"
               .formatted(restoring.parts(), c.number()));
     }
     PendingRestore next;
@@ -67,7 +67,8 @@ final class Restore {
    */
   private static @Nullable String incompatibility(Snapshot restored, Snapshot before) {
     if (restored.featureLevel() > before.featureLevel()) {
-      return "the state is of feature level %d, this cluster is at level %d: start the version that saved the state, or a newer one, on all servers"
+      return ("the snapshot needs feature level %d, but this cluster is at level %d; upgrade all"
+                  + " servers to the version that saved the snapshot, or a newer one")
           .formatted(restored.featureLevel(), before.featureLevel());
     }
     if (restored.clusterTime() < 0 || restored.clusterTime() > LATEST_TIME_MILLIS) {
@@ -86,7 +87,7 @@ final class Restore {
       return ApplyResult.refused(at, SUPERSEDED);
     }
     if (c.parts() != restoring.parts() || !c.digest().equals(restoring.digest())) {
-      return cancelled(at, "parts of the state are missing or damaged: restore again");
+      return cancelled(at, "parts of the state are missing or damaged; start the restore again");
     }
     Snapshot restored;
     try {

@@ -179,7 +179,8 @@ public final class SnapshotCodec {
     public void accept(byte[] bytes) {
       SnapshotRecord record = parse(bytes);
       if ((header == null) != (record.getContentCase() == SnapshotRecord.ContentCase.HEADER)) {
-        throw new IllegalArgumentException("a snapshot has exactly one header, at its beginning");
+        throw new IllegalArgumentException(
+            "a snapshot must have exactly one header, at its beginning");
       }
       switch (record.getContentCase()) {
         case HEADER -> {

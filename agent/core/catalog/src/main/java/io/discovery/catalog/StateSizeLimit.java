@@ -57,11 +57,10 @@ public record StateSizeLimit(long bytes, long heapBytes) {
         || (command instanceof Command.Register && hasRoomForRegistry(size))) {
       return null;
     }
-    return ("write refused: the state of the cluster takes %d MiB, and state_max_mb allows %d: keys"
-            + " and values %d MiB, nodes, services and checks %d MiB, sessions %d MiB,"
-            + " ACLs %d MiB; delete"
-            + " unused entries, or raise state_max_mb on all servers. Deletions and updates of the"
-            + " health are still accepted")
+    return ("write refused: the state of the cluster takes %d MiB, and state_max_mb allows %d MiB."
+            + " Usage: keys and values %d MiB; nodes, services and checks %d MiB; sessions %d"
+            + " MiB; ACLs %d MiB. Delete unused entries, or raise state_max_mb on all servers."
+            + " Deletions and health updates are still accepted")
         .formatted(
             size.total() / MIB,
             bytes / MIB,
@@ -92,9 +91,9 @@ public record StateSizeLimit(long bytes, long heapBytes) {
     if (restoring == null || StateSize.bytes(restoring) <= room) {
       return null;
     }
-    return ("restore refused: the state in this snapshot takes more than %d MiB, which is all that"
-            + " the leader's heap of %d MiB can hold beside the present state of %d MiB; raise"
-            + " -Xmx in DISCOVERY_JAVA_OPTS on all servers")
+    return ("restore refused: the state in this snapshot takes more than %d MiB, the most that fits"
+            + " into the leader's heap (%d MiB) beside the current state (%d MiB); raise -Xmx"
+            + " in DISCOVERY_JAVA_OPTS on all servers")
         .formatted(room / MIB, heapBytes / MIB, size.total() / MIB);
   }
 

@@ -50,7 +50,7 @@ public final class TransactionCodec {
   static void requireFlat(io.discovery.catalog.wire.Transaction m) {
     if (m.getOperationsCount() > Command.Transaction.MAX_OPERATIONS) {
       throw new RefusedCommand(
-          "transaction has %d operations, at most %d are allowed; split it"
+          "transaction has %d operations, but at most %d are allowed; split it"
               .formatted(m.getOperationsCount(), Command.Transaction.MAX_OPERATIONS));
     }
     for (io.discovery.catalog.wire.Operation each : m.getOperationsList()) {

@@ -160,7 +160,8 @@ class RestoreTest {
     history.apply(commands.getFirst());
     String why = refusal(commands.get(1));
     assertTrue(
-        why.contains("feature level 99, this cluster is at level " + FeatureLevel.SUPPORTED), why);
+        why.contains("feature level 99, but this cluster is at level " + FeatureLevel.SUPPORTED),
+        why);
     assertNull(history.now().restoring());
   }
 
@@ -286,8 +287,8 @@ class RestoreTest {
     history.apply(commands.get(1));
     history.apply(new Command.RestoreBegin("another"));
     String why = refusal(commands.get(2));
-    assertTrue(why.contains("another restore has begun since"), why);
-    assertTrue(refusal(commands.getLast()).contains("another restore has begun since"));
+    assertTrue(why.contains("or a newer one has begun"), why);
+    assertTrue(refusal(commands.getLast()).contains("or a newer one has begun"));
     PendingRestore restoring = history.now().restoring();
     assertNotNull(restoring);
     assertEquals("another", restoring.id());

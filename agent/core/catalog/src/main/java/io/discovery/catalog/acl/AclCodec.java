@@ -122,7 +122,8 @@ public final class AclCodec {
       return AclState.EMPTY;
     }
     if (header.getFeatureLevel() < FeatureLevel.ACCESS_CONTROL) {
-      throw new IllegalArgumentException("snapshot has ACLs, but its feature level has none");
+      throw new IllegalArgumentException(
+          "snapshot has ACLs, but its feature level does not support ACLs");
     }
     return new AclStateBuilder(AclState.EMPTY)
         .build(header.getAclIndex(), header.getAclBootstrapIndex());

@@ -220,7 +220,8 @@ public final class ExternalChange {
         || ExternalState.hasAgent(catalog.state().registry(), c.node())
         || (id.isEmpty() ? next.servicesOn(c.node()).isEmpty() : entry == null)) {
       return new Command.Result.Refused(
-          "no such external service is declared; discovery external lists them");
+          "no such external service is declared; to list the declared ones, run: discovery"
+              + " external");
     }
     // The permission concerns the service, so the check must not replace that of another one.
     Versioned<Check> replaced = node.checks().get(c.check().id());
@@ -228,7 +229,10 @@ public final class ExternalChange {
         && !(replaced.value().serviceId().equals(id)
             && next.interventions().containsKey(c.key()))) {
       return new Command.Result.Refused(
-          "the check " + c.check().id() + " already uses the required id; deregister it");
+          "the check "
+              + c.check().id()
+              + " already exists, but this maintenance or drain needs its id; deregister that"
+              + " check");
     }
     next = next.withInterventions(next.interventions().plus(c.key(), c));
     return registerAgain(c.node());

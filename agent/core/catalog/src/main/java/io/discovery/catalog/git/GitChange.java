@@ -50,7 +50,8 @@ public final class GitChange {
     if (!known && git.sources().size() >= GitState.MAX_SOURCES) {
       return ApplyResult.refused(
           at,
-          "the cluster has %d Git sources already: remove one with discovery git forget"
+          ("the cluster already has the maximum of %d Git sources; remove one with \"discovery git"
+               + " forget\"")
               .formatted(GitState.MAX_SOURCES));
     }
     return switch (command) {

@@ -39,8 +39,8 @@ public final class RestartBudget {
 
   /** The obstacle of a turn for which {@link #isOutdated} holds. */
   public static final String OUTDATED =
-      "the catalog was compiled before a failed turn has ended, so it may contain the fault that"
-          + " made that turn fail";
+      "the Puppet catalog was compiled before a failed turn ended, so it may still contain the"
+          + " cause of that failure";
 
   private static final Pattern LIMIT_PATTERN = Pattern.compile(LIMIT);
   private static final int PERCENT = 100;

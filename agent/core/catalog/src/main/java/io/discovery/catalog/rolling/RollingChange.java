@@ -97,8 +97,7 @@ public final class RollingChange {
     }
     if (c.requests().size() > RollingState.MAX_TURNS
         || !c.requests().stream().allMatch(RollingChange::isBounded)) {
-      return new Command.Result.Refused(
-          "the turns of " + c.node() + " exceed the limit on their number or size");
+      return new Command.Result.Refused("the turns of " + c.node() + " are too many or too large");
     }
     NodeTurns old = next.of(c.node());
     if (old.version() != c.version()) {
@@ -236,7 +235,8 @@ public final class RollingChange {
   private Command.Result allow(RollingCommands.Allow c) {
     next = next.with(next.budgets().withoutExpired(at.clusterTime()));
     if (next.budgets().allowances().size() >= RollingState.MAX_PAUSES) {
-      return new Command.Result.Refused("too many outages are allowed; resume some services");
+      return new Command.Result.Refused(
+          "too many services have an allowed outage; end some with \"discovery rolling resume\"");
     }
     long until = at.clusterTime() + Math.clamp(c.millis(), 0, RollingState.MAX_ALLOWANCE_MILLIS);
     setAllowances(next.budgets().plus(new BudgetState.Allowance(c.decision(), until)).allowances());

@@ -28,14 +28,15 @@ public final class Locking {
       return ApplyResult.conflict(at);
     }
     if (c.session().isEmpty()) {
-      return ApplyResult.refused(at, "missing session: create a session and acquire with its id");
+      return ApplyResult.refused(
+          at, "missing session: create a session and pass its id to acquire the lock");
     }
     if (at.sessions().find(c.session()) == null) {
       return ApplyResult.refused(
           at,
           "invalid session \""
               + c.session()
-              + "\": it has ended or never existed; create a session and acquire again");
+              + "\": it has ended or never existed; create a session and acquire the lock again");
     }
     if (!holder.isEmpty() && !holder.equals(c.session())) {
       return ApplyResult.conflict(at);
