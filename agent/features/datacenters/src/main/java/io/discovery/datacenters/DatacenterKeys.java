@@ -28,7 +28,7 @@ public final class DatacenterKeys {
   public static final FollowedKey<Entries<DatacenterSettings>> DECLARED =
       SECTION.entries(
           "datacenters",
-          "Other datacenters, read by servers: docs/operate/datacenters.md.",
+          "The other datacenters. Only servers read this key: docs/operate/datacenters.md.",
           Directory.MAX_DATACENTERS,
           DatacenterKeys::read,
           (one, other) -> one.name().equals(other.name()) ? "has the same name as" : "");
@@ -54,7 +54,7 @@ public final class DatacenterKeys {
       } else if (!each.isBlank()) {
         fields.notice(
             key,
-            "has an entry that is not the address of a server, which is ignored",
+            "has an entry that is ignored because it is not the address of a server",
             "write addresses such as 192.0.2.7 or a.paris.example.lan");
       }
     }

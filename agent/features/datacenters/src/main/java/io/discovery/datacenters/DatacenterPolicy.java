@@ -138,7 +138,7 @@ final class DatacenterPolicy {
   /** See {@link DatacenterHandler#tls}. */
   @Nullable Tls tls(Directory directory, String datacenter) {
     if (!Directory.isName(datacenter)) {
-      throw new IllegalArgumentException("the name of its datacenter is invalid");
+      throw new IllegalArgumentException("the name of the peer's datacenter is invalid");
     }
     DatacenterSettings declared = directory.declared().get(datacenter);
     if (declared == null || declared.caFile().isEmpty()) {
@@ -147,7 +147,9 @@ final class DatacenterPolicy {
     Authority authority = authorities.get(datacenter);
     if (authority == null || authority.tls() == null) {
       throw new IllegalArgumentException(
-          authority == null ? "its ca_file is being read" : authority.problem());
+          authority == null
+              ? "the ca_file for that datacenter is still being read"
+              : authority.problem());
     }
     return authority.tls();
   }
@@ -159,14 +161,14 @@ final class DatacenterPolicy {
     Set<String> certnames = peer.certnames();
     if (directory.names().size() >= Directory.MAX_DATACENTERS
         && !directory.names().contains(name)) {
-      return "%s knows %d datacenters already; remove one"
+      return "%s already knows the maximum of %d datacenters; remove one of them"
           .formatted(directory.own(), Directory.MAX_DATACENTERS);
     }
     if (certnames == null) {
       return isNamed(directory, peer)
           ? null
           : ("the servers of %s do not admit %s as a server of %s; on those servers, add the"
-                  + " address to retry_join_wan or \"datacenters\", or run discovery join -wan")
+                  + " address to retry_join_wan or \"datacenters\", or run \"discovery join -wan\"")
               .formatted(directory.own(), peer.address().getHostAddress(), name);
     }
     Set<String> expected = new TreeSet<>(declared == null ? Set.of() : declared.certnames());

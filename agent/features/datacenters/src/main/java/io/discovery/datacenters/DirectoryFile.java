@@ -38,7 +38,7 @@ final class DirectoryFile {
               + file
               + ": "
               + e.getMessage()
-              + "; repeat discovery join -wan if you used it");
+              + "; if you joined datacenters with \"discovery join -wan\", join them again");
       return configured;
     }
   }

@@ -90,7 +90,7 @@ final class FollowedCatalog implements CatalogAccess {
     } else if (!now.reachable()) {
       fail(result, now.noPath());
     } else if (!canHold(topics)) {
-      fail(result, "the topic cannot be kept in memory: " + Scope.REMOTE.tooLarge());
+      fail(result, "the requested data cannot be kept in memory: " + Scope.REMOTE.tooLarge());
     } else {
       CompletableFuture<CachedTopic.Content> fetched = follower.fetch(topic);
       var _ = result.whenComplete((_, _) -> fetched.cancel(false));
@@ -121,7 +121,7 @@ final class FollowedCatalog implements CatalogAccess {
                 now.name(),
                 seconds,
                 maxStale.toSeconds(),
-                now.reachable() ? "it has no leader" : now.problem()));
+                now.reachable() ? "that datacenter has no leader" : now.problem()));
   }
 
   private static void fail(CompletableFuture<@Nullable Void> result, String why) {

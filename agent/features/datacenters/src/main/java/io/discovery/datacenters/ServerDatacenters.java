@@ -154,7 +154,7 @@ public final class ServerDatacenters
       boolean removed = before.names().contains(name) && !now.names().contains(name);
       if (removed || !Objects.equals(before.declared().get(name), now.declared().get(name))) {
         open.remove(each);
-        each.close("its settings have changed");
+        each.close("the datacenter's settings have changed");
       }
     }
     for (RemoteDatacenter each : List.copyOf(byName.values())) {
@@ -278,7 +278,7 @@ public final class ServerDatacenters
                     new CommandFailure(
                         CommandFailure.Kind.NO_SERVER,
                         address
-                            + " is not joined yet, and is tried again: "
+                            + " is not joined yet, and the server keeps trying: "
                             + Failures.reason(failure))));
   }
 

@@ -44,8 +44,9 @@ final class AgentProbe {
     if (!agent.stat("config", "refused").isEmpty()) {
       found.add(
           Finding.warning(
-              "the agent has refused its files, and runs with its last good configuration",
-              "correct the configuration, then run discovery restart -safe"));
+              "the agent has refused its configuration files, and runs with its last good"
+                  + " configuration",
+              "correct the configuration, then run \"discovery restart -safe\""));
     }
     if (!running.equals(version)) {
       found.add(
@@ -82,7 +83,8 @@ final class AgentProbe {
         agent.answer() == 0
             ? Finding.problem(
                 "no agent answers at " + address,
-                "run systemctl start discovery, or specify the agent's address with -http-addr")
+                "run \"systemctl start discovery\", or specify the agent's address with"
+                    + " -http-addr")
             : Finding.problem(
                 "the answer at %s, with status %d, does not come from a running agent"
                     .formatted(address, agent.answer()),
@@ -109,7 +111,7 @@ final class AgentProbe {
       found.add(
           Finding.problem(
               "port " + port + " is in use by " + PortHolder.of(port),
-              "unless that process is the agent, stop it or change ports." + key));
+              "if that process is not the agent, stop it or change ports." + key));
     }
   }
 }

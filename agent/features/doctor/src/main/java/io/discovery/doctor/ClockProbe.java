@@ -80,7 +80,8 @@ final class ClockProbe {
       MemorySegment timex = arena.allocate(TIMEX_BYTES, Long.BYTES);
       CFunction adjtimex = new CFunction("adjtimex");
       if (adjtimex.call(timex.address()) < 0) {
-        throw new NotExamined("adjtimex fails with errno " + adjtimex.errno(), "see timedatectl");
+        throw new NotExamined(
+            "the system call adjtimex failed with errno " + adjtimex.errno(), "see timedatectl");
       }
       return CFunction.fields(timex).getLong(MAXERROR_AT) < UNSYNCHRONIZED;
     }

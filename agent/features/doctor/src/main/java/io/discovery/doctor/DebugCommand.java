@@ -66,7 +66,9 @@ public final class DebugCommand extends ApiVerb implements AgentProgram.Receiver
   @Option(
       names = "-capture",
       paramLabel = "<what>",
-      description = "Only agent, cluster, host, logs, metrics or pprof (threads); may be repeated.")
+      description =
+          "Records only this part: agent, cluster, host, logs, metrics or pprof (threads);"
+              + " may be repeated.")
   private List<String> capture = new ArrayList<>();
 
   @Option(
@@ -78,7 +80,7 @@ public final class DebugCommand extends ApiVerb implements AgentProgram.Receiver
   @Option(
       names = "-archive",
       fallbackValue = "true",
-      description = "With -archive=false, writes a directory.")
+      description = "With -archive=false, writes a directory instead of an archive.")
   private @Nullable Boolean archive;
 
   private @Nullable AgentProgram program;
@@ -98,7 +100,10 @@ public final class DebugCommand extends ApiVerb implements AgentProgram.Receiver
     if (!interval.isPositive()
         || duration.isNegative()
         || duration.dividedBy(interval) > MAX_SAMPLES) {
-      throw usageError("-duration must be 0 to " + MAX_SAMPLES + " times a positive -interval");
+      throw usageError(
+          "-interval must be positive, and -duration must be between 0 and "
+              + MAX_SAMPLES
+              + " intervals");
     }
     // Before the recording, so that a wrong path does not cost it.
     Path result;

@@ -33,8 +33,8 @@ public final class DoctorCommand extends ApiVerb implements AgentProgram.Receive
       names = {"-config-file", "-config-dir"},
       paramLabel = "<path>",
       description =
-          "Configuration as for the agent; may be repeated. Default: the configuration of the"
-              + " running agent, or else of the systemd unit.")
+          "Configuration file or directory to examine; may be repeated. Default: the"
+              + " configuration of the running agent, or else of the systemd unit.")
   private List<String> paths = new ArrayList<>();
 
   @Option(
@@ -45,7 +45,7 @@ public final class DoctorCommand extends ApiVerb implements AgentProgram.Receive
   @Option(
       names = "-timeout",
       paramLabel = "<duration>",
-      description = "Longest time for all probes, default 30s.")
+      description = "Time limit for all probes together, default 30s.")
   private Duration timeout = Duration.ofSeconds(30);
 
   @Mixin private FormatOption format;

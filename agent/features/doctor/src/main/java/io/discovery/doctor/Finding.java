@@ -6,7 +6,7 @@ package io.discovery.doctor;
  * @param remedy empty only for {@link Status#OK} and {@link Status#UNUSED}
  */
 record Finding(Status status, String text, String remedy) {
-  static final String AS_ROOT = "run discovery doctor as root";
+  static final String AS_ROOT = "run \"discovery doctor\" as root";
 
   /** The kinds of results; the output has their names in lower case. */
   enum Status {

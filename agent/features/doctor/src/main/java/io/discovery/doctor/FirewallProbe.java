@@ -38,7 +38,7 @@ final class FirewallProbe {
       throws IOException {
     InetAddress address = InetAddress.ofLiteral(node.address());
     if (address.isLoopbackAddress() || node.ports().isEmpty()) {
-      return List.of(Finding.unused("the agent has no port for other machines"));
+      return List.of(Finding.unused("the agent opens no port to other machines"));
     }
     NetworkInterface device = NetworkInterface.getByInetAddress(address);
     // The rules name the interface, not its alias such as eth0:1.
@@ -82,7 +82,8 @@ final class FirewallProbe {
         rulesets.put("nft", nft);
       }
     } catch (DocumentException e) {
-      throw new NotExamined("nft prints no valid JSON", "run nft list ruleset yourself");
+      throw new NotExamined(
+          "the output of nft is not valid JSON", "run \"nft list ruleset\" yourself");
     }
     if (rulesets.isEmpty()) {
       throw new NotExamined(
@@ -162,7 +163,7 @@ final class FirewallProbe {
     return obstacle.decision().verdict() == Ruleset.Verdict.DROPPED
         ? Finding.problem(name + " blocks " + traffic, remedy)
         : Finding.unknown(
-            name + " has rules for " + traffic + " whose result is unknown",
+            name + " has rules for " + traffic + " that this probe cannot evaluate",
             "read the rules, or see the probe \"ports\"");
   }
 

@@ -37,7 +37,7 @@ record LocalInstallation(
     int answer,
     @Nullable SelfJson self) {
   static final int FORBIDDEN = 403;
-  static final String WITH_TOKEN = "run discovery doctor as root, or with -token-file";
+  static final String WITH_TOKEN = "run \"discovery doctor\" as root, or with -token-file";
 
   private static final int OK = 200;
 

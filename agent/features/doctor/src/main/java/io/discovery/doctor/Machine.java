@@ -126,7 +126,7 @@ record Machine(Path root, List<Path> path, ProcessRunner processes, Duration tim
       case ProcessResult.Exited exited -> Optional.of(exited.output());
       case ProcessResult.TimedOut late ->
           throw new NotExamined(
-              program + " does not end within " + Durations.format(late.after()), byHand);
+              program + " did not finish within " + Durations.format(late.after()), byHand);
       case ProcessResult.NotStarted not -> throw new NotExamined(not.why(), byHand);
     };
   }

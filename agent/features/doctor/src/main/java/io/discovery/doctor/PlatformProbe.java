@@ -36,7 +36,8 @@ final class PlatformProbe {
       found.add(
           Finding.problem(
               "programs, such as those of script checks, cannot be run: " + e.getMessage(),
-              "correct that error; if the host has no such fault, report this output"));
+              "correct that error; if nothing is wrong with the host, report this output as a"
+                  + " bug"));
     }
     return found;
   }

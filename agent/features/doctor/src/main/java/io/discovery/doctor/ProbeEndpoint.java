@@ -46,7 +46,8 @@ record ProbeEndpoint(AgentParts agent) implements Feature.Running {
             "",
             Permission.NODE_READ,
             this::probe,
-            "How each server reaches a node; also needs access to that node's diagnostics.");
+            "Whether each server can reach a node's ports; the caller also needs access"
+                + " to that node's diagnostics.");
   }
 
   /** With {@code local}, only this server probes. */

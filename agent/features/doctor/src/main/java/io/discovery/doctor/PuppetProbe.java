@@ -69,7 +69,8 @@ final class PuppetProbe {
 
   private Finding unnamed(List<Used> used) throws IOException {
     if (used.isEmpty()) {
-      return Finding.unused("Puppet has no certificate and no last run in its usual directories");
+      return Finding.unused(
+          "Puppet has no certificate and no record of a run in its usual directories");
     }
     Layout current = used.getFirst().layout();
     Finding result = Finding.ok("Puppet uses " + current.name());
@@ -81,14 +82,14 @@ final class PuppetProbe {
                       current.name(),
                       existing(used.getLast().layout()),
                       used.getLast().layout().name()),
-              "remove the leftovers, or apply the class discovery, which configures the"
-                  + " right directories");
+              "remove the leftovers, or apply the class \"discovery\", which configures"
+                  + " the right directories");
     }
     return outdatedCopy(current).orElse(result);
   }
 
   private Finding named(Layout named, List<Used> used) throws IOException {
-    String remedy = "run Puppet with the class discovery, or correct that file";
+    String remedy = "run Puppet with the class \"discovery\", or correct that file";
     for (List<String> directories : List.of(named.ssl(), named.state())) {
       if (!directories.isEmpty() && existing(new Layout("", directories, List.of())).isEmpty()) {
         return Finding.problem(
@@ -129,7 +130,7 @@ final class PuppetProbe {
         return Optional.of(
             Finding.problem(
                 COPY + " is not a copy of Puppet's certificate " + original,
-                "run systemctl restart discovery-tls.service, and see its log"));
+                "run \"systemctl restart discovery-tls.service\", and see that unit's log"));
       }
     }
     return Optional.empty();

@@ -14,7 +14,8 @@ import java.util.concurrent.CompletableFuture;
 final class ResolverProbe {
   private static final int OK = 200;
   private static final String FORWARD =
-      "forward the domain, for instance with the class discovery::forwarder";
+      "forward DNS queries for the domain to the agent, for instance with the class"
+          + " discovery::forwarder";
 
   /** The members of {@code /v1/agent/checks} that are needed here. */
   record Check(String type, String status, String output) {}

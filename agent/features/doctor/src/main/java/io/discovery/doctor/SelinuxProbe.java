@@ -70,7 +70,7 @@ final class SelinuxProbe {
             () ->
                 new NotExamined(
                     "SELinux is enforcing, and " + LOG + " does not exist",
-                    "search the output of journalctl -k for denials"));
+                    "search the output of \"journalctl -k\" for denials"));
   }
 
   /** Shows no path and no argument: the record may be that of any program. */
@@ -81,7 +81,7 @@ final class SelinuxProbe {
     }
     String[] context = fields.getOrDefault("scontext", "").split(":", -1);
     String denied =
-        "SELinux has denied %s to %s (%s) within the last hour"
+        "SELinux has denied \"%s\" to %s (%s) within the last hour"
             .formatted(
                 permissions,
                 fields.getOrDefault("comm", "a program"),
@@ -95,9 +95,10 @@ final class SelinuxProbe {
         ? Stream.of(
             Finding.problem(
                 denied + ", for a file of the agent",
-                "run semodule -X 200 -i /usr/share/selinux/packages/discovery.cil && restorecon -R"
-                    + " /usr/lib/discovery /usr/libexec/discovery /etc/discovery"
-                    + " /var/lib/discovery; if it happens again, see ausearch -m avc -ts recent"))
+                "run \"semodule -X 200 -i /usr/share/selinux/packages/discovery.cil &&"
+                    + " restorecon -R /usr/lib/discovery /usr/libexec/discovery /etc/discovery"
+                    + " /var/lib/discovery\"; if the denial recurs, see \"ausearch -m avc -ts"
+                    + " recent\""))
         : Stream.of();
   }
 }

@@ -33,7 +33,7 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
               "the agent or its server runs an older version", "upgrade and restart them");
       case LocalInstallation.FORBIDDEN ->
           throw new NotExamined(
-              "the request for a probe by the servers is denied", LocalInstallation.WITH_TOKEN);
+              "this user may not ask the servers to probe this host", LocalInstallation.WITH_TOKEN);
       default ->
           throw new NotExamined(
               "no server answers the agent (status " + response.status() + ")", NO_SERVER);
@@ -57,7 +57,7 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
         found.add(
             Finding.unknown(
                 server.server() + " has not probed: " + server.error(),
-                "run discovery doctor on that server"));
+                "run \"discovery doctor\" on that server"));
       } else if (!server.member() && node.gossipPort() >= 0) {
         found.add(
             Finding.problem(
@@ -78,7 +78,7 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
     if (!reaching.isEmpty()) {
       found.addFirst(
           node.ports().isEmpty()
-              ? Finding.unused("this agent has no port for other agents")
+              ? Finding.unused("this agent opens no port to other agents")
               : Finding.ok(
                   Node.Port.list(node.ports()) + " reached from " + String.join(", ", reaching)));
     }

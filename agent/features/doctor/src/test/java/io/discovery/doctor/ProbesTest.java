@@ -96,9 +96,12 @@ class ProbesTest {
     assertFinding(firewall(host.machine()), UNKNOWN, "nft fails with status 1", "as root");
     host.program("nft", "exec tail -f /dev/null");
     assertFinding(
-        firewall(host.machine(Duration.ofMillis(50))), UNKNOWN, "does not end within", "yourself");
+        firewall(host.machine(Duration.ofMillis(50))),
+        UNKNOWN,
+        "did not finish within",
+        "yourself");
     host.prints("nft", "{");
-    assertFinding(firewall(host.machine()), UNKNOWN, "no valid JSON", "yourself");
+    assertFinding(firewall(host.machine()), UNKNOWN, "not valid JSON", "yourself");
     host.prints("iptables-save", "#".repeat(Machine.MAX_BYTES + 1));
     assertFinding(firewall(host.machine()), UNKNOWN, "prints more than", "yourself");
   }
@@ -215,7 +218,7 @@ class ProbesTest {
     assertFinding(
         selinux(),
         PROBLEM,
-        "name_connect to unbound (named_t)",
+        "\"name_connect\" to unbound (named_t)",
         "semanage port -a -t dns_port_t -p tcp 8600");
     host.write(log, denial(9, "execute", "path=\"/usr/libexec/discovery/puppet-state\"", 0));
     assertFinding(selinux(), PROBLEM, "a file of the agent", "restorecon");
@@ -261,7 +264,7 @@ class ProbesTest {
     assertFinding(PuppetProbe.examine(host.machine()), OK, "Debian's layout", "");
     written(settings, allInOne, 50);
     assertFinding(
-        PuppetProbe.examine(host.machine()), PROBLEM, "has not created", "class discovery");
+        PuppetProbe.examine(host.machine()), PROBLEM, "has not created", "class \"discovery\"");
     written("etc/puppetlabs/puppet/ssl/crl.pem", "", 1);
     assertFinding(
         PuppetProbe.examine(host.machine()), OK, "left over and not read: /var/lib/puppet/ssl", "");
@@ -270,7 +273,7 @@ class ProbesTest {
         PuppetProbe.examine(host.machine()),
         PROBLEM,
         "has since used /etc/puppetlabs/puppet/ssl",
-        "class discovery");
+        "class \"discovery\"");
 
     written(settings, allInOne, 0);
     host.write("etc/discovery/tls/certname", "web\n");

@@ -73,7 +73,7 @@ record ExternalEndpoints(
       throw HttpProblem.denied(
           "only the agent of "
               + node
-              + " may read its external checks; discovery external lists them");
+              + " may read its external checks; to list them, run: discovery external");
     }
     TopicWait.then(
         exchange,

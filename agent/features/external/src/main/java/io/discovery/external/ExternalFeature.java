@@ -163,7 +163,8 @@ public final class ExternalFeature implements Feature {
                   note.accept(
                       "the servers do not run the check %s on %s: %s"
                           .formatted(each.id(), each.node(), each.problem()),
-                      "correct that, or have consul-esm run the check"));
+                      "correct the check or external_check_targets, or have consul-esm"
+                          + " run the check"));
       unchecked.stream()
           .filter(each -> each.service().equalsIgnoreCase(service))
           .forEach(

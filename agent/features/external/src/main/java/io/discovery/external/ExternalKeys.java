@@ -70,7 +70,7 @@ final class ExternalKeys {
         || runOn.stream().anyMatch(each -> !each.matches("\\P{Cntrl}{1,255}"))) {
       fields.refuse(
           "run_on",
-          "has too many or invalid names",
+          "has too many names, or an invalid name",
           "write up to " + MAX_RUNNERS + " names of agents");
     }
     boolean confirm = fields.bool("confirm", false);
@@ -135,7 +135,7 @@ final class ExternalKeys {
         fields.refuse(
             key,
             "has a " + each.kind().type() + " check, which needs an agent on that machine",
-            "write tcp, udp, http, grpc, h2ping or args");
+            "use a check with \"tcp\", \"udp\", \"http\", \"grpc\", \"h2ping\" or \"args\"");
       }
       if (!each.handling().deregisterAfter().isZero()) {
         fields.refuse(

@@ -16,7 +16,7 @@ final class ExternalMetrics {
       FeatureMetric.gauge(
           Metric.TEMPLATE_STUCK,
           "discovery_external_unchecked",
-          "On servers: external services whose checks no machine runs.");
+          "On servers: external services that no machine is checking.");
 
   static final List<FeatureMetric> ALL = List.of(CHECKS, UNCHECKED);
 

@@ -72,7 +72,8 @@ final class OwnDeclarations {
           if (command.isEmpty() && missing > 0) {
             LOG.log(
                 System.Logger.Level.WARNING,
-                "external services left out count=%d; a datacenter has at most %d"
+                ("external services left out count=%d; a datacenter can have at most %d"
+                        + " external services")
                     .formatted(missing, ExternalState.MAX_ENTRIES));
           }
           return new DeclarationSync.Declaration(

@@ -40,7 +40,7 @@ class ExternalKeysTest {
           'node': 'a', 'check': {'tcp': 'a:1'}                     | needs an interval
           'node': 'a', 'confirm': true, 'run_on': ['b']            | needs a second machine
           'node': 'a', 'announce': 'after_run'                     | need an agent
-          'node': 'a', 'runon': ['']                               | invalid names
+          'node': 'a', 'runon': ['']                               | an invalid name
           """)
   void aMistakeIsOneProblem(String keys, String reason) throws DocumentException {
     read(keys);

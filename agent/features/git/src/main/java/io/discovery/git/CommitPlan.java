@@ -82,8 +82,8 @@ public record CommitPlan(
     List<String> reasons = new ArrayList<>();
     if (rewritten) {
       reasons.add(
-          "the commit does not descend from the commit in force (a force push, or another branch or"
-              + " repository), and changes "
+          "the commit does not descend from the currently applied commit (after a force"
+              + " push, or a change of branch or repository), and changes "
               + changes.size()
               + " keys");
     }
@@ -95,7 +95,8 @@ public record CommitPlan(
     }
     if (!overwritten.isEmpty()) {
       reasons.add(
-          "the commit overwrites keys that others wrote (%s)".formatted(examples(overwritten)));
+          "the commit overwrites keys that this Git source did not write (%s)"
+              .formatted(examples(overwritten)));
     }
     return String.join("; ", reasons);
   }

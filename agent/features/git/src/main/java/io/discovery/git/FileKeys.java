@@ -112,7 +112,8 @@ final class FileKeys {
       throw SyncFailure.ofFile(
           file,
           0,
-          "the file is a pointer of Git LFS, whose content is not fetched; commit it without LFS"
+          "the file is a Git LFS pointer, and LFS content is not fetched; commit the file"
+              + " without LFS"
               + OR_EXCLUDE);
     }
     Format format = Format.of(path);
@@ -244,7 +245,7 @@ final class FileKeys {
     }
     String enclosed = "/" + key + "/";
     if (enclosed.contains("//") || enclosed.contains("/./") || enclosed.contains("/../")) {
-      return key + " has a part that is empty, . or ..";
+      return key + " has a path segment that is empty, \".\" or \"..\"";
     }
     return "";
   }

@@ -156,8 +156,8 @@ public final class GitCommand extends VerbGroup {
   @Command(
       name = "accept",
       description =
-          "Applies a commit that waits because it deletes many keys, overwrites keys of others, or"
-              + " follows a force push.")
+          "Applies a commit that awaits approval because it deletes many keys, overwrites"
+              + " keys that its source did not write, or follows a force push.")
   static final class Accept extends Subcommand {
     @Parameters(
         index = "0",
@@ -178,7 +178,7 @@ public final class GitCommand extends VerbGroup {
         throw new ApiException(
             "No source is waiting for approval of commit "
                 + commit
-                + ": discovery git status shows the commits that wait to be accepted.");
+                + ". \"discovery git status\" shows the commits that await approval.");
       }
       String query = "?commit=" + ApiClient.encode(commit);
       boolean all = true;

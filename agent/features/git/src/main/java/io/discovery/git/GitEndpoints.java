@@ -62,7 +62,10 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
             "Applies a Git commit that awaits approval.")
         .put("reset/", Permission.KEY_WRITE, this::reset, "Reverts edited keys of a Git source.")
         .delete(
-            "source/", Permission.KEY_WRITE, this::forget, "Removes a Git source, not its keys.")
+            "source/",
+            Permission.KEY_WRITE,
+            this::forget,
+            "Removes a Git source, but keeps its keys.")
         .post(
             "webhook/",
             Permission.NONE,
@@ -108,9 +111,8 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
     String commit = exchange.query().text("commit").toLowerCase(Locale.ROOT);
     if (!commit.matches("[0-9a-f]{7,40}")) {
       throw HttpProblem.bad(
-          "Invalid commit: set the parameter \"commit\" to at least 7 digits of the id that"
-              + " discovery git status"
-              + " shows");
+          "Invalid commit: set the parameter \"commit\" to at least 7 digits of the id"
+              + " that \"discovery git status\" shows");
     }
     onLeader(
         exchange,
@@ -198,7 +200,8 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
       }
     }
     throw HttpProblem.notFound(
-        "key \"%s\" is not below the prefix of a Git source, and only Git keeps earlier values; discovery git status lists the prefixes"
+        ("key \"%s\" is not below the prefix of a Git source, and only Git keeps earlier"
+                + " values; \"discovery git status\" lists the prefixes")
             .formatted(key));
   }
 
@@ -228,7 +231,8 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
   private GitStatus known(String name) {
     GitStatus source = git().status(name);
     if (source == null) {
-      throw HttpProblem.notFound("no Git source \"" + name + "\"; discovery git status lists them");
+      throw HttpProblem.notFound(
+          "no Git source \"" + name + "\"; \"discovery git status\" lists the sources");
     }
     return source;
   }

@@ -58,7 +58,7 @@ public final class GitFeature implements Feature {
         if (agent.explainer().isServerService(service) || source.name().equalsIgnoreCase(service)) {
           source
               .findings()
-              .forEach(each -> note.accept(each, "discovery git status shows all Git sources"));
+              .forEach(each -> note.accept(each, "\"discovery git status\" shows all Git sources"));
         }
       }
     }

@@ -59,7 +59,7 @@ public final class GitKeys {
       fields.refuse(
           "name",
           name.isEmpty() ? "is missing" : "is not the name of a Git source",
-          "write at most 64 letters, digits, -, _ and ., with a letter or digit first");
+          "write at most 64 letters, digits, \"-\", \"_\" and \".\", with a letter or digit first");
     }
     Duration interval = fields.duration("interval", INTERVAL);
     if (interval.compareTo(MIN_INTERVAL) < 0) {
@@ -67,14 +67,14 @@ public final class GitKeys {
     }
     String edits = fields.text("edits", "report");
     if (!edits.equalsIgnoreCase("report") && !edits.equalsIgnoreCase("revert")) {
-      fields.refuse("edits", "is neither report nor revert", "write one of the two");
+      fields.refuse("edits", "is neither \"report\" nor \"revert\"", "write one of the two");
     }
     Secret secret = SecretFields.text(fields, "webhook_secret");
     if (!secret.isEmpty() && secret.reveal().length() < MIN_SECRET_LENGTH) {
       fields.refuse(
           "webhook_secret",
           "has fewer than " + MIN_SECRET_LENGTH + " characters",
-          "use the output of discovery keygen");
+          "use the output of \"discovery keygen\"");
     }
     return new GitSettings(
         name,
@@ -107,7 +107,8 @@ public final class GitKeys {
     }
     String branch = fields.text("branch", "");
     if (!Pattern.matches(BRANCH, branch)) {
-      fields.refuse("branch", "is not the name of a branch", "write a branch name such as main");
+      fields.refuse(
+          "branch", "is not the name of a branch", "write a branch name such as \"main\"");
     }
     String username = fields.text("username", "");
     Secret password = SecretFields.text(fields, "password");
@@ -131,7 +132,7 @@ public final class GitKeys {
       return Path.of(path);
     }
     if (!path.isEmpty()) {
-      fields.refuse(key, "is not an absolute path", "write the path of the file");
+      fields.refuse(key, "is not an absolute path", "write the full path of the file");
     }
     return null;
   }
@@ -170,7 +171,7 @@ public final class GitKeys {
             .toList();
     if (parts.contains("..") || hasControl(text)) {
       fields.refuse(
-          key, "contains .. or a control character", "write a path such as hiera/production");
+          key, "contains \"..\" or a control character", "write a path such as hiera/production");
     }
     return String.join("/", parts);
   }

@@ -30,10 +30,10 @@ public record GitStatus(
               "",
               "",
               0,
-              "not every server has this entry of git_sync, and only the leader fetches; add it on"
-                  + " all servers, or run "
-                  + ShellWords.of("discovery", "git", "forget", name)
-                  + ", which keeps the keys");
+              "not every server has this entry of git_sync, and only the leader fetches;"
+                  + " add the entry on all servers. To remove the source but keep its keys,"
+                  + " run: "
+                  + ShellWords.of("discovery", "git", "forget", name));
     } else if (state.featureLevel() > 0 && state.featureLevel() < FeatureLevel.GIT) {
       problem = new GitProblem("configuration", "", "", 0, OLD_SERVERS);
     }
@@ -72,7 +72,7 @@ public record GitStatus(
     }
     if (!source.edited().isEmpty()) {
       found.add(
-          "Git source %s: keys were edited by hand (%s); commit the change, or run %s"
+          "Git source %s: keys were edited by hand (%s); commit the change, or undo it with: %s"
               .formatted(
                   name,
                   CommitPlan.examples(source.edited()),

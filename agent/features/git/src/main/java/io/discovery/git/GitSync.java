@@ -122,7 +122,7 @@ public final class GitSync implements MetricValues.Source, AutoCloseable {
         ? CompletableFuture.failedStage(
             new CommandFailure(
                 CommandFailure.Kind.REFUSED,
-                "the leader has no entry of git_sync named %s; add it on all servers"
+                "the leader has no git_sync entry named \"%s\"; add the entry on all servers"
                     .formatted(name)))
         : action.apply(loop);
   }

@@ -25,10 +25,11 @@ final class HieraRules {
       Value top = yaml ? DataDocuments.yaml(file, bytes) : DataDocuments.json(file, bytes);
       if (!(top instanceof Value.Obj || top instanceof Value.Null)) {
         return Optional.of(
-            problem(file, top.at(), "Hiera needs a hash at the top", "write keys with values"));
+            problem(
+                file, top.at(), "Hiera needs a hash at the top level", "write keys with values"));
       }
       if (ValueJson.compact(top, MAX_EXPANDED + 1).length() > MAX_EXPANDED) {
-        String reason = "aliases expand it to more than %d MiB".formatted(MAX_EXPANDED >> 20);
+        String reason = "aliases expand the file to more than %d MiB".formatted(MAX_EXPANDED >> 20);
         return Optional.of(problem(file, top.at(), reason, "use fewer aliases"));
       }
       if (yaml && !isJson(file, bytes)) {

@@ -48,9 +48,9 @@ public final class KvHistoryCommand extends ApiVerb {
     }
     if (history.edited()) {
       println(
-          "The key was edited by hand since; "
+          "The key was edited by hand after its last commit. To undo the edit, run: "
               + ShellWords.of("discovery", "git", "reset", source)
-              + " undoes that.\n");
+              + "\n");
     }
     String separator = "";
     for (KeyVersion each : versions) {

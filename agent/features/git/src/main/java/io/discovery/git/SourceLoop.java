@@ -225,7 +225,8 @@ final class SourceLoop implements LeaderTask.Work {
     if (!election && !why.equals(warning)) {
       LOG.log(
           Level.WARNING,
-          "git synchronisation is repeated name=%s: %s".formatted(settings.name(), why));
+          "git synchronisation failed and will be retried name=%s: %s"
+              .formatted(settings.name(), why));
     }
     warning = why;
   }
@@ -290,7 +291,8 @@ final class SourceLoop implements LeaderTask.Work {
         if (last) {
           throw new SyncFailure(
               SyncFailure.Kind.CLONE,
-              "the leader cannot use its clone %s (%s); check its disk, and the repository with git fsck"
+              ("the leader cannot use its clone %s (%s); check the leader's disk, and"
+                      + " check the repository with \"git fsck\"")
                   .formatted(directory, e instanceof IOException io ? FileFailure.why(io) : e));
         }
       }

@@ -121,7 +121,7 @@ final class Synchronizer {
       SyncFailure waiting =
           new SyncFailure(
               SyncFailure.Kind.WAITING,
-              "%s; see the changes with %s, then run %s or push a correction"
+              "%s; review the changes (%s), then push a correction or run: %s"
                   .formatted(
                       missing.isEmpty() ? reasons : missing + ", so " + reasons,
                       ShellWords.of("discovery", "git", "diff", settings.name()),
@@ -216,11 +216,13 @@ final class Synchronizer {
             .formatted(settings.name(), LogText.value(CommitPlan.examples(source.edited())));
     if (settings.revertEdits()) {
       CatalogAccess.Applied _ = submit(new GitCommands.Reset(settings.name()));
-      LOG.log(Level.WARNING, "edits of keys from git reverted " + keys + "; change them in Git");
+      LOG.log(
+          Level.WARNING,
+          "edits of keys from git reverted " + keys + "; change these keys in Git instead");
     } else {
       LOG.log(
           Level.WARNING,
-          "keys differ from git %s; commit the change, or run %s"
+          "keys differ from git %s; commit the change, or undo it with: %s"
               .formatted(keys, ShellWords.of("discovery", "git", "reset", settings.name())));
     }
   }

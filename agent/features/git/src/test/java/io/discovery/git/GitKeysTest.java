@@ -105,9 +105,9 @@ class GitKeysTest {
         "name: a, source: /r, password: s3cr3t | must be set together",
         "name: a, source: /r, webhook_secret: s3cr3t | fewer than 16",
         "name: a, source: /r, branch: 'a b' | is not the name of a branch",
-        "name: a, source: /r, prefix: a/../b | contains ..",
+        "name: a, source: /r, prefix: a/../b | contains \"..\"",
         "name: a, source: /r, interval: 10ms | shorter than a second",
-        "name: a, source: /r, edits: undo | neither report nor revert",
+        "name: a, source: /r, edits: undo | neither \"report\" nor \"revert\"",
         "name: a, source: /r, brnach: b | did you mean branch?",
       })
   void aWrongEntryIsRefusedWithoutItsSecretsAndTheLastGoodOneStays(String entry, String why) {

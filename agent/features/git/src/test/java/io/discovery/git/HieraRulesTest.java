@@ -139,7 +139,7 @@ class HieraRulesTest {
   void aliasesOfALongTextAreRefusedBeforeHieraRefusesThem() {
     String text = "a: &a " + "x".repeat(100_000) + "\nb: [" + "*a, ".repeat(40) + "]";
     String reason = HieraRules.check("a.yaml", bytes(text), true).orElseThrow().reason();
-    assertEquals("aliases expand it to more than 3 MiB", reason);
+    assertEquals("aliases expand the file to more than 3 MiB", reason);
   }
 
   private static byte[] bytes(String text) {

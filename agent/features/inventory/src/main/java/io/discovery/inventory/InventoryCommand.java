@@ -17,8 +17,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "inventory",
     description = {
-      "Prints the hosts of all services as an inventory of Ansible.",
-      "The group service_NAME has the healthy hosts of a service, registered_NAME all of them."
+      "Prints the hosts of all services as an Ansible inventory.",
+      "The group service_NAME has the healthy hosts of a service; the group"
+          + " registered_NAME has all its hosts."
     })
 public final class InventoryCommand extends ApiVerb {
   @Option(
@@ -36,7 +37,7 @@ public final class InventoryCommand extends ApiVerb {
   @Option(
       names = "-filter",
       paramLabel = "<expression>",
-      description = "Only instances that match, as for /v1/health/service.")
+      description = "Only instances that match this filter expression, as in /v1/health/service.")
   private String filter = "";
 
   @Option(names = "-instances", description = "Prints a plain list of the instances instead.")
@@ -50,7 +51,7 @@ public final class InventoryCommand extends ApiVerb {
   @Option(
       names = "-host",
       paramLabel = "<node>",
-      description = "Prints only the variables of this host, as Ansible may ask.")
+      description = "Prints only the variables of this host; Ansible may pass this option.")
   private @Nullable String host;
 
   @Override
@@ -68,8 +69,8 @@ public final class InventoryCommand extends ApiVerb {
             each.node()
                 + "/"
                 + each.id()
-                + " is left out: Ansible uses this name for the control machine; rename the"
-                + " node");
+                + " is left out: Ansible uses the node's name for the control machine;"
+                + " rename the node");
       } else if (Member.isHost(each.node()) && Member.isHost(each.nodeAddress())) {
         members.add(each);
       } else {

@@ -137,7 +137,7 @@ final class Fetcher {
       return new SyncFailure(
           SyncFailure.Kind.HOST_KEY,
           ("the server of %s presents the host key %s, which %s does not list for that"
-                  + " server; if that key is right, add it on all servers")
+                  + " server; if the key is right, add it to that file on all discovery servers")
               .formatted(remote, unknownKey, remote.knownHostsFile()));
     }
     if (http != null && !http.deniedOrigin().isEmpty()) {
@@ -170,7 +170,7 @@ final class Fetcher {
     }
     String remedy =
         failure instanceof NoRemoteRepositoryException
-            ? "check \"source\", and that the agent may read the repository"
+            ? "check \"source\", and check that the agent may read the repository"
             : "check \"source\", the network and the credentials";
     return new SyncFailure(
         SyncFailure.Kind.FETCH,

@@ -61,7 +61,8 @@ final class SshSessions extends SshdSessionFactory {
     }
     throw new SyncFailure(
         SyncFailure.Kind.FETCH,
-        "ssh_key_file %s cannot be used (%s); it must be a private key without a passphrase that the user %s may read"
+        ("ssh_key_file %s cannot be used (%s); it must be a private key without a"
+                + " passphrase, and the user %s must be able to read it")
             .formatted(file, why, System.getProperty("user.name")));
   }
 

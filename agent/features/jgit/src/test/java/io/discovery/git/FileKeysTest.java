@@ -67,7 +67,7 @@ class FileKeysTest extends SyncFixture {
         "a.json | {~\"x\": secret} | 2 | ''",
         "a.properties | a=1~b=secret\\u12 | 2 | four hexadecimal digits",
         "a.yaml | a: {b: 1}~a/b: secret | 2 | also set in line 1",
-        "a.yaml | x: 1~..: secret | 2 | empty, . or ..",
+        "a.yaml | x: 1~..: secret | 2 | empty, \".\" or \"..\"",
         "good.json | {~\"x\": \"secret\"} | 2 | also comes from another file",
       })
   void aBrokenFileStopsItsCommitAndIsNamedWithItsLine(

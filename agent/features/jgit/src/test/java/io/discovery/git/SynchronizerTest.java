@@ -97,7 +97,9 @@ class SynchronizerTest extends SyncFixture {
     assertEquals(Map.of("p/a", "edited", "p/b", "2", "p/c", "mine"), store.values());
     origin.files.put("c", "git");
     assertFalse(commitAndSync());
-    assertTrue(problem().text().contains("keys that others wrote (p/c)"), problem().text());
+    assertTrue(
+        problem().text().contains("keys that this Git source did not write (p/c)"),
+        problem().text());
   }
 
   @Test

@@ -149,7 +149,8 @@ final class ConsulCatalog {
     // Consul always has its servers. It filters lists by the token without an error.
     if (nodes.isEmpty() || services.isEmpty()) {
       throw new ConsulFailure(
-          "Consul at %s shows no node or no service; give a token that may read all of them"
+          ("Consul at %s shows no nodes or no services; give a token that may read all"
+                  + " nodes and services")
               .formatted(address()));
     }
     requireAtMost(nodes.size() + instances, MAX_ENTRIES, "nodes and instances");

@@ -26,7 +26,7 @@ public final class MirrorKeys {
               + " docs/start/consul.md.",
           1,
           MirrorKeys::read,
-          (_, _) -> "only one Consul cluster can be mirrored, and that is");
+          (_, _) -> "only one Consul cluster can be mirrored, and one is already set by");
 
   private static final String ADDRESS = "127.0.0.1:8500";
 
@@ -50,7 +50,7 @@ public final class MirrorKeys {
     Secret token = SecretFields.text(fields, "token");
     String tokenFile = file(fields, "token_file");
     if (!token.isEmpty() && !tokenFile.isEmpty()) {
-      fields.refuse("token_file", "is set together with token", "keep one of the two");
+      fields.refuse("token_file", "is set together with \"token\"", "keep one of the two");
     }
     List<HttpUrl> addresses = addresses(fields);
     TlsFiles tls =
@@ -95,7 +95,7 @@ public final class MirrorKeys {
       } catch (URISyntaxException e) {
         fields.refuse(
             "",
-            "entry %d of addresses is invalid: %s"
+            "entry %d of \"addresses\" is invalid: %s"
                 .formatted(written.indexOf(each) + 1, e.getReason()),
             "write HOST:PORT or https://HOST:PORT");
       }
@@ -107,7 +107,7 @@ public final class MirrorKeys {
     // Users write the token or the key itself here by mistake.
     String path = SecretFields.text(fields, key).reveal();
     if (!path.isEmpty() && (!path.startsWith("/") || path.indexOf('\0') >= 0)) {
-      fields.refuse(key, "is not an absolute path", "write the path of the file");
+      fields.refuse(key, "is not an absolute path", "write the full path of the file");
     }
     return path;
   }

@@ -83,8 +83,8 @@ final class MirrorTerm {
     if (configured == null || agents == null) {
       // The key may be missing on this server only, and an election must not empty DNS.
       failed(
-          "the leader has no consul_mirror; add it on all servers, with \"enabled\": false to"
-              + " remove the mirrored entries");
+          "the leader has no consul_mirror; add that key on all servers. To remove the"
+              + " mirrored entries, set \"enabled\": false in it");
     } else if (configured.enabled()) {
       follow(agents, configured.handover());
     } else if (settle(Mirror::remove)) {
@@ -119,8 +119,8 @@ final class MirrorTerm {
     String names = String.join(", ", skipped.subList(0, Math.min(skipped.size(), NAMES_SHOWN)));
     log(
         Level.WARNING,
-        ("mirror follows Consul address=%s skipped=%d services=%s: Consul's API cannot be asked for"
-                + " these names; rename or deregister the services in Consul")
+        ("mirror follows Consul address=%s skipped=%d services=%s: Consul's API cannot"
+                + " look up these service names; rename or deregister the services in Consul")
             .formatted(address, skipped.size(), LogText.value(names)));
   }
 
@@ -151,7 +151,7 @@ final class MirrorTerm {
         return false;
       }
       if (!failure.isEmpty()) {
-        log(Level.WARNING, "mirror of Consul is incomplete, and is repeated: " + failure);
+        log(Level.WARNING, "mirror of Consul is incomplete, and will be retried: " + failure);
         return false;
       }
     }

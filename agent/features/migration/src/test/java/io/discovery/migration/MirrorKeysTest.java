@@ -41,9 +41,9 @@ class MirrorKeysTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "'addresses': ['http://me:s3cr3t@a:8500'] | entry 1 of addresses is invalid",
-        "'addresses': 'unix:///run/consul.sock' | entry 1 of addresses is invalid",
-        "'token': 's3cr3t', 'token_file': '/t' | is set together with token",
+        "'addresses': ['http://me:s3cr3t@a:8500'] | entry 1 of \"addresses\" is invalid",
+        "'addresses': 'unix:///run/consul.sock' | entry 1 of \"addresses\" is invalid",
+        "'token': 's3cr3t', 'token_file': '/t' | is set together with \"token\"",
         "'token_file': 's3cr3t' | token_file: is not an absolute path",
         "'ca_file': '/ca.pem' | has an address without TLS",
         "'addresses': 'https://a:8501', 'cert_file': '/c' | only one of cert_file",

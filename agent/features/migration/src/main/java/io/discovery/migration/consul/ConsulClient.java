@@ -123,7 +123,7 @@ public final class ConsulClient {
     if (raw.status() != 200) {
       String text = raw.text().strip();
       String shown = LogText.value(text.substring(0, Math.min(text.length(), SHOWN_CHARACTERS)));
-      String remedy = raw.status() == 403 ? "; give a token that may read this" : "";
+      String remedy = raw.status() == 403 ? "; give a token that may read this path" : "";
       throw new ConsulFailure(raw.status(), what + "status " + raw.status() + " " + shown + remedy);
     }
     try {
@@ -148,9 +148,9 @@ public final class ConsulClient {
       }
     } catch (SSLException e) {
       throw new ConsulFailure(
-          "no TLS connection to Consul at %s: %s; check the authority, the server name and the"
-                  .formatted(address(), e.getMessage())
-              + " client certificate");
+          ("no TLS connection to Consul at %s: %s; check the CA certificate, the server"
+                  + " name and the client certificate")
+              .formatted(address(), e.getMessage()));
     } catch (IOException | IllegalArgumentException e) {
       String why = e instanceof UnknownHostException ? "unknown host name" : e.getMessage();
       throw new ConsulFailure("Consul at %s does not answer: %s".formatted(address(), why));

@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
     description = {
       "Asks Consul and discovery for each DNS name and each health list, and prints the"
           + " differences.",
-      "Exits with 1 if an answer differs. The service consul, which lists the servers, is not"
-          + " compared."
+      "Exits with 1 if an answer differs. The service \"consul\", which lists the"
+          + " servers, is not compared."
     })
 public final class CompareCommand extends ApiVerb {
   /** A difference must last this long; the mirror takes about a second to follow a change. */
@@ -49,19 +49,22 @@ public final class CompareCommand extends ApiVerb {
   @Option(
       names = "-consul-dns-addr",
       paramLabel = "<address>",
-      description = "Consul's DNS as host:port. Default: the host of -with, and its agent's port.")
+      description =
+          "Consul's DNS as host:port. Default: the host of -with, and that agent's DNS port.")
   private @Nullable String consulDns;
 
   @Option(
       names = "-dns-addr",
       paramLabel = "<address>",
-      description = "discovery's DNS. Default: the host of -http-addr, and its agent's port.")
+      description =
+          "discovery's DNS as host:port. Default: the host of -http-addr, and that agent's DNS"
+              + " port.")
   private @Nullable String ourDns;
 
   @Option(
       names = "-domain",
       paramLabel = "<domain>",
-      description = "Domain of the names. Default: Consul's.")
+      description = "DNS domain of the compared names. Default: Consul's domain.")
   private @Nullable String domain;
 
   @Override
@@ -112,7 +115,7 @@ public final class CompareCommand extends ApiVerb {
     }
     comparison.truncated().forEach(each -> println(each + " is too long to be compared."));
     for (String name : comparison.refusedNames()) {
-      show("Consul's API cannot be asked for the service " + name + "; it is not compared.");
+      show("Consul's API cannot look up the service " + name + "; it is not compared.");
     }
     out().printf("%s%d of %d answers differ.%n", differing == 0 ? "" : "\n", differing, all.size());
     failIf(differing > 0);

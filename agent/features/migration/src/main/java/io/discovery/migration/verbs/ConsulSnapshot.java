@@ -90,7 +90,8 @@ final class ConsulSnapshot {
       throw new ApiException("Cannot read the snapshot: " + FileFailure.why(e));
     } catch (MalformedMessage | IllegalArgumentException e) {
       throw new ApiException(
-          "The state in %s cannot be read: %s. Restore it in Consul, and import with -from."
+          ("The state in %s cannot be read: %s. Restore the snapshot in Consul, and import"
+                  + " with -from.")
               .formatted(file, e.getMessage()));
     }
   }
@@ -115,7 +116,7 @@ final class ConsulSnapshot {
             state.unsupported(ConsulState.AUTH_METHODS, as(record, Link.class).name());
         default -> {
           if (type > LAST_KNOWN) {
-            state.unsupported("records that Consul 1.8 does not have", "type " + type);
+            state.unsupported("records of a type that is newer than Consul 1.8", "type " + type);
           }
         }
       }

@@ -30,8 +30,8 @@ final class ConsulState {
   static final String INTENTIONS = "intentions: there is no service mesh";
   static final String CONFIG_ENTRIES = "configuration entries: there is no service mesh";
   static final String AUTH_METHODS =
-      "auth methods with their binding rules: certificates need no login, see"
-          + " docs/operate/policies.md";
+      "auth methods with their binding rules: discovery grants access by certificate,"
+          + " without a login; see docs/operate/policies.md";
 
   /** A node. Of one with an agent, the services need not be known. */
   record Machine(NodeEntry node, List<ServiceEntry> services, List<CheckEntry> checks) {

@@ -35,7 +35,7 @@ final class ImportConsulCommand extends ApiVerb {
   @Option(
       names = "-snapshot",
       paramLabel = "<file>",
-      description = "A file of `consul snapshot save`, instead of -from.")
+      description = "File written by `consul snapshot save`, to use instead of -from.")
   private @Nullable Path snapshot;
 
   @Option(names = "-dry-run", description = "Prints what would be copied, and writes nothing.")
@@ -104,7 +104,7 @@ final class ImportConsulCommand extends ApiVerb {
         throw usageError(
             "-only contains the unknown part \""
                 + each
-                + "\"; write keys, nodes, queries or acls.");
+                + "\"; write \"keys\", \"nodes\", \"queries\" or \"acls\".");
       }
     }
     return parts.isEmpty() ? EnumSet.allOf(ConsulState.Part.class) : parts;

@@ -38,7 +38,7 @@ final class NodeImport {
     run.kinds(NODES, SERVICES);
     for (String name : state.unreadableNodes) {
       String why =
-          "Consul's API cannot be asked for this name; register the node under another name";
+          "Consul's API cannot look up this node name; register the node under another name";
       run.count(NODES, name, Outcome.REFUSED, why);
     }
     state.nodes.forEach(
@@ -53,14 +53,15 @@ final class NodeImport {
 
   private void omit(String name, ConsulState.Machine machine) {
     run.omitted(
-        "nodes with a Consul agent: their own agents register them, and until then consul_mirror"
-            + " provides their services",
+        "nodes with a Consul agent: each registers itself once it runs a discovery agent;"
+            + " until then, consul_mirror provides their services",
         name);
     for (CheckEntry check : machine.checks()) {
       String id = check.checkId();
       if (id.equals("_node_maintenance") || id.startsWith("_service_maintenance:")) {
         run.omitted(
-            "maintenances: they end with Consul's agent; repeat them with `discovery maint`",
+            "maintenances: they end when Consul's agent is replaced; enable them again"
+                + " with `discovery maint`",
             (name + " " + check.serviceId()).strip());
       }
     }

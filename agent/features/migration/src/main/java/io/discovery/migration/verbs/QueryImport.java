@@ -41,7 +41,8 @@ final class QueryImport {
       if (!each.session().isEmpty()) {
         run.omitted("prepared queries that end with their session", name);
       } else if (outcome != Outcome.EQUAL && each.token().equals(HIDDEN)) {
-        String why = "Consul hides its token; give a management token with -consul-token-file";
+        String why =
+            "Consul hides the query's token; give a management token with -consul-token-file";
         run.count(KIND, name, outcome, why);
       } else {
         String path = "/v1/query/" + ApiClient.encode(id) + "?create";

@@ -111,7 +111,7 @@ class CompareCommandTest {
         "[{'Name': ''}, {'Name': 's', 'Session': 's'}, {'Name': 't', 'Template': {'Type': 'x'}}]");
     assertEquals(
         """
-        Consul's API cannot be asked for the service odd name; it is not compared.
+        Consul's API cannot look up the service odd name; it is not compared.
         0 of 11 answers differ.
         """,
         compare().succeeds());

@@ -120,7 +120,8 @@ class ConsulSnapshotTest {
   void aStateThatEndsWithinARecordIsRefusedWithARemedy() throws Exception {
     record(KEY, Map.of("Key", "whole", "Flags", 0L));
     state.write(KEY);
-    assertTrue(refusal(archive()).endsWith("Restore it in Consul, and import with -from."));
+    assertTrue(
+        refusal(archive()).endsWith("Restore the snapshot in Consul, and import with -from."));
   }
 
   @Test

@@ -152,7 +152,7 @@ class ImportConsulCommandTest {
                 QUERY.formatted(3, "secured", ", 'Token': '<hidden>'"))
             .toString());
     assertReports(
-        copy(), 1, "queries 1 0 0 1", "their session temporary", "Consul hides its token");
+        copy(), 1, "queries 1 0 0 1", "their session temporary", "Consul hides the query's token");
     assertTrue(ours.get("/v1/query/44444444-4444-4444-8444-444444444441").contains("plain"));
     assertReports(copy(), 1, "queries 0 0 1 1");
   }
@@ -209,7 +209,7 @@ class ImportConsulCommandTest {
 
   @Test
   void wrongUsageAsksNobody() {
-    copy("-only=sessions").fails(2, "write keys, nodes, queries or acls");
+    copy("-only=sessions").fails(2, "write \"keys\", \"nodes\", \"queries\" or \"acls\"");
     copy("-snapshot=backup.snap").fails(2, "either -from or -snapshot");
     assertEquals(List.of(), consul.requests);
   }
