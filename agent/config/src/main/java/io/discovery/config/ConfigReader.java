@@ -196,7 +196,7 @@ public final class ConfigReader {
                 "ports.https",
                 String.valueOf(values.get(ListenerKeys.GIVEN_HTTPS_PORT)),
                 "the port stays closed, because there is no certificate",
-                "write cert_file and key_file, or \"https\": -1"));
+                "set cert_file and key_file, or set ports.https to -1"));
       }
       List<Path> sources = List.copyOf(options.configFiles);
       config =
@@ -222,7 +222,7 @@ public final class ConfigReader {
       found.add(
           new ConfigException(
               Kind.CONDITIONAL,
-              "data_dir is not set; write data_dir in a file, or -data-dir=PATH"));
+              "data_dir is not set; set it in a configuration file, or pass -data-dir=PATH"));
     }
     found.addAll(values.derive());
     // Several derived keys may need the same faulty value.

@@ -40,6 +40,11 @@ final class HclOption {
 
   private static Problem refusal(String key, Position at) {
     return new Problem(
-        NAME, at, key, "", "is read from files only", "write it into a file of -config-dir");
+        NAME,
+        at,
+        key,
+        "",
+        "is read from files only",
+        "move it to a file in a -config-dir directory");
   }
 }

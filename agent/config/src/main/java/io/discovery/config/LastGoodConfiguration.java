@@ -65,7 +65,8 @@ public final class LastGoodConfiguration {
               + file
               + " why="
               + FileFailure.why(e)
-              + "; a restart with a broken configuration would fail: check that file");
+              + "; without this copy, the agent cannot restart while its configuration is broken;"
+              + " check that the agent can write the file");
     }
   }
 

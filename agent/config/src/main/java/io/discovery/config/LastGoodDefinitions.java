@@ -62,7 +62,8 @@ public final class LastGoodDefinitions {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "last good definitions not kept file=%s why=%s; correct the refused files before the agent restarts"
+          ("last good definitions not kept file=%s why=%s;"
+                  + " correct the refused definition files before the agent restarts")
               .formatted(file, FileFailure.why(e)));
     }
     return Loop.UNTIL_WOKEN;

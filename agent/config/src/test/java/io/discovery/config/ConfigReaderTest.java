@@ -190,10 +190,10 @@ class ConfigReaderTest {
   @Test
   void aBootstrapExpectationThatCannotBeMetIsRefused() {
     options.set(ServerKeys.BOOTSTRAP_EXPECT, 3);
-    assertTrue(refusal(", \"ports\": {\"serf_lan\": -1}").contains("write their addresses"));
+    assertTrue(refusal(", \"ports\": {\"serf_lan\": -1}").contains("write the servers' addresses"));
     options.servers.add("10.0.0.2");
     options.set(ServerKeys.BOOTSTRAP, true);
-    assertTrue(refusal("").contains("remove bootstrap"));
+    assertTrue(refusal("").contains("remove \"bootstrap\""));
     options.set(ServerKeys.BOOTSTRAP, false);
     options.servers.add("provider=aws secret_access_key=x");
     assertTrue(refusal("").contains("retry_join <hidden> is not the address of a server"));
@@ -272,7 +272,7 @@ class ConfigReaderTest {
         "\"ports\": {\"htp\": 1} | ports.htp: unknown key; did you mean http?",
         "\"datacenter\": \"a.b\" | datacenter \"a.b\"",
         "\"client_addr\": \"localhost\" | client_addr \"localhost\" is not an IP address",
-        "\"recursors\": [\"10.0.0.1:99999\"] | has no port from 1 to 65535",
+        "\"recursors\": [\"10.0.0.1:99999\"] | has a port that is not between 1 and 65535",
         "\"log_level\": \"loud\" | log_level \"loud\"",
         "\"node_id\": \"1\" | node_id \"1\" is not a UUID",
         "\"settle_new\": \"soon\" | settle_new: invalid duration",

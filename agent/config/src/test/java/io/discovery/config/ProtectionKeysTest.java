@@ -78,12 +78,12 @@ class ProtectionKeysTest {
           http_config { block_endpoints = ['v1/kv'] }              | which blocks no endpoint
           http_config { block_endpoints = [1] }                    | is not a string
           http_config { allow_write_http_from = ['10.1/16'] }      | is not a network
-          http_config { response_headers { Content-Length = '1' } }| which is not sent
+          http_config { response_headers { Content-Length = '1' } }| the agent will not send
           http_config { use_cache = false }                        | use_cache: has no effect
           http_config { max_header_bytes = 10 }                    | max_header_bytes: has no effect
           serf_lan_allowed_cidrs = ['lan']                         | is not a network
           unix_sockets { mode = 'rw' }                             | is not an octal mode
-          enable_local_script_checks = false                       | commands run from files
+          enable_local_script_checks = false                       | a definition file always run if
           tls { defaults { tls_min_version = 'TLSv1_1' } }         | but the agent always refuses those versions
           advertise_addr_ipv6 = '192.0.2.7'                        | is not an IPv6 address
           """)

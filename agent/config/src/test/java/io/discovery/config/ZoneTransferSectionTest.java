@@ -68,7 +68,7 @@ class ZoneTransferSectionTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "'secondaries': [{}] | has neither address nor key_name",
+        "'secondaries': [{}] | has neither \"address\" nor \"key_name\"",
         "'secondaries': [{'address': 'ns.lan'}] | address: is not an IP address or a network",
         "'secondaries': [{'address': '10.0.0.0/8', 'notify': true}] | needs the address of one",
         "'secondaries': [{'address': '10.0.0.1', 'key': 'k'}] | secondaries[0].key",
@@ -80,7 +80,7 @@ class ZoneTransferSectionTest {
         "'secondaries': [{'key_name': 'k', 'key_secret': 'SECRET'},"
             + " {'key_name': 'K.', 'key_secret': 'SECRETAAAA'}] | is the name of another key",
         "'refresh': 0 | refresh: is shorter than a second",
-        "'expire': '1m' | expire: is shorter than refresh and retry",
+        "'expire': '1m' | expire: is shorter than \"refresh\" and \"retry\"",
       })
   void anInvalidSectionIsRefusedWithoutShowingTheSecret(String section, String part) {
     String message =

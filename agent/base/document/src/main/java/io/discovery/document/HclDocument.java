@@ -47,7 +47,8 @@ public final class HclDocument {
     Map<String, List<Value.Member>> items = new LinkedHashMap<>();
     while (!closes(at, closing)) {
       Position keyAt = scanner.position();
-      String key = key("a key is expected", "write key = value or key { }, and check the braces");
+      String key =
+          key("a key is expected", "write `key = value` or `key { }`, and check the braces");
       Value value = scanner.accept('=') ? value(depth) : block(depth);
       items.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Value.Member(keyAt, value));
       scanner.accept(',');
@@ -86,7 +87,7 @@ public final class HclDocument {
     }
     Position at = scanner.position();
     String label =
-        key("\"=\" or \"{\" is missing after a key", "write key = value or key \"name\" { }");
+        key("\"=\" or \"{\" is missing after a key", "write `key = value` or `key \"name\" { }`");
     SequencedMap<String, Value.Member> members = new LinkedHashMap<>();
     members.put(label, new Value.Member(at, block(nextDepth(at, depth))));
     return new Value.Obj(at, members);

@@ -89,7 +89,9 @@ final class HclScanner {
         throw refuse(
             at,
             "the string is never closed",
-            braces == 0 ? "end it with \" in the same line, or use <<EOF" : "close its ${ with }");
+            braces == 0
+                ? "end it with a double quote on the same line, or use <<EOF"
+                : "close its ${ with }");
       }
       if (c == '{' && (braces > 0 || text.charAt(offset - 2) == '$')) {
         braces++;

@@ -51,7 +51,8 @@ final class ObjectMembers {
     object
         .members()
         .forEach(
-            (name, member) -> enter(Keys.fold(name), new Entry(name, member), "the same key as "));
+            (name, member) ->
+                enter(Keys.fold(name), new Entry(name, member), "is the same key as "));
   }
 
   /** Refuses a second entry for the key if the two contradict each other. */
@@ -200,7 +201,9 @@ final class ObjectMembers {
             : "did you mean " + nearest + "?";
     if (member.suspectKey()) {
       remedy =
-          "write a space after the colon of a key, and quote a value with a comma; or " + remedy;
+          "write a space after the colon of a key, and quote a value that contains a comma;"
+              + " otherwise, "
+              + remedy;
     }
     problems.add(member.keyAt(), shown, "", "unknown key", remedy);
   }

@@ -35,7 +35,7 @@ public final class ReadGuard {
               "",
               "",
               reason(e),
-              "undo its last change, and report this bug"));
+              "undo the last change to it, and report this bug"));
     }
   }
 

@@ -20,9 +20,10 @@ final class SyntaxProblems {
   record Remedies(String empty, String cutOff, String comment, String otherFormat) {
     static final Remedies OF_FILE =
         new Remedies(
-            "write an object, or remove it",
-            "complete it; a tool should write a temporary file and then rename it",
-            "remove it; write remarks under `notes`",
+            "write an object, or remove the file",
+            "complete the file; a tool that generates it should write a temporary file and then"
+                + " rename it",
+            "remove the comment, or move its text to the key \"notes\"",
             "begin the file with `{`, or rename it to *.yaml or *.hcl if it is in that format");
 
     static final Remedies OF_REQUEST =
@@ -60,7 +61,7 @@ final class SyntaxProblems {
           source,
           at,
           "",
-          "the text ends before " + unfinished(context, parser) + " does",
+          "the text ends in the middle of " + unfinished(context, parser),
           remedies.cutOff());
     }
     return atCharacter(source, text, at, context, message, remedies);
@@ -86,8 +87,8 @@ final class SyntaxProblems {
           source,
           at,
           "",
-          "a line break or control character inside a string",
-          "end the string with \" before it, or write \\n or \\t");
+          "a string contains a line break or control character",
+          "add the closing double quote, or write \\n or \\t");
     }
     if (message.contains("escape")) {
       return JsonDocument.refuse(
@@ -129,10 +130,11 @@ final class SyntaxProblems {
       return new MessageParts("JSON has no comments", remedies.comment(), true);
     }
     if (found == '\'') {
-      return new MessageParts("a string in single quotes", "use double quotes", true);
+      return new MessageParts("the string is in single quotes", "use double quotes", true);
     }
     if ((found == '}' || found == ']') && previous(text, offset) == ',') {
-      return new MessageParts("a comma before the closing bracket", "remove that comma", true);
+      return new MessageParts(
+          "there is a comma before the closing bracket", "remove that comma", true);
     }
     if (found == '}' || found == ']') {
       String open = context.inArray() ? "a list" : context.inObject() ? "an object" : "nothing";
@@ -141,7 +143,7 @@ final class SyntaxProblems {
     }
     if (message.contains("comma to separate")) {
       return new MessageParts(
-          "a comma is missing before this", "write a comma between two entries", true);
+          "a comma is missing before this character", "write a comma between two entries", true);
     }
     if (message.contains("colon to separate")) {
       return new MessageParts("a colon is missing after the key", "write \"key\": value", true);

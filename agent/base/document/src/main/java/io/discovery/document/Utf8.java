@@ -85,7 +85,7 @@ final class Utf8 {
             positionAfter(new String(bytes, 0, i, StandardCharsets.ISO_8859_1)),
             "",
             "contains a NUL byte: the write was interrupted, or this is not a text file",
-            "write the file again: under a temporary name, then rename it");
+            "write the file again under a temporary name, then rename it");
       }
     }
   }

@@ -70,7 +70,8 @@ final class YamlDocument {
             source,
             space,
             "",
-            "not valid YAML: a no-break space, as in text copied from a web page",
+            "not valid YAML: this is a no-break space, which is common in text copied from a web"
+                + " page",
             "replace it with a plain space");
       }
       throw JsonDocument.refuse(
@@ -166,8 +167,8 @@ final class YamlDocument {
       throw refuse(
           alias,
           "",
-          "refers to an anchor that is not complete before this alias",
-          "write &NAME before the value that is meant, or put text that begins with * in quotes");
+          "this alias refers to an anchor that is not fully defined before it",
+          "define the anchor (&NAME) first, or put text that begins with * in quotes");
     }
     count(alias, anchored.values());
     return anchored.value();
@@ -191,7 +192,7 @@ final class YamlDocument {
           event,
           "",
           "tags are not supported",
-          "remove it, or put text that begins with ! in quotes");
+          "remove the YAML tag, or put text that begins with ! in quotes");
     }
   }
 

@@ -31,7 +31,8 @@ class FieldsTest {
     Fields fields = fields("{\"ServiceID\": \"a\",\n \"service_id\": \"b\"}");
     assertEquals("a", fields.text("service_id", ""));
     fields.finish();
-    assertMessages("f:2:2: service_id: the same key as ServiceID in line 1; keep one of the two");
+    assertMessages(
+        "f:2:2: service_id: is the same key as ServiceID in line 1; keep one of the two");
   }
 
   @Test

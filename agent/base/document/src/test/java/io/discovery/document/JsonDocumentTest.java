@@ -19,24 +19,30 @@ class JsonDocumentTest {
 
   private static final List<Refused> REFUSED =
       List.of(
-          new Refused("", "f:1:1: it is empty; write an object, or remove it"),
-          new Refused(" \n\t", "f:1:1: it is empty; write an object, or remove it"),
+          new Refused("", "f:1:1: it is empty; write an object, or remove the file"),
+          new Refused(" \n\t", "f:1:1: it is empty; write an object, or remove the file"),
           new Refused(
-              "{\"a\": 1,}", "f:1:9: a comma before the closing bracket ('}'); remove that comma"),
+              "{\"a\": 1,}",
+              "f:1:9: there is a comma before the closing bracket ('}'); remove that comma"),
           new Refused(
-              "[1,\n ]", "f:2:2: a comma before the closing bracket (']'); remove that comma"),
+              "[1,\n ]",
+              "f:2:2: there is a comma before the closing bracket (']'); remove that comma"),
           new Refused(
               "{\"a\": 1 \"b\": 2}",
-              "f:1:9: a comma is missing before this ('\"'); write a comma between two entries"),
+              "f:1:9: a comma is missing before this character ('\"'); write a comma between two"
+                  + " entries"),
           new Refused("{\"a\" 1}", "f:1:6: a colon is missing after the key; write \"key\": value"),
           new Refused("{a: 1}", "f:1:2: a key must be in double quotes; write \"key\": value"),
-          new Refused("{\"a\": 'x'}", "f:1:7: a string in single quotes ('''); use double quotes"),
+          new Refused(
+              "{\"a\": 'x'}", "f:1:7: the string is in single quotes ('''); use double quotes"),
           new Refused(
               "// hello\n{}",
-              "f:1:1: JSON has no comments ('/'); remove it; write remarks under `notes`"),
+              "f:1:1: JSON has no comments ('/'); remove the comment, or move its text to the key"
+                  + " \"notes\""),
           new Refused(
               "{\n# hello\n}",
-              "f:2:1: JSON has no comments ('#'); remove it; write remarks under `notes`"),
+              "f:2:1: JSON has no comments ('#'); remove the comment, or move its text to the key"
+                  + " \"notes\""),
           new Refused(
               "service {\n name = \"web\"\n}",
               "f:1:1: this is not JSON; begin the file with `{`, or rename it to *.yaml or *.hcl"
@@ -52,16 +58,17 @@ class JsonDocumentTest {
               "f:1:9: this bracket does not match: a list is open here ('}'); check the brackets"),
           new Refused(
               "{\"a\": 1",
-              "f:1:8: the text ends before an object does; complete it; a tool should write a"
-                  + " temporary file and then rename it"),
+              "f:1:8: the text ends in the middle of an object; complete the file; a tool that"
+                  + " generates it should write a temporary file and then rename it"),
           new Refused(
               "{\"a\": \"x",
-              "f:1:9: the text ends before a string does; complete it; a tool should write a"
-                  + " temporary file and then rename it"),
+              "f:1:9: the text ends in the middle of a string; complete the file; a tool that"
+                  + " generates it should write a temporary file and then rename it"),
           new Refused(
               "{\"a\": \"x\ny\"}",
-              "f:1:9: a line break or control character inside a string; end the string with \""
-                  + " before it, or write \\n or \\t"),
+              "f:1:9: a string contains a line break or control character; add the closing double"
+                  + " quote, or write \\n"
+                  + " or \\t"),
           new Refused(
               "{\"a\": \"\\d+\"}", "f:1:9: an invalid JSON escape sequence; write \\\\ for a \\"),
           new Refused(

@@ -19,8 +19,9 @@ class YamlDocumentTest {
 
   private static final List<Refused> REFUSED =
       List.of(
-          new Refused("", "f.yaml:1:1: it is empty; write an object, or remove it"),
-          new Refused("# a remark\n", "f.yaml:1:1: it is empty; write an object, or remove it"),
+          new Refused("", "f.yaml:1:1: it is empty; write an object, or remove the file"),
+          new Refused(
+              "# a remark\n", "f.yaml:1:1: it is empty; write an object, or remove the file"),
           new Refused(
               "- a\n",
               "f.yaml:1:1: the top level is a list, not an object ([…]); put it between { and }"
@@ -34,20 +35,20 @@ class YamlDocumentTest {
               "f.yaml:2:1: a second document begins here; put it into a file of its own"),
           new Refused(
               "a: !!java.lang.ProcessBuilder [x]\n",
-              "f.yaml:1:4: tags are not supported; remove it, or put text that begins with ! in"
-                  + " quotes"),
+              "f.yaml:1:4: tags are not supported; remove the YAML tag, or put text that begins"
+                  + " with ! in quotes"),
           new Refused(
               "a: *b\n",
-              "f.yaml:1:4: refers to an anchor that is not complete before this alias; write &NAME"
-                  + " before the value that is meant, or put text that begins with * in quotes"),
+              "f.yaml:1:4: this alias refers to an anchor that is not fully defined before it;"
+                  + " define the anchor (&NAME) first, or put text that begins with * in quotes"),
           new Refused(
               "a: &b [*b]\n",
-              "f.yaml:1:8: refers to an anchor that is not complete before this alias; write &NAME"
-                  + " before the value that is meant, or put text that begins with * in quotes"),
+              "f.yaml:1:8: this alias refers to an anchor that is not fully defined before it;"
+                  + " define the anchor (&NAME) first, or put text that begins with * in quotes"),
           new Refused(
               "a: 1\nb:\u00a02\n",
-              "f.yaml:2:3: not valid YAML: a no-break space, as in text copied from a web page;"
-                  + " replace it with a plain space"),
+              "f.yaml:2:3: not valid YAML: this is a no-break space, which is common in text copied"
+                  + " from a web page; replace it with a plain space"),
           new Refused(
               "[x]: 1\n", "f.yaml:1:1: a key must be a plain string; write the key as a string"),
           new Refused(

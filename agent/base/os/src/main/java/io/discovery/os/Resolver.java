@@ -95,7 +95,8 @@ public final class Resolver {
   private synchronized void add(String host, Waiter waiter) {
     List<Waiter> others = waiting.get(host);
     if (closed || (others == null ? waiting.size() : others.size()) >= MAX_WAITING) {
-      throw new RejectedExecutionException("too many look-ups wait for the system's resolver");
+      throw new RejectedExecutionException(
+          "too many look-ups are waiting for the system's resolver");
     }
     if (others == null) {
       Threads.start(name, () -> lookUp(host));

@@ -33,7 +33,9 @@ public final class SelfExec {
       execute(line());
     } catch (IOException | RuntimeException e) {
       LOG.log(
-          System.Logger.Level.ERROR, "agent not restarted: " + e.getMessage() + "; start it", e);
+          System.Logger.Level.ERROR,
+          "agent not restarted: " + e.getMessage() + "; start the agent manually",
+          e);
     }
   }
 

@@ -86,7 +86,7 @@ final class SocketTable {
       int rows = 0;
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         if (++rows > maxRows) {
-          throw new IOException("the table is too long");
+          throw new IOException("the kernel's socket table has too many rows");
         }
         List<String> columns = line.contains(printed) ? columns(line) : List.of();
         if (columns.size() > INODE && columns.get(LOCAL_ADDRESS).endsWith(printed)) {

@@ -67,7 +67,7 @@ public final class CertificateWatch implements AutoCloseable {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          ("certificates not watched reason=\"%s\"; the files are read every %d s; raise"
+          ("certificates not watched reason=\"%s\"; the files are read every %d s instead; raise"
                   + " fs.inotify.max_user_instances")
               .formatted(e.getMessage(), READ_SECONDS));
       return null;

@@ -57,7 +57,8 @@ public final class ProtectedKey {
     if (prctl.call(PR_SET_DUMPABLE, 0) != 0
         || prctl.call(PR_CAP_AMBIENT, PR_CAP_AMBIENT_LOWER, CAP_NET_BIND_SERVICE) != 0) {
       throw new IOException(
-          "the key in %s cannot be protected: prctl fails with errno %d; allow that call in the unit"
+          ("the key in %s cannot be protected: prctl fails with errno %d;"
+                  + " allow that system call in the systemd unit")
               .formatted(file(), prctl.errno()));
     }
   }
@@ -72,7 +73,8 @@ public final class ProtectedKey {
   static byte[] read(String keyFile) throws IOException {
     if (!Files.isSameFile(STANDARD_INPUT, Path.of(keyFile))) {
       throw new IOException(
-          "key_file %s is not the file that the agent was started with; restart its unit"
+          ("key_file %s is not the file that the agent was started with;"
+                  + " restart the agent's systemd unit")
               .formatted(keyFile));
     }
     // Not a FileChannel, which closes the descriptor when its thread is interrupted.

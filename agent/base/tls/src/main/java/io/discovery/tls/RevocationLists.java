@@ -47,7 +47,8 @@ record RevocationLists(List<X509CRL> lists) {
   RevocationLists updated(byte[] download, List<X509Certificate> authorities) throws IOException {
     List<X509CRL> received = parse(download).signedBy(authorities);
     if (received.isEmpty()) {
-      throw new IOException("it contains no list that an authority in ca_file has signed");
+      throw new IOException(
+          "the download contains no list that an authority in ca_file has signed");
     }
     Map<X500Principal, X509CRL> newest = new LinkedHashMap<>();
     signedBy(authorities).forEach(each -> newest.put(each.getIssuerX500Principal(), each));
@@ -55,7 +56,8 @@ record RevocationLists(List<X509CRL> lists) {
       X509CRL before = newest.put(each.getIssuerX500Principal(), each);
       if (before != null && OLDEST_FIRST.compare(each, before) < 0) {
         throw new IOException(
-            "list number %d of %s is older than number %d, which is in effect; the list may be a stale copy, or enable-infra-crl was turned on"
+            ("list number %d of %s is older than number %d, which is in effect; the download may be"
+                    + " a stale copy, or enable-infra-crl was turned on in Puppet's CA")
                 .formatted(number(each), each.getIssuerX500Principal(), number(before)));
       }
     }

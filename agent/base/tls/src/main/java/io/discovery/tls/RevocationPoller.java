@@ -36,8 +36,8 @@ public final class RevocationPoller implements AutoCloseable {
 
   /** Puppet has no address for the full list then, and nothing in a list says which one it is. */
   private static final String INFRA_CRL =
-      "with enable-infra-crl, Puppet's CA publishes only the revocations of infrastructure nodes;"
-          + " in that case, set crl_url to a copy of the CA's ca_crl.pem";
+      "if Puppet's CA has enable-infra-crl turned on, it publishes only the revocations of"
+          + " infrastructure nodes; in that case, set crl_url to a copy of the CA's ca_crl.pem";
 
   private final List<RevocationSource> sources;
   private final List<Tls> ports;
@@ -108,7 +108,7 @@ public final class RevocationPoller implements AutoCloseable {
       if (!why.equals(failure)) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "revocation lists not updated " + why + "; the last ones stay in effect");
+            "revocation lists not updated " + why + "; the previous lists stay in effect");
       }
       failure = why;
     }
@@ -138,7 +138,10 @@ public final class RevocationPoller implements AutoCloseable {
         continue;
       }
       for (int j = 0; j < failed.size(); j++) {
-        warn(failed.get(j), "revocation lists come from another address " + reasons.get(j));
+        warn(
+            failed.get(j),
+            "revocation lists come from another address because this one failed: "
+                + reasons.get(j));
       }
       store();
       return;

@@ -72,7 +72,7 @@ final class RevocationSource {
         return;
       }
       if (status != HttpURLConnection.HTTP_OK) {
-        throw new IOException("it answers with status " + status);
+        throw new IOException("the server answers with status " + status);
       }
       body = read(connection.getInputStream());
     } catch (IOException | RuntimeException e) {
@@ -100,10 +100,10 @@ final class RevocationSource {
     for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
       body.write(buffer, 0, length);
       if (body.size() > TlsFiles.MAX_BYTES) {
-        throw new IOException("its answer has more than " + TlsFiles.MAX_BYTES + " bytes");
+        throw new IOException("the answer has more than " + TlsFiles.MAX_BYTES + " bytes");
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new IOException("its answer takes more than " + TIMEOUT_MILLIS + " ms");
+        throw new IOException("the answer takes more than " + TIMEOUT_MILLIS + " ms");
       }
     }
     in.close();

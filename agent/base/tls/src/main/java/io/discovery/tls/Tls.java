@@ -211,8 +211,8 @@ public final class Tls {
     Throwable root = Failures.rootCause(failure);
     return switch (root) {
       case NotSslRecordException _ ->
-          "the peer does not speak TLS, which this port requires; configure its certificates and"
-              + " verify_outgoing";
+          "the peer does not speak TLS, which this port requires; configure certificates and"
+              + " verify_outgoing on the peer";
       case CertPathBuilderException _, SignatureException _ ->
           "its certificate was not issued by an authority in ca_file";
       // An authority has the name of the issuer, but another key.

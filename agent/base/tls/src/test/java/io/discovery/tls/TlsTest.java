@@ -232,7 +232,10 @@ class TlsTest {
     // A client need not have the name of a server.
     assertEquals("you are web.test", new Client(client("web.test")).send("hello"));
     String why = next(new Client(client("a.test", "other.test")).received);
-    assertTrue(why.startsWith("the certificate of server.test matches none of [other.test]"), why);
+    assertTrue(
+        why.startsWith(
+            "the certificate of server.test matches none of the server names [other.test]"),
+        why);
   }
 
   @Test

@@ -62,7 +62,7 @@ final class FileProbe {
       if (size > JsonDocument.MAX_BYTES) {
         return unusable(
             path,
-            "has " + size + " bytes, more than " + JsonDocument.MAX_BYTES,
+            "has " + size + " bytes, more than the limit of " + JsonDocument.MAX_BYTES,
             "split the file, or move data that is not a definition out of it");
       }
       return new Found.File(
@@ -109,7 +109,7 @@ final class FileProbe {
       return unusable(
           path,
           "cannot be read by the agent's user",
-          "let that user read the file and enter the directories above it: chmod, or chown");
+          "use chmod or chown to let that user read the file and enter the directories above it");
     }
     if (link && loops(path)) {
       return unusable(path, "is a link that leads back to itself", "remove the link");

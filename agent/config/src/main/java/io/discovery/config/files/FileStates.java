@@ -35,7 +35,7 @@ final class FileStates {
   /** For files without a visible command; a command that is hidden behind escapes is refused. */
   private static final DefinitionPermissions NO_VISIBLE_COMMAND =
       DefinitionPermissions.withoutCommands(
-          "commands are not accepted under a key with escape sequences",
+          "commands are not accepted under a key whose name contains escape sequences",
           "write \"args\" without escapes");
 
   /** Differs from the attributes of every file. */
@@ -239,7 +239,7 @@ final class FileStates {
     return others == null
         ? DefinitionPermissions.FULL
         : DefinitionPermissions.withoutCommands(
-            "commands are accepted only from files that no other user may write, and "
+            "commands are accepted only from files that no other user may write, but "
                 + others.reason(),
             others.remedy());
   }

@@ -76,7 +76,7 @@ final class InotifyWatches implements AutoCloseable {
           Level.WARNING,
           "directories not watched reason=\""
               + FileProbe.reason(e)
-              + "\"; the directories are checked every second instead: raise"
+              + "\"; the directories are checked every second instead; raise"
               + " fs.inotify.max_user_instances");
       return null;
     }

@@ -45,7 +45,7 @@ final class UnreadFiles {
           if (found.size() == MAX_FILES) {
             put(
                 root.path(),
-                "has more files that are not read",
+                "contains further files that the agent does not read",
                 "move them to another directory",
                 found);
             return found;

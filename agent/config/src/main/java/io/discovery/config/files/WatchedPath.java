@@ -124,7 +124,7 @@ record WatchedPath(Path path, boolean single, FileFormat format) {
     return FileProbe.problem(
         path,
         "contains more than " + MAX_FILES + " definition files, and the rest is not read",
-        "put several definitions into one file under services and checks");
+        "put several definitions into one file, under the keys \"services\" and \"checks\"");
   }
 
   private Listing unlistable(IOException failure) {

@@ -23,7 +23,7 @@ public final class AccessKeys {
           .describe("access", "Who may do what: docs/operate/security.md.")
           .describe(
               "access.trusted_users",
-              "Local users who have the same permissions as root: those of this machine.")
+              "Local users who, like root, get this machine's permissions in the API.")
           .describe(
               "access.allowed_hosts",
               "Further host names under which clients may reach the API over plain HTTP, such as"
@@ -45,7 +45,7 @@ public final class AccessKeys {
           .list("access.trusted_addresses", AccessKeys::ranges)
           .doc(
               "Addresses and networks whose clients have the permissions of this machine. Servers"
-                  + " also admit agents from there.");
+                  + " also admit agents from these addresses.");
   private static final ConfigKey<List<String>> USERS = SECTION.texts("access.trusted_users");
   private static final ConfigKey<List<String>> HOSTS = SECTION.texts("access.allowed_hosts");
   private static final ConfigKey<List<String>> ORIGINS = SECTION.texts("access.allowed_origins");

@@ -62,7 +62,7 @@ final class AclKeys {
                       : before)
           .olderForm("acl_ttl")
           .doc(
-              "With acl.down_policy deny: how long tokens stay valid while there is no leader."
+              "How long tokens stay valid while there is no leader, if acl.down_policy is `deny`."
                   + " Default: 30s.");
 
   private static final ConfigKey<Boolean> KEY_LIST =
@@ -120,7 +120,7 @@ final class AclKeys {
           fields.notice(
               key,
               "has no effect: without a leader, the last known policies apply",
-              "write extend-cache");
+              "write \"extend-cache\"");
       default -> fields.refuse(key, "is not a policy", "write \"extend-cache\" or \"deny\"");
     }
     return before;
@@ -137,7 +137,7 @@ final class AclKeys {
       fields.refuse(
           key,
           "is not the secret of a token",
-          "write the token's SecretID, a UUID as uuidgen prints it");
+          "write the token's SecretID, which is a UUID in the format that uuidgen prints");
     }
     return secret.isEmpty() || secret.equals(AclToken.ANONYMOUS_SECRET)
         ? before

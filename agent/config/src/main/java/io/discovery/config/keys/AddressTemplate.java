@@ -53,7 +53,8 @@ final class AddressTemplate {
               + value
               + "\": "
               + e.getMessage()
-              + "; write an IP address, or a template of docs/reference/configuration.md");
+              + "; write an IP address, or a template as described in"
+              + " docs/reference/configuration.md");
     }
   }
 
@@ -83,7 +84,7 @@ final class AddressTemplate {
       return print(selected, selected.size(), last.getLast());
     }
     throw new IllegalArgumentException(
-        "the template does not end with attr \"address\" or join \"address\" \" \"");
+        "the template does not end with `attr \"address\"` or `join \"address\" \" \"`");
   }
 
   private static List<List<String>> calls(String pipeline) {

@@ -97,7 +97,7 @@ public final class Addresses {
         throw new ConfigException(
             "recursors "
                 + DisplayText.quoted(each)
-                + " has no port from 1 to "
+                + " has a port that is not between 1 and "
                 + LAST_PORT
                 + "; write IP or IP:PORT");
       }

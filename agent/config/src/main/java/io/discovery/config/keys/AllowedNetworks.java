@@ -29,7 +29,9 @@ public record AllowedNetworks(boolean restricted, List<AddressRange> ranges) {
       } catch (IllegalArgumentException e) {
         fields.notice(
             key,
-            "contains " + DisplayText.quoted(each) + ", which is not a network and allows nobody",
+            "contains "
+                + DisplayText.quoted(each)
+                + ", which is not a network and so matches no client",
             "write a network such as 192.0.2.0/24");
       }
     }

@@ -57,7 +57,7 @@ public final class DnsKeys {
       SECTION
           .duration("dns_config.max_stale", Duration.ofDays(3_650))
           .doc(
-              "Age up to which DNS answers from the last known data while no server can be"
+              "Maximum age of the cached data that DNS serves while no server can be"
                   + " reached. Default: ten years.");
 
   public static final ConfigKey<List<String>> KEEP_SERVICES =
@@ -79,14 +79,16 @@ public final class DnsKeys {
   public static final ConfigKey<Duration> NEGATIVE_TTL =
       SECTION
           .duration("dns_config.soa.min_ttl", Duration.ofSeconds(DnsSettings.NEGATIVE_TTL_SECONDS))
-          .doc("How long resolvers may cache that a name or a record does not exist. Default: 1s.");
+          .doc(
+              "How long resolvers may cache the answer that a name or a record does not exist."
+                  + " Default: 1s.");
 
   private static final ConfigKey<List<String>> GIVEN_RECURSORS =
       SECTION
           .texts("recursors")
           .doc(
-              "Name servers for all other names, IP or IP:port, queried in this order. Default:"
-                  + " none.");
+              "Name servers (IP or IP:port) for names outside the agent's domains, queried in the"
+                  + " listed order. Default: none.");
 
   public static final ConfigKey<List<InetSocketAddress>> RECURSORS =
       SECTION.derive(config -> Addresses.recursors(config.get(GIVEN_RECURSORS)));

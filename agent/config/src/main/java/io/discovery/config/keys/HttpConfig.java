@@ -46,7 +46,7 @@ public record HttpConfig(
         fields.notice(
             BLOCK,
             "contains " + DisplayText.quoted(prefix) + ", which blocks no endpoint",
-            "write the beginning of a path below " + API);
+            "write a path prefix that begins with " + API);
       }
     }
     return new HttpConfig(
@@ -68,7 +68,9 @@ public record HttpConfig(
               } else {
                 fields.notice(
                     HEADERS,
-                    "contains " + DisplayText.quoted(name) + ", which is not sent",
+                    "contains "
+                        + DisplayText.quoted(name)
+                        + ", a header that the agent will not send",
                     "write the header in ASCII, and omit transfer headers such as Content-Length");
               }
             });

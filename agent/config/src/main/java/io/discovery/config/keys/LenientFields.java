@@ -51,7 +51,7 @@ final class LenientFields {
       if (each instanceof Value.Text text) {
         texts.add(text.text());
       } else {
-        fields.notice(key, "has an entry that is not a string, and is ignored", "quote it");
+        fields.notice(key, "has an entry that is ignored because it is not a string", "quote it");
       }
     }
     return texts;

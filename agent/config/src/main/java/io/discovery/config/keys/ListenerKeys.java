@@ -22,8 +22,8 @@ public final class ListenerKeys {
               "Group of the sockets, by name or number. Default: that of the agent.")
           .describe(
               "unix_sockets.mode",
-              "Permissions of the sockets as an octal string; a client needs the permission to"
-                  + " write. Default: \"0660\".");
+              "Permissions of the sockets as an octal string; a client needs write permission to"
+                  + " connect. Default: \"0660\".");
 
   public static final ConfigKey<Integer> PORT =
       SECTION.port("ports.http", 8500).doc("Port of the HTTP API and the web page. Default: 8500.");
@@ -87,7 +87,9 @@ public final class ListenerKeys {
       SECTION
           .text("ui_dir", "")
           .also("ui_config.dir")
-          .doc("Turns the built-in web page on, like ui; the directory is not read.");
+          .doc(
+              "Turns the built-in web page on, as the key `ui` does; the given directory is not"
+                  + " read.");
 
   /** Whether HTTP and HTTPS serve the web page. As in Consul, a directory turns it on. */
   public static final ConfigKey<Boolean> UI =
@@ -105,8 +107,8 @@ public final class ListenerKeys {
   public static final ConfigKey<Integer> MAX_CONNECTIONS =
       limit("limits.http_max_conns_per_client", 4096)
           .doc(
-              "Most connections that one address may have to HTTP and HTTPS together; 0 or -1"
-                  + " leaves only the total limit. Default: 4096.");
+              "Maximum number of HTTP and HTTPS connections, combined, from one address; with 0 or"
+                  + " -1, only the total limit applies. Default: 4096.");
 
   /**
    * Connections of one address to the server port, as in Consul. An agent has one connection to a
@@ -115,8 +117,8 @@ public final class ListenerKeys {
   public static final ConfigKey<Integer> MAX_RPC_CONNECTIONS =
       limit("limits.rpc_max_conns_per_client", 100)
           .doc(
-              "Most connections that one address may have to the server port; 0 or -1 leaves only"
-                  + " the total limit. Default: 100.");
+              "Maximum number of connections from one address to the server port; with 0 or -1,"
+                  + " only the total limit applies. Default: 100.");
 
   /** A client of the server port that has not identified itself by then is disconnected. */
   public static final ConfigKey<Duration> RPC_HANDSHAKE =

@@ -37,18 +37,18 @@ public final class MemberKeys {
               "Number of members that receive gossip messages in each round. Default: 3.")
           .describe(
               "gossip_lan.suspicion_mult",
-              "Factor for how long a suspected member has to prove that it is alive. A higher one"
-                  + " tolerates longer pauses, and finds failures later. Default: 4.")
+              "Factor for how long a suspected member has to prove that it is alive. A higher"
+                  + " factor tolerates longer pauses, and finds failures later. Default: 4.")
           .describe(
               "gossip_lan.retransmit_mult",
-              "Factor for how often each member repeats a gossip message. A higher one reaches"
+              "Factor for how often each member repeats a gossip message. A higher factor reaches"
                   + " all members more reliably, and costs more packets. Default: 4.");
 
   /** Upper bound of multipliers; a larger one would fill the network with gossip. */
   private static final int MAX_MULTIPLIER = 100;
 
   private static final String KEYGEN =
-      "write what `discovery keygen` prints, the same on every agent";
+      "generate a key with `discovery keygen`, and use the same key on every agent";
 
   private static final ConfigKey<String> GIVEN_BIND =
       SECTION
@@ -117,13 +117,15 @@ public final class MemberKeys {
       byRole(
           "leave_on_terminate",
           /* onServers= */ false,
-          "Whether the agent leaves the datacenter on SIGTERM. Default: true, on servers false.");
+          "Whether the agent leaves the datacenter on SIGTERM. Default: true on client agents,"
+              + " false on servers.");
 
   public static final ConfigKey<Boolean> SKIP_LEAVE_ON_INTERRUPT =
       byRole(
           "skip_leave_on_interrupt",
           /* onServers= */ true,
-          "Whether the agent stays a member on SIGINT. Default: false, on servers true.");
+          "Whether the agent stays a member on SIGINT. Default: false on client agents, true on"
+              + " servers.");
 
   public static final ConfigKey<Timing> TIMING =
       SECTION.key("gossip_lan", Timing.LAN, MemberKeys::timing);
@@ -148,7 +150,7 @@ public final class MemberKeys {
   public static final ConfigKey<Boolean> KEYRING_IN_MEMORY =
       SECTION
           .bool("disable_keyring_file", false)
-          .doc("Whether the keys of gossip are kept in memory only. Default: false.");
+          .doc("Whether the gossip encryption keys are kept in memory only. Default: false.");
 
   public static final ConfigKey<AllowedNetworks> ALLOWED_NETWORKS =
       SECTION

@@ -16,7 +16,7 @@ public final class NetworkKeys {
           .describe(
               "advertise_addr_wan",
               "Address of this node for other datacenters. Default: advertise_addr.")
-          .describe("ports", "The ports on which the agent listens; -1 turns one off.");
+          .describe("ports", "The ports on which the agent listens; -1 turns a port off.");
 
   public static final int DEFAULT_SERVER_PORT = 8300;
   public static final int DEFAULT_WAN_PORT = 8302;
@@ -33,8 +33,9 @@ public final class NetworkKeys {
       SECTION
           .port("ports.serf_wan", DEFAULT_WAN_PORT)
           .doc(
-              "Nothing listens on this port. If an address in retry_join_wan uses this port, the"
-                  + " agent connects to that host's server port instead. Default: 8302.");
+              "Consul's WAN gossip port; the agent does not listen on it. If an address in"
+                  + " retry_join_wan uses this port, the agent connects to that host's server port"
+                  + " instead. Default: 8302.");
 
   public static final ConfigKey<String> BIND =
       SECTION
@@ -48,7 +49,7 @@ public final class NetworkKeys {
           .check(Addresses::optional)
           .doc(
               "Address of this node for other agents. Default: bind_addr, or the host's private"
-                  + " one.");
+                  + " address.");
 
   /** IP address of this node that is sent to other agents and clients. */
   public static final ConfigKey<String> ADVERTISE =

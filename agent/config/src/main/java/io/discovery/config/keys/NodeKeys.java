@@ -128,7 +128,8 @@ public final class NodeKeys {
     if (!fields.bool(key, true)) {
       fields.notice(
           key,
-          "has no effect: commands run from files that only root and the agent's user can write",
+          "has no effect: commands in a definition file always run if only root and the agent's"
+              + " user can write the file",
           "remove the checks that must not run");
     }
     return before;
@@ -153,7 +154,7 @@ public final class NodeKeys {
   private static String id(String key, String id) throws ConfigException {
     if (!id.isEmpty() && !id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
       throw ConfigException.of(
-          key, id, "is not a UUID; write 36 characters as uuidgen prints them");
+          key, id, "is not a UUID; write 36 characters in the format that uuidgen prints");
     }
     return id.toLowerCase(Locale.ROOT);
   }

@@ -70,7 +70,7 @@ final class PolicyReader {
     if (!NAME.matcher(name).matches()) {
       fields.refuse(
           "name",
-          name.isEmpty() ? "is missing" : "is not the name of a policy",
+          name.isEmpty() ? "is missing" : "is not a valid policy name",
           "write at most 128 letters, digits, - and _");
     }
     Reservation reservation = reservation(fields);
@@ -100,7 +100,7 @@ final class PolicyReader {
       fields.refuse(
           "own_address",
           "applies only to reserved services",
-          "add \"reserve_services\", or remove it");
+          "add \"reserve_services\", or remove \"own_address\"");
     }
     return new Reservation(services, ownAddress);
   }

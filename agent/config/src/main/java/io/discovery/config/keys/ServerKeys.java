@@ -37,7 +37,9 @@ public final class ServerKeys {
   public static final ConfigKey<Integer> BOOTSTRAP_EXPECT =
       SECTION
           .integer("bootstrap_expect", 0, 0, Configuration.MAX_VOTERS)
-          .doc("Number of servers that form a new cluster. Without it, a server only joins one.");
+          .doc(
+              "Number of servers that form a new cluster. Without it, a server only joins an"
+                  + " existing cluster.");
 
   /** Number of servers that form a new cluster; 0 for a server that only joins one. */
   public static final ConfigKey<Integer> EXPECT = SECTION.derive(ServerKeys::expected);
@@ -48,8 +50,8 @@ public final class ServerKeys {
           .integer("performance.raft_multiplier", 1, 1, 10)
           .doc(
               "Factor from 1 to 10 for Raft's heartbeat interval and election timeout; it must be"
-                  + " the same on all servers. A higher one tolerates slower servers, and replaces"
-                  + " a dead leader later. Default: 1.");
+                  + " the same on all servers. A higher factor tolerates slower servers, and"
+                  + " replaces a dead leader later. Default: 1.");
 
   /** 0: determined by the available memory. The bound is far more than a catalog should need. */
   public static final ConfigKey<Integer> STATE_MAX_MB =
@@ -90,19 +92,19 @@ public final class ServerKeys {
           .integer(
               "autopilot.max_trailing_logs", (int) DEFAULT.maxTrailingLogs(), 0, Integer.MAX_VALUE)
           .doc(
-              "A server is unhealthy if it lacks more entries of the Raft log than this. Default:"
-                  + " 250.");
+              "A server is unhealthy if its Raft log is more than this many entries behind."
+                  + " Default: 250.");
   private static final ConfigKey<Integer> MIN_QUORUM =
       SECTION
           .integer("autopilot.min_quorum", DEFAULT.minQuorum(), 0, Configuration.MAX_VOTERS)
           .doc(
-              "The leader removes no dead server if fewer voters than this would remain. Default:"
-                  + " 0, no limit.");
+              "The leader does not remove a dead server if fewer voters than this would remain."
+                  + " Default: 0, no limit.");
   private static final ConfigKey<Duration> STABILIZATION =
       SECTION
           .duration("autopilot.server_stabilization_time", DEFAULT.serverStabilizationTime())
           .doc(
-              "How long a new server must be healthy before it may vote. It does not wait while"
+              "How long a new server must be healthy before it may vote. This wait is skipped while"
                   + " the cluster has fewer voters than bootstrap_expect. Default: 10s.");
 
   public static final ConfigKey<AutopilotSettings> AUTOPILOT =
@@ -125,7 +127,8 @@ public final class ServerKeys {
       throw new ConfigException(
           Kind.CONDITIONAL,
           (bootstrap ? "bootstrap is true" : "bootstrap_expect is " + expect)
-              + ", but this agent is not a server; write \"server\": true, or remove it");
+              + ", but this agent is not a server; write \"server\": true, or remove the bootstrap"
+              + " setting");
     }
     boolean isolated =
         MemberKeys.joinAddresses(config).isEmpty() && config.get(NetworkKeys.GOSSIP_PORT) < 0;
@@ -140,16 +143,17 @@ public final class ServerKeys {
     if (expect > 1 && isolated) {
       throw new ConfigException(
           Kind.CONDITIONAL,
-          "bootstrap_expect is %d, but no other server is named, and without ports.serf_lan none"
+          "bootstrap_expect is %d, but no other server is configured, and none can be found"
                   .formatted(expect)
-              + " can be found; write their addresses in retry_join, or use -retry-join=ADDRESS");
+              + " because gossip (ports.serf_lan) is off; write the servers' addresses in"
+              + " retry_join, or use -retry-join=ADDRESS");
     }
     if (bootstrap && expect > 1) {
       throw new ConfigException(
           Kind.CONDITIONAL,
-          "bootstrap is true, so this server elects itself, but bootstrap_expect is %d;"
+          "\"bootstrap\" is true, so this server elects itself, but bootstrap_expect is %d;"
                   .formatted(expect)
-              + " remove bootstrap");
+              + " remove \"bootstrap\"");
     }
     return onlyJoins(config) ? 0 : Math.max(1, expect);
   }

@@ -65,7 +65,9 @@ final class ZoneTransferSection {
             seconds(fields, "expire", EXPIRE));
     if (timers.expire() < timers.refresh() + timers.retry()) {
       fields.refuse(
-          "expire", "is shorter than refresh and retry combined", "write a longer duration");
+          "expire",
+          "is shorter than \"refresh\" and \"retry\" combined",
+          "write a longer duration");
     }
     int records = Math.toIntExact(fields.integer("max_records", RECORDS, 1, MAX_RECORDS));
     return secondaries.isEmpty() ? null : new TransferSettings(secondaries, timers, records);
@@ -86,11 +88,12 @@ final class ZoneTransferSection {
     boolean notifies = fields.bool("notify", single);
     TsigKey key = key(fields);
     if (notifies && !single) {
-      fields.refuse("notify", "needs the address of one host", "write a single IP address");
+      fields.refuse(
+          "notify", "needs the address of one host", "set \"address\" to a single IP address");
     }
     if (address.isEmpty()) {
       if (!fields.has("key_name") && !fields.has("key_secret")) {
-        fields.refuse("", "has neither address nor key_name", "write at least one of them");
+        fields.refuse("", "has neither \"address\" nor \"key_name\"", "write at least one of them");
       }
       return new TransferSettings.Secondary(_ -> key != null, key, null, port);
     }
@@ -129,7 +132,7 @@ final class ZoneTransferSection {
       fields.refuse(
           "key_secret",
           "is missing, not base64, or shorter than " + MIN_SECRET + " bytes",
-          "generate one with discovery keygen or tsig-keygen");
+          "generate a secret with \"discovery keygen\" or \"tsig-keygen\"");
     } else {
       TsigKey key = new TsigKey(name, algorithm, secret);
       String earlier = keys.putIfAbsent(key.toString(), algorithm + text);

@@ -150,7 +150,7 @@ public final class ConfigValues {
     } catch (Unavailable e) {
       refused.add(derived.key());
     } catch (RuntimeException | StackOverflowError e) {
-      String reason = ReadGuard.reason(e) + "; undo its last change, and report this bug";
+      String reason = ReadGuard.reason(e) + "; undo the last change to it, and report this bug";
       refusals.add(new ConfigException("the configuration " + reason));
       refused.add(derived.key());
     }

@@ -64,7 +64,7 @@ public final class IgnoredKeys {
               "autopilot.disable_upgrade_migration autopilot.redundancy_zone_tag"
                   + " autopilot.upgrade_version_tag",
               "autopilot has no zones and does not replace servers at an upgrade",
-              "upgrade with discovery restart -safe"),
+              "upgrade with \"discovery restart -safe\""),
           new Row(
               "snapshot_agent",
               "servers make snapshots by themselves",
@@ -99,12 +99,12 @@ public final class IgnoredKeys {
           new Row(
               "disable_http_unprintable_char_filter",
               "paths with unprintable characters are always refused",
-              "rename keys that contain them"),
+              "rename KV keys that contain such characters"),
           new Row(
               "disable_kv_key_validation",
               "the agent does not apply Consul's validation of key names",
               HARMLESS),
-          new Row("disable_remote_exec", "agents never run commands that others send", HARMLESS),
+          new Row("disable_remote_exec", "agents do not support remote execution", HARMLESS),
           new Row("enable_debug", "there are no profiling endpoints", HARMLESS),
           new Row(
               "server_name",
@@ -147,7 +147,7 @@ public final class IgnoredKeys {
           new Row(
               "raft_boltdb raft_logstore raft_snapshot_interval raft_snapshot_threshold"
                   + " raft_trailing_logs",
-              "the log has its own format and is compacted automatically",
+              "the Raft log has its own format and is compacted automatically",
               HARMLESS),
           new Row(
               "performance.leave_drain_time performance.rpc_hold_timeout"
@@ -201,14 +201,16 @@ public final class IgnoredKeys {
               "changed check output is written to the catalog at most every 30 seconds",
               HARMLESS),
           new Row(
-              "auto_reload_config", "definitions and certificates are always watched", HARMLESS),
+              "auto_reload_config",
+              "definitions and certificates are always watched for changes",
+              HARMLESS),
           // Log, metrics and web page
           new Row(
               "enable_syslog syslog_facility log_file log_rotate_bytes log_rotate_duration"
                   + " log_rotate_max_files",
               "the log is written to standard error",
-              "read it with journalctl -u discovery"),
-          new Row("log_sublevels", "the log has one level", HARMLESS),
+              "read it with \"journalctl -u discovery\""),
+          new Row("log_sublevels", "log_level applies to the whole log", HARMLESS),
           new Row(
               "telemetry statsd_addr statsite_addr",
               "metrics are not sent anywhere",
@@ -229,7 +231,7 @@ public final class IgnoredKeys {
       List.of(
           refused(
               "auto_encrypt",
-              "servers issue no certificates, so write cert_file and key_file, or use Puppet's"
+              "servers issue no certificates, so set cert_file and key_file, or use Puppet's"
                   + " certificates: docs/operate/tls.md"),
           refused("enable_acl_replication", "create tokens and policies in each datacenter"),
           refused(

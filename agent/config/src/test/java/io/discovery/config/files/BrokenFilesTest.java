@@ -111,21 +111,29 @@ class BrokenFilesTest {
         new Broken(
             "10 MB",
             at -> put(at, "{\"service\": {\"name\": \"" + "x".repeat(10_000_000) + "\"}}"),
-            "1:1: has 10000025 bytes, more than 1048576; split the file"));
+            "1:1: has 10000025 bytes, more than the limit of 1048576; split the file"));
   }
 
   private static List<Broken> notJson() {
     String whole = "{\"service\": {\"name\": \"broken\", \"port\": 80}}";
     return List.of(
-        text("empty", "", "1:1: it is empty; write an object, or remove it"),
-        text("blank", " \n \n", "1:1: it is empty; write an object, or remove it"),
-        text("half-written", whole.substring(0, 25), "1:26: the text ends before a string does; c"),
+        text("empty", "", "1:1: it is empty; write an object, or remove the file"),
+        text("blank", " \n \n", "1:1: it is empty; write an object, or remove the file"),
         text(
-            "unclosed", whole.substring(0, whole.length() - 1), "1:43: the text ends before an ob"),
-        text("trailing comma", "{\"service\": {\"name\": \"broken\",}}", "1:31: a comma before"),
+            "half-written",
+            whole.substring(0, 25),
+            "1:26: the text ends in the middle of a string; c"),
+        text(
+            "unclosed",
+            whole.substring(0, whole.length() - 1),
+            "1:43: the text ends in the middle of an ob"),
+        text(
+            "trailing comma",
+            "{\"service\": {\"name\": \"broken\",}}",
+            "1:31: there is a comma before"),
         text("missing comma", "{\"service\": {\"name\": \"b\" \"port\": 1}}", "1:26: a comma is m"),
-        text("comment", "// web\n" + whole, "1:1: JSON has no comments ('/'); remove it"),
-        text("single quotes", "{'service': {}}", "1:2: a string in single quotes (''')"),
+        text("comment", "// web\n" + whole, "1:1: JSON has no comments ('/'); remove the comment"),
+        text("single quotes", "{'service': {}}", "1:2: the string is in single quotes (''')"),
         text("HCL", "service {\n  name = \"broken\"\n}", "1:1: this is not JSON; beg"),
         text("YAML", "service:\n  name: broken\n", "1:1: this is not JSON; begin"),
         text(

@@ -306,7 +306,7 @@ class ConfigDirectoriesTest {
       assertEquals(
           open
               + ":1:33: check.args: commands are accepted only from files that no other user may"
-              + " write, and "
+              + " write, but "
               + open
               + " may be written by its group ([…]); chmod go-w "
               + open,

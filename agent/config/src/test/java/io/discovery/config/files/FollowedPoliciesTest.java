@@ -107,7 +107,7 @@ class FollowedPoliciesTest {
         "{operator: read} | 'operator = \"reed\"' | 3 | line 1 of the rules",
         "{operator: read} | [] | 3 | neither a string nor an object",
         "rules: | rule: | 2 | rules: is missing",
-        "name: a | name: a b | 2 | not the name of a policy",
+        "name: a | name: a b | 2 | not a valid policy name",
         "`  rules` | rules | 3 | rules",
         "policies | polices | 1 | policies",
         "read} | read}} | 3 | YAML",

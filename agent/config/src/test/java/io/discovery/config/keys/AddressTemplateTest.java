@@ -55,7 +55,7 @@ class AddressTemplateTest {
           {{ GetInterfaceIP "wlan0" }} => no address of this host matches
           {{ GetInterfaceIP }} => needs the name of an interface
           {{ }} => has an empty step
-          {{ GetAllInterfaces }} => does not end with attr
+          {{ GetAllInterfaces }} => does not end with `attr
           {{ GetAllInterfaces | math "address" "+1" | attr "address" }} => is not supported
           """)
   void anInvalidTemplateIsRefused(String template, String why) {

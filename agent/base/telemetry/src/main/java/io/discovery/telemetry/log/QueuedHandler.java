@@ -93,7 +93,9 @@ final class QueuedHandler extends Handler {
       LogRecord gap =
           new LogRecord(
               Level.WARNING,
-              "log lines dropped count=" + missing + ": nobody read the log; check the journal");
+              "log lines dropped count="
+                  + missing
+                  + ": the agent's log output was not being read; check that journald works");
       gap.setLoggerName("io.discovery.agent");
       lines.append(getFormatter().format(gap));
     }

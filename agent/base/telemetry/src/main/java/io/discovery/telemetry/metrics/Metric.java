@@ -40,7 +40,7 @@ public enum Metric implements MetricFamily {
   LOG_WAIT(
       "discovery_log_wait_seconds",
       Kind.GAUGE,
-      "Time for which the log has been waiting for its disk."),
+      "How long the Raft log has been waiting for the disk."),
   LOG_WRITE(
       "discovery_log_write_seconds",
       Kind.HISTOGRAM,
@@ -48,7 +48,7 @@ public enum Metric implements MetricFamily {
   LOG_WRITABLE(
       "discovery_log_writable",
       Kind.GAUGE,
-      "0 while the log cannot grow because the disk is full."),
+      "0 while the Raft log cannot grow because the disk is full."),
 
   DATACENTER_REACHABLE(
       "discovery_datacenter_reachable",
@@ -77,11 +77,11 @@ public enum Metric implements MetricFamily {
   CATALOG_KEYS("discovery_catalog_keys", Kind.GAUGE, "Keys in the key-value store."),
   CATALOG_SESSIONS("discovery_catalog_sessions", Kind.GAUGE, "Valid sessions."),
   CATALOG_BYTES(
-      "discovery_catalog_bytes", Kind.GAUGE, "Approximate memory of the catalog's state.", "part"),
+      "discovery_catalog_bytes", Kind.GAUGE, "Approximate memory that the catalog uses.", "part"),
   CATALOG_MAX_BYTES(
       "discovery_catalog_max_bytes",
       Kind.GAUGE,
-      "Maximum memory of the catalog's state (state_max_mb)."),
+      "Maximum memory that the catalog may use (state_max_mb)."),
   CATALOG_AGE(
       "discovery_catalog_age_seconds",
       Kind.GAUGE,
@@ -90,7 +90,7 @@ public enum Metric implements MetricFamily {
   RISK(
       "discovery_risk",
       Kind.GAUGE,
-      "1 while this agent sees a fault that may make DNS wrong.",
+      "1 while this agent sees a fault that may cause wrong DNS answers.",
       "kind"),
   TLS_EXPIRY(
       "discovery_tls_expiry_seconds",
@@ -122,7 +122,7 @@ public enum Metric implements MetricFamily {
   LOGGING_DROPPED(
       "discovery_logging_dropped_total",
       Kind.COUNTER,
-      "Log lines that were dropped because nobody read them."),
+      "Log lines that were dropped because the agent's log output was not being read."),
   SNAPSHOT_AGE(
       "discovery_snapshot_age_seconds",
       Kind.GAUGE,
@@ -234,7 +234,7 @@ public enum Metric implements MetricFamily {
   CHECK_STATUS(
       "discovery_check_status",
       Kind.GAUGE,
-      "One check of this agent: 0 passing, 1 warning, 2 critical.",
+      "Status of a check of this agent: 0 passing, 1 warning, 2 critical.",
       "check",
       "service"),
   CHECK_FLAPPING(
@@ -261,7 +261,9 @@ public enum Metric implements MetricFamily {
       "Catalog updates that this agent sent for its node, by result.",
       "result"),
   SYNC_PENDING(
-      "discovery_sync_commands_pending", Kind.GAUGE, "Catalog updates without a result yet."),
+      "discovery_sync_commands_pending",
+      Kind.GAUGE,
+      "Catalog updates of this agent that are waiting for a result."),
 
   TEMPLATE_STUCK(
       "discovery_template_stuck",
