@@ -37,7 +37,7 @@ function discovery::agent_config(Hash[String[1], Any] $given) >> Hash[String[1],
 
   # Only a warning, because earlier versions accepted any value.
   if $config['http_config'] !~ Variant[Discovery::Http_config, Discovery::Nothing] {
-    warning('discovery: http_config is no Discovery::Http_config, so the agent may ignore a part of it: check its keys and values')
+    warning('discovery: http_config does not match Discovery::Http_config, so the agent may ignore part of it: check its keys and values')
   }
 
   Hash($config.map |$key, $value| {

@@ -54,7 +54,7 @@ function discovery::check_definition(
   }
 
   $reasons_not_to_run = {
-    'ttl'           => 'receives its status',
+    'ttl'           => 'waits for status reports',
     'alias_service' => 'mirrors the health of a service',
     'alias_node'    => 'mirrors the health of a node',
   }
@@ -77,12 +77,12 @@ function discovery::check_definition(
   }
   $foreign.each |$key| {
     if $key in $check {
-      fail("discovery: ${what} has ${kind} and ${key}, which does not apply to such a check: remove ${key} or use http")
+      fail("discovery: ${what} sets '${key}', which does not apply to a check with '${kind}': remove '${key}' or use 'http'")
     }
   }
 
   if 'token' in $check {
-    warning("discovery: ${what} has a token, which is not written: definitions in files need none")
+    warning("discovery: ${what} has a token, which Puppet leaves out because a definition in a file needs no token")
   }
 
   $copied = [

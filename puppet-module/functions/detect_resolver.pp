@@ -18,7 +18,7 @@ function discovery::detect_resolver(Hash[String[1], Any] $fact) >> Optional[Stri
   if 'systemd-resolved' in $active and ($fact['stub'] or $others.empty) {
     'systemd-resolved'
   } elsif $others.length > 1 {
-    fail("discovery: this node has the resolvers ${others.join(' and ')}: set the parameter resolver of discovery::forwarder")
+    fail("discovery: this node has the resolvers ${others.join(' and ')}: choose one with the parameter 'resolver' of discovery::forwarder")
   } else {
     $others[0]
   }

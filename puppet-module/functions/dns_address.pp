@@ -17,7 +17,7 @@ function discovery::dns_address(Hash[String[1], Any] $config) >> Tuple[String[1]
   $given = $config.get('addresses.dns', $config.get('client_addr', '127.0.0.1'))
   $bound = $given.regsubst(/\{\{.*?\}\}/, '', 'G').strip.split(/\s+/)
   if $bound.empty {
-    fail("discovery: DNS listens on '${given}', an address that only the agent knows: add 127.0.0.1 to it")
+    fail("discovery: DNS listens on '${given}', a template that Puppet cannot evaluate: add 127.0.0.1 as a second address")
   }
   $host = ($bound.filter |$address| { $address in ['127.0.0.1', '0.0.0.0', '::1', '::'] } + $bound)[0]
   $port = $config.get('ports.dns', 8600)

@@ -27,7 +27,7 @@ function discovery::leave(
   $address = discovery::http_address($config).lest || { '127.0.0.1:8500' }
   $options = "-token=local -http-addr='${address}'"
   $show = "systemctl show --value '${unit}' --property"
-  $remedy = 'keep its ports and addresses in the class, or run discovery leave -http-addr=ADDRESS yourself'
+  $remedy = 'keep its ports and addresses declared in the Puppet class, or run: discovery leave -http-addr=ADDRESS'
   @("SHELL"/L$)
     if '${command}' info ${options} | grep -qx "[[:space:]]*pid = \$(${show}=MainPID)"; then \
     '${command}' leave ${options}; \

@@ -20,7 +20,7 @@ function discovery::package_version(
   Optional[Discovery::Package_version] $wanted = undef,
 ) >> Discovery::Package_version {
   if $wanted == 'latest' {
-    fail('discovery: package_ensure is latest, but a package file has only one version: remove package_ensure')
+    fail("discovery: package_ensure is 'latest', but a package file has only one version: remove package_ensure")
   }
   if $wanted =~ NotUndef {
     $version = $wanted
@@ -32,7 +32,7 @@ function discovery::package_version(
       /\A[^_]+_(\d[A-Za-z0-9.+~-]*)_[a-z0-9-]+\.deb\z/            => $1,
       /\A.+-(\d[A-Za-z0-9.+~]*-[A-Za-z0-9.]+)\.[a-z0-9_]+\.rpm\z/ => $1,
       default                                                     => fail(
-        "discovery: the file name ${name} has no version: name the file as the build did, or set package_ensure to the version"
+        "discovery: the file name ${name} has no version: keep the package's original file name, or set package_ensure to the version"
       ),
     }
   }

@@ -18,7 +18,8 @@
 #   discovery::protects_key(true, true, ['protected_key']) # => true
 function discovery::protects_key(Boolean $wanted, Boolean $has_unit, Array[String[1]] $features) >> Boolean {
   if $wanted and ! $has_unit {
-    fail('discovery: protect_tls_key needs the unit of the package: leave out install_method => none and service_name, or set it to false')
+    $remedy = "remove install_method => 'none' and service_name, or set protect_tls_key to false"
+    fail("discovery: protect_tls_key needs the systemd unit of the package: ${remedy}")
   }
   if $wanted and ! ('protected_key' in $features) {
     warning('discovery: protect_tls_key has no effect with the installed package, so checks can read the key: upgrade the package')

@@ -38,8 +38,8 @@ function discovery::puppet_tls(
     }
     $addresses = $joined.filter |$host| { $host =~ /\A[0-9.]+\z|:|\[/ }
     unless $addresses.empty {
-      $remedy = 'use certnames there, or list the certnames of all servers in server_certnames'
-      fail("discovery: tls is puppet, but retry_join has the address ${addresses[0]}, and certificates contain only names: ${remedy}")
+      $remedy = 'use certnames in retry_join, or list the certnames of all servers in server_certnames'
+      fail("discovery: tls is 'puppet', but retry_join has the address ${addresses[0]}, and certificates contain only names: ${remedy}")
     }
     $servers = ([$certname] + $joined).unique
   }

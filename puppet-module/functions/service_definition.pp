@@ -28,7 +28,7 @@ function discovery::service_definition(
     }
   }
   if 'token' in $service {
-    warning("discovery: ${what} has a token, which is not written: definitions in files need none")
+    warning("discovery: ${what} has a token, which Puppet leaves out because a definition in a file needs no token")
   }
 
   $all_checks = ['check', 'checks'].map |$key| { $service[$key] }.flatten.filter |$check| { $check =~ NotUndef }

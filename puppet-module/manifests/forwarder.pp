@@ -73,7 +73,7 @@ class discovery::forwarder (
       fail("discovery: discovery::forwarder has the domain ${domain}, which the agent does not serve: use ${served.join(' or ')}")
     }
     $reverse_zones.filter |$zone| { $zone !~ /\.(in-addr|ip6)\.arpa\z/ }.each |$zone| {
-      fail("discovery: discovery::forwarder has the reverse zone ${zone}: write one such as 10.in-addr.arpa or d.f.ip6.arpa")
+      fail("discovery: discovery::forwarder has the invalid reverse zone ${zone}: use a name such as 10.in-addr.arpa or d.f.ip6.arpa")
     }
     if $kind == 'resolved-link' and $systemd < 246 {
       fail("discovery: systemd-resolved ${systemd} cannot forward to a port: upgrade to systemd 246, or use another resolver")

@@ -86,7 +86,7 @@ define discovery::git_sync (
     }
     $given = { 'password' => $password, 'webhook_secret' => $webhook_secret }.filter |$_key, $value| { $value =~ NotUndef }
     if ! $given.empty and $discovery::config_mode =~ /[4-7]\z/ {
-      fail("${what} has ${given.keys[0]}, and with config_mode ${discovery::config_mode} all users could read it: use 0640")
+      fail("${what} has a ${given.keys[0]}, and with config_mode ${discovery::config_mode} all users could read it: use 0640")
     }
     $secrets = Hash($given.map |$key, $value| { [$key, Sensitive($value.unwrap)] })
     # A query may have a token. The agent refuses a password in the URL, but only after Puppet has shown the change.

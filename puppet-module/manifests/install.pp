@@ -10,7 +10,7 @@ class discovery::install {
 
   if $discovery::repository {
     if $discovery::install_method != 'package' {
-      fail("discovery: repository has no effect with install_method ${discovery::install_method}: remove one of them")
+      fail("discovery: 'repository' has no effect with install_method => '${discovery::install_method}': remove one of them")
     }
     contain discovery::repository
     Class['discovery::repository'] -> Package[$discovery::package_name]
@@ -29,10 +29,10 @@ class discovery::install {
     'file': {
       $source = $discovery::package_source
       if $source =~ Undef {
-        fail('discovery: install_method is file and package_source is missing: set it to the URL or path of the package')
+        fail("discovery: install_method is 'file', but package_source is missing: set it to the URL or path of the package")
       }
       if $discovery::package_checksum =~ Undef {
-        fail('discovery: install_method is file and package_checksum is missing: set it to the SHA-256 digest of the package')
+        fail("discovery: install_method is 'file', but package_checksum is missing: set it to the SHA-256 digest of the package")
       }
       $version = discovery::package_version($source, $discovery::package_ensure)
       [$suffix, $provider] = $facts.get('os.family') ? {
@@ -70,7 +70,7 @@ class discovery::install {
 
   if $discovery::extra_groups {
     unless $discovery::packaged {
-      fail('discovery: extra_groups is for the user of the package, and install_method is none: declare that user yourself')
+      fail("discovery: extra_groups applies to the user that the package creates, but install_method is 'none': declare the user yourself")
     }
     # The package creates the user.
     user { 'discovery':

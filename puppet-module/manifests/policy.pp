@@ -102,7 +102,7 @@ define discovery::policy (
       fail("${what} grants nothing: set rules, or a parameter such as read_keys")
     }
     if $rules =~ Pattern[/\A\s*\{/] and ! $short.empty {
-      fail("${what} has rules as JSON text, to which other parameters cannot add: write the rules as a hash or as HCL")
+      fail("${what} has 'rules' as JSON text, which cannot be merged with the other parameters: write the rules as a hash or as HCL")
     }
     $policy = {
       'name'             => $title,

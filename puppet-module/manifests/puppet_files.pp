@@ -11,8 +11,8 @@ class discovery::puppet_files {
     # The scripts split the value at blanks and expand patterns in it.
     $unusable = $dirs.filter |$dir| { $dir !~ /\A\/[\w\/.,:@+=-]*\z/ }
     unless $unusable.empty {
-      $remedy = "use only letters, digits and _.,:@+=- in it, or set ${name} in drop-ins of the units"
-      warning("discovery: Puppet's directory ${unusable[0]} cannot be passed to the package: ${remedy}")
+      $remedy = "use only letters, digits and _.,:@+=- in the path, or set ${name} in drop-ins of the units"
+      warning("discovery: Puppet's directory ${unusable[0]} cannot be passed to discovery's systemd units: ${remedy}")
     }
     $unusable.empty and ! $dirs.empty
   }

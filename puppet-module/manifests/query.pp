@@ -78,10 +78,10 @@ define discovery::query (
     $content = undef
   } else {
     if ! $template and ($regexp or $remove_empty_tags or $query_name.empty or $service =~ /\$\{/) {
-      fail("${what} has a parameter that only a template can have: set template => true")
+      fail("${what} uses a template feature (regexp, remove_empty_tags, empty query_name, \${...} in 'service'): set template => true")
     }
     if $token and $discovery::config_mode =~ /[4-7]\z/ {
-      fail("${what} has a token, which all users could read with config_mode ${discovery::config_mode}: use 0640")
+      fail("${what} has a token, which all users could read with config_mode ${discovery::config_mode}: set config_mode to 0640")
     }
     $sections = {
       'template' => {

@@ -41,7 +41,7 @@ define discovery::remote_datacenter (
 
   $what = "discovery: Discovery::Remote_datacenter['${title}']"
   if $title !~ Discovery::Datacenter {
-    fail("${what} has an invalid name: use the value of datacenter on its servers")
+    fail("${what} has an invalid name: use the name that the remote servers have in their setting 'datacenter'")
   }
 
   if $ensure == 'absent' {
@@ -54,7 +54,7 @@ define discovery::remote_datacenter (
       fail("${what} has no servers: set their addresses")
     }
     if $ca =~ NotUndef and $ca !~ /-----BEGIN CERTIFICATE-----/ {
-      fail("${what} has a ca without a certificate: use the text of that datacenter's ca.pem, such as file('profile/paris.pem')")
+      fail("${what} has no certificate in 'ca': use the text of that datacenter's ca.pem, such as file('profile/paris.pem')")
     }
     $ca_file = $ca.then |$text| {
       $path = "${discovery::config_dir}/puppet.d/datacenter_${title}.pem"

@@ -85,7 +85,7 @@ class discovery::repository {
       }
     }
     default: {
-      fail("discovery: repository is for the families Debian and RedHat, and this node is ${facts.get('os.family')}: remove repository")
+      fail("discovery: 'repository' supports the OS families Debian and RedHat, not ${facts.get('os.family')}: remove that parameter")
     }
   }
 }

@@ -145,7 +145,7 @@ define discovery::service (
     $instance = $given.get('id', $id)
     $agent = $rolling['http_addr'].lest || { discovery::agent_address($discovery::config) }
     unless $agent {
-      warning("discovery: Discovery::Service['${title}'] cannot tell the agent's address: set http_addr in its parameter rolling")
+      warning("discovery: Discovery::Service['${title}'] cannot determine the agent's address: set http_addr in the parameter 'rolling'")
     }
     $options = ($rolling - 'whole_run' + { 'http_addr' => $agent }).filter |$_key, $value| { $value }.map |$key, $value| {
       $option = $key.regsubst('_', '-', 'G')

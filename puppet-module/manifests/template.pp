@@ -111,14 +111,14 @@ define discovery::template (
   } else {
     $what = "discovery: Discovery::Template['${title}']"
     if ($format =~ Undef) == ($content =~ Undef) {
-      fail("${what} needs exactly one of format and content")
+      fail("${what} needs exactly one of 'format' and 'content'")
     }
     $selected = [$service, $query, $services].filter |$each| { $each !~ Undef and $each != false }
     if $selected.length > 1 or ($selected.empty and ($format or ! $data)) {
-      fail("${what} needs exactly one of service, services and query, or a content with data")
+      fail("${what} needs exactly one of 'service', 'services' and 'query', or else 'content' together with 'data'")
     }
     if $services and $format == 'nftables_set' and ! $pool_name {
-      fail("${what} needs a pool_name for its set")
+      fail("${what} needs a pool_name as the name of its nftables set")
     }
     if $discovery::ensure == 'present' {
       include discovery::template_helper

@@ -112,13 +112,13 @@ define discovery::watch (
       'event_name'  => $event_name,
     }.filter |$_key, $value| { $value =~ NotUndef }
     ($view.keys - $parameters_of_type).each |$foreign| {
-      fail("${what} has type ${type} and ${foreign}, which does not apply to this type: remove ${foreign}")
+      fail("${what} sets '${foreign}', which does not apply to the type '${type}': remove '${foreign}'")
     }
     if $type in ['key', 'keyprefix', 'service'] and ! ($type in $view) {
-      fail("${what} has type ${type} and no ${type}: set ${type}")
+      fail("${what} has the type '${type}', which needs the parameter '${type}': set that parameter")
     }
     if 'service' in $view and 'state' in $view {
-      fail("${what} has service and state, and a watch of checks accepts only one of them: remove one")
+      fail("${what} sets both 'service' and 'state', but a watch of checks accepts only one of them: remove one")
     }
 
     $handlers = { 'args' => $args, 'handler' => $handler, 'http' => $http }.filter |$_key, $value| { $value =~ NotUndef }
@@ -140,12 +140,12 @@ define discovery::watch (
       'tls_skip_verify' => $tls_skip_verify,
     }.filter |$_key, $value| { $value =~ NotUndef }
     if $http =~ Undef and ! $request.empty {
-      fail("${what} has ${request.keys[0]} and no http: remove ${request.keys[0]} or set http")
+      fail("${what} sets '${request.keys[0]}', which applies only with 'http': remove '${request.keys[0]}' or set 'http'")
     }
     if $token =~ Discovery::Nothing {
       $secret = undef
     } elsif $discovery::config_mode =~ /[4-7]\z/ {
-      warning("${what} has a token, which is not written, because all users could read it: set config_mode to 0640")
+      warning("${what} has a token, which Puppet leaves out of the file because all users could read it: set config_mode to 0640")
       $secret = undef
     } else {
       $secret = Sensitive($token.unwrap)

@@ -20,7 +20,7 @@ def instances(params)
   warn err unless err.empty?
   JSON.parse(out.force_encoding('UTF-8'))
 rescue Errno::ENOENT
-  stop('the command discovery is not on the PATH; install its package on this machine')
+  stop('the command "discovery" is not on the PATH; install its package on this machine')
 end
 
 # Bolt runs commands for the target localhost on its own machine, whatever the URI, and refuses an inventory in which a
@@ -41,6 +41,6 @@ params = JSON.parse($stdin.read.force_encoding('UTF-8'))
 selected = instances(params).select { |each| each['Healthy'] || params['healthy'] == false }
 by_name = params['connect_to'] == 'name'
 left_out, nodes = selected.group_by { |each| each['Node'] }.partition { |node, _own| reserved?(node, by_name) }
-left_out.each { |node, _own| warn "#{node} is left out: for Bolt, that name does not mean the node; rename it" }
+left_out.each { |node, _own| warn "#{node} is left out because that name has a special meaning in Bolt; rename the node" }
 targets = nodes.map { |node, own| target(node, own, by_name) }
 puts JSON.generate('value' => targets)

@@ -123,7 +123,7 @@ describe 'discovery' do
       it { expect(warnings).to include(/upgrade the package/) }
     end
 
-    refuses({ install_method: 'none', tls: 'puppet', protect_tls_key: true } => 'protect_tls_key needs the unit of the package')
+    refuses({ install_method: 'none', tls: 'puppet', protect_tls_key: true } => 'protect_tls_key needs the systemd unit of the package')
   end
 
   describe 'access control and the audit log' do

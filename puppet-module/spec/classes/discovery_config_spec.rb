@@ -73,7 +73,9 @@ describe 'discovery' do
     end
 
     with_params(config_hash: { http_config: { block_endpoints: ['/v1/kv'] } }) { it { expect(warnings).to be_empty } }
-    with_params(config_hash: { http_config: { block_endpoint: ['/v1/kv'] } }) { it { expect(warnings).to include(/http_config is no/) } }
+    with_params(config_hash: { http_config: { block_endpoint: ['/v1/kv'] } }) do
+      it { expect(warnings).to include(/http_config does not match/) }
+    end
 
     [
       ['state_max_md', 'state_max_mb', 64], ['retry-join', 'retry_join', ['server_a']], ['data_drir', 'data_dir', '/srv/discovery'],
@@ -82,7 +84,7 @@ describe 'discovery' do
       with_params(config_defaults: {}, config_hash: { written => value }) do
         it "corrects the key to #{meant} with a warning" do
           is_expected.to contain_file(config_file).with_content(/"#{meant}": /)
-          expect(warnings).to eq ["discovery: the configuration has the unknown key '#{written}', which is written as '#{meant}': " \
+          expect(warnings).to eq ["discovery: the configuration has the unknown key '#{written}', which Puppet writes as '#{meant}': " \
                                   'correct it in the Puppet code']
         end
       end
@@ -167,7 +169,7 @@ describe 'discovery' do
           "has the key 'recursors' and the unknown key 'recusors', which is similar: keep only 'recursors'",
         { config_hash: { services: [] } } =>
           "has the key 'services', but services and checks have their own files: use discovery::service and discovery::check, " \
-          'or the parameters services and checks',
+          'or the parameters "services" and "checks"',
         { config_hash: { verify_incoming: 'yes' } } => 'expects a Boolean value, got String',
         { config_hash: { auto_encrypt: { tls: true } } } => 'auto_encrypt, a security feature',
         { access: { mode: 'closed' } } => "entry 'mode' expects",
@@ -176,7 +178,7 @@ describe 'discovery' do
         { acl: { tokens: { agent: 'x' } }, config_mode: '0644' } => 'all users could read',
         { config_hash: { enable_agent_tls_for_checks: true } } => 'a security feature',
         { tls: 'puppet', retry_join: ['a.example.test', '10.0.0.2:8300'] } =>
-          'retry_join has the address 10.0.0.2, and certificates contain only names: use certnames there, ' \
+          'retry_join has the address 10.0.0.2, and certificates contain only names: use certnames in retry_join, ' \
           'or list the certnames of all servers in server_certnames',
         { config_hash: { ports: { http: 'x' } } } => "entry 'ports' entry 'http' expects",
         { config_hash: { server: 'yes', domain: 1 } } => "entry 'server' expects a Boolean value, got String",

@@ -51,7 +51,7 @@ describe 'discovery' do
     end
 
     {
-      '/srv/agent.deb' => 'the file name agent.deb has no version: name the file',
+      '/srv/agent.deb' => 'the file name agent.deb has no version: keep the package',
       '/srv/discovery_1_2_amd64.deb' => 'has no version'
     }.each do |source, part|
       refuses(from_file[source] => part,
@@ -59,12 +59,12 @@ describe 'discovery' do
     end
 
     refuses(
-      { install_method: 'file' } => 'and package_source is missing: set it to the URL or path',
+      { install_method: 'file' } => 'but package_source is missing: set it to the URL or path',
       { install_method: 'file', package_source: '/a.deb' } =>
-        'and package_checksum is missing: set it to the SHA-256 digest of the package',
+        'but package_checksum is missing: set it to the SHA-256 digest of the package',
       { install_method: 'file', package_checksum: 'a' } => "parameter 'package_checksum' expects",
       { package_ensure: 'absent' } => "parameter 'package_ensure' expects",
-      { install_method: 'none', extra_groups: ['adm'] } => 'declare that user yourself',
+      { install_method: 'none', extra_groups: ['adm'] } => 'declare the user yourself',
       { install_method: 'tarball' } => "parameter 'install_method' expects",
       { command: 'discovery' } => "parameter 'command' expects",
       { announce: 'later' } => "parameter 'announce' expects",

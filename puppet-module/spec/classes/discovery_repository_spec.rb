@@ -85,7 +85,7 @@ describe 'discovery' do
       { repository: repository.merge(url: 'ftp://example.lan/discovery/') } => "parameter 'repository' entry 'url' expects",
       { repository: repository.merge(url: 'https://example.lan/my discovery') } => "parameter 'repository' entry 'url' expects",
       { repository: repository.merge(key: repository[:key].gsub('PUBLIC', 'PRIVATE')) } => "parameter 'repository' entry 'key' expects",
-      { repository: repository, install_method: 'none' } => 'no effect with install_method none: remove one of them'
+      { repository: repository, install_method: 'none' } => "no effect with install_method => 'none': remove one of them"
     )
   end
 end

@@ -87,7 +87,7 @@ describe 'discovery::forwarder' do
 
   refuses(
     { resolver: 'bind', domains: ['lan'] } => 'which the agent does not serve: use discovery or consul',
-    { resolver: 'bind', reverse_zones: ['lan'] } => 'write one such as 10.in-addr.arpa',
+    { resolver: 'bind', reverse_zones: ['lan'] } => 'use a name such as 10.in-addr.arpa',
     { resolver: 'bind', reverse_zones: ['10.0.0.0/8'] } => "parameter 'reverse_zones'"
   )
 

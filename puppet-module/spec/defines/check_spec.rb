@@ -57,7 +57,8 @@ describe 'discovery::check' do
 
   with_params(ttl: 10, token: 's3cr3t') do
     it 'warns and does not write the token' do
-      expect(warnings).to eq ["discovery: Discovery::Check['x'] has a token, which is not written: definitions in files need none"]
+      expect(warnings).to eq ["discovery: Discovery::Check['x'] has a token, which Puppet leaves out " \
+                              'because a definition in a file needs no token']
       expect(content(file)).not_to include('s3cr3t')
     end
   end
@@ -72,10 +73,11 @@ describe 'discovery::check' do
       { args: ['a'], script: 'a', interval: 1 } => 'has args and script: declare one check for each',
       { tcp: 'a:1' } => "has tcp and no interval: set the time between two runs, such as interval => '10s'",
       { script: 'a' } => 'has script and no interval',
-      { ttl: 10, interval: 10 } => 'has ttl and interval, but such a check receives its status and never runs: remove interval',
+      { ttl: 10, interval: 10 } => 'has ttl and interval, but such a check waits for status reports and never runs: remove interval',
       { ttl: 10, timeout: 10 } => 'remove timeout',
-      { tcp: 'a:1', interval: 1, method: 'GET' } => 'has tcp and method, which does not apply to such a check: remove method or use http',
-      { udp: 'a:1', interval: 1, tls_skip_verify: true } => 'has udp and tls_skip_verify',
+      { tcp: 'a:1', interval: 1, method: 'GET' } =>
+        "sets 'method', which does not apply to a check with 'tcp': remove 'method' or use 'http'",
+      { udp: 'a:1', interval: 1, tls_skip_verify: true } => "sets 'tls_skip_verify', which does not apply to a check with 'udp'",
       { docker_container_id: 'a', interval: 1 } => 'has docker_container_id and no args: set args to the program to run in the container',
       { docker_container_id: 'a', args: ['x'], udp: 'a:1', interval: 1 } => 'has udp and docker_container_id: declare one check for each',
       { alias_service: 'a', interval: 1 } =>

@@ -15,7 +15,7 @@ describe 'discovery::remote_datacenter' do
     it { is_expected.to contain_file(file).without_notify }
   end
 
-  refuses({ servers: [] } => 'has no servers', { servers: 'a', ca: '/paris.pem' } => 'has a ca without a certificate')
+  refuses({ servers: [] } => 'has no servers', { servers: 'a', ca: '/paris.pem' } => "has no certificate in 'ca'")
 
   context 'with a dot in the title' do
     let(:title) { 'paris.fr' }

@@ -44,5 +44,5 @@ describe 'discovery::template' do
     it { expect(content('/etc/systemd/system/discovery-templates.service.d/places.conf')).to include("'/srv/discovery/puppet.d'") }
   end
 
-  refuses({ service: 'web' } => 'exactly one of format and content', { format: 'json' } => 'exactly one of service, services')
+  refuses({ service: 'web' } => "exactly one of 'format' and 'content'", { format: 'json' } => "exactly one of 'service', 'services'")
 end

@@ -62,15 +62,15 @@ describe 'discovery::watch' do
   refuses(
     {
       { args: ['x'] } => "has no type: set one, such as type => 'service'",
-      { type: 'key', args: ['x'] } => 'has type key and no key: set key',
-      { type: 'keyprefix', args: ['x'] } => 'has type keyprefix and no keyprefix',
-      { type: 'service', args: ['x'] } => 'has type service and no service',
-      { type: 'nodes', key: 'a', args: ['x'] } => 'has type nodes and key, which does not apply to this type: remove key',
+      { type: 'key', args: ['x'] } => "has the type 'key', which needs the parameter 'key': set that parameter",
+      { type: 'keyprefix', args: ['x'] } => "has the type 'keyprefix', which needs the parameter 'keyprefix'",
+      { type: 'service', args: ['x'] } => "has the type 'service', which needs the parameter 'service'",
+      { type: 'nodes', key: 'a', args: ['x'] } => "sets 'key', which does not apply to the type 'nodes': remove 'key'",
       { type: 'checks', service: 'a', state: 'any', args: ['x'] } =>
-        'has service and state, and a watch of checks accepts only one of them: remove one',
+        "sets both 'service' and 'state', but a watch of checks accepts only one of them: remove one",
       { type: 'nodes' } => 'needs exactly one of args, handler and http, and has none of them: add one',
       { type: 'nodes', args: ['x'], handler: 'x' } => 'and has args and handler: declare one watch for each',
-      { type: 'nodes', args: ['x'], method: 'PUT' } => 'has method and no http: remove method or set http',
+      { type: 'nodes', args: ['x'], method: 'PUT' } => "sets 'method', which applies only with 'http': remove 'method' or set 'http'",
       { type: 'connect_roots', args: ['x'] } => "parameter 'type' expects",
       { type: 'nodes', args: 'x -y' } => "parameter 'args' expects",
       { type: 'nodes', args: ['x'], scope: 'a' } => "parameter 'scope' expects"

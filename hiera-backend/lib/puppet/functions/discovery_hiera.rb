@@ -100,7 +100,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
 
     kind = service.fetch('passing', true) ? 'healthy endpoint' : 'endpoint'
     refuse("the key '#{key}'", "has #{found.size} #{kind}#{'s' unless found.size == 1}, fewer than its minimum of #{service['min']}",
-           "run discovery why #{Shellwords.escape(service['service'])}, or lower 'min'")
+           "lower 'min', or find the cause with: discovery why #{Shellwords.escape(service['service'])}")
   end
 
   # Returns the answers for one catalog and the time that it has waited for them. The compiler stores
@@ -172,7 +172,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
             "discovery_hiera: #{problem}, so #{what} is not available#{', and no answer is stored' if policy == 'stale'}: " \
             "#{remedy || "run 'discovery info' on its host, or set 'on_error: default' to continue without data"}"
     end
-    data = stored ? "the answer stored at #{stored[:at].strftime('%F %T')}" : 'no data of this level'
+    data = stored ? "the answer stored at #{stored[:at].strftime('%F %T')}" : 'no data from this Hiera level'
     warning = "discovery_hiera: #{problem}; this catalog uses #{data}#{" for #{what}: #{remedy}" if denial}"
     subject = denial ? id : :agent
     Puppet.warning(warning) unless requests[:warned][subject]
@@ -255,7 +255,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
       [entry['Key'].delete_prefix(prefix), entry['Value'].to_s.unpack1('m').force_encoding(Encoding::UTF_8)]
     end
   rescue JSON::ParserError
-    refuse("the folder kv:#{folder}", 'has an answer that is not JSON', 'correct the address of the agent')
+    refuse("the folder kv:#{folder}", 'was not returned as JSON', 'correct the address of the agent')
   end
 
   def endpoints(scope, key, service, options, context)
@@ -292,7 +292,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
       check_each(service, service_forms, "the option 'services' for the key '#{key}':")
       next if service.key?('service')
 
-      refuse("the option 'services' for the key '#{key}'", 'has no service', 'add service: NAME')
+      refuse("the option 'services' for the key '#{key}'", 'has no service', "add 'service: NAME'")
     end
   end
 
@@ -316,7 +316,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     path = ['an absolute path', ->(value) { value.is_a?(String) && value.start_with?('/') }]
     {
       'uri' => ['a string', ->(value) { value.is_a?(String) }],
-      'services' => ['a hash with service: NAME for each Hiera key',
+      'services' => ["a hash with 'service: NAME' for each Hiera key",
                      ->(value) { value.is_a?(Hash) && value.values.all?(Hash) }],
       'timeout' => ['a number of seconds, more than 0 and at most 30',
                     ->(value) { value.is_a?(Numeric) && value.positive? && value <= 30 }],

@@ -47,8 +47,8 @@ Puppet::Reports.register_report(:discovery) do
   def self.warn_of_similar_names(host, agent)
     answer = request(agent, 'GET', '/v1/agent/members')
     if answer.status == 403 || answer.filtered?
-      return Puppet.warning("#{host} is not in service discovery, and similar names are unknown, because the agent at #{agent} " \
-                            'denied access to members: grant read access to all nodes in a policy')
+      return Puppet.warning("#{host} is not in service discovery, and similar names cannot be looked up, because the agent at #{agent} " \
+                            'denied access to the member list: grant read access to all nodes in a policy')
     end
     names = JSON.parse(answer.body).map { |member| member['Name'] }
     names.select { |name| "#{host}.".start_with?("#{name}.") || name.start_with?("#{host}.") }.each do |name|
@@ -68,7 +68,7 @@ Puppet::Reports.register_report(:discovery) do
 
   # Returns host and port of a URL, which may lack its scheme, as in the agent's command.
   def self.server(agent)
-    raise ArgumentError, 'HTTPS is not supported here: set DISCOVERY_HTTP_ADDR to its HTTP address' if agent.match?(%r{\Ahttps://}i)
+    raise ArgumentError, 'HTTPS is not supported here: set DISCOVERY_HTTP_ADDR to an HTTP address' if agent.match?(%r{\Ahttps://}i)
 
     url = %r{\A(?:http://)?(?:[^/?#]*@)?(?:\[([^\]]+)\]|([^:/?#\[\]\s]+))(?::(\d*))?(?:[/?#].*)?\z}i
     ip, name, port = agent.match(url)&.captures

@@ -18,7 +18,7 @@ Puppet::Reports.register_report(:discovery_expected) do
     return if !transaction_completed || noop
 
     ids = listed_ids || ids_of_files
-    return Puppet.info("discovery: the report of #{host} does not list its services; the stored ones stay") unless ids
+    return Puppet.info("discovery: the report of #{host} does not list its services, so the stored list is kept") unless ids
 
     Puppet::Reports.report(:discovery_expected).store(host, ids.sort.map { |id| "#{id}\n" }.join)
   end

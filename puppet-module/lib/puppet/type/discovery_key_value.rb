@@ -43,7 +43,7 @@ Puppet::Type.newtype(:discovery_key_value) do
       check.call(key, 'a UTF-8 string', key.is_a?(String) && key.dup.force_encoding(Encoding::UTF_8).valid_encoding?)
       text = key.dup.force_encoding(Encoding::UTF_8)
       check.call(key, 'at most 1024 characters, and no control characters', text.match?(/\A[^[:cntrl:]]{0,1024}\z/))
-      check.call(key, 'no slash at the beginning, and no part that is empty, . or ..', !"/#{text.chomp('/')}/".match?(%r{/\.{0,2}/}))
+      check.call(key, 'a key with no leading slash and no empty, "." or ".." segment', !"/#{text.chomp('/')}/".match?(%r{/\.{0,2}/}))
     end
     munge { |key| key.dup.force_encoding(Encoding::UTF_8) }
   end
@@ -71,7 +71,7 @@ Puppet::Type.newtype(:discovery_key_value) do
     validate do |given|
       value = unwrap.call(given)
       unless [String, Numeric, TrueClass, FalseClass, Puppet::Pops::Types::PBinaryType::Binary].any? { |type| value.is_a?(type) }
-        raise ArgumentError, 'the value is no string, Binary, number or boolean: convert it, for instance with discovery::json'
+        raise ArgumentError, 'the value is not a string, Binary, number or boolean: convert it, for instance with discovery::json'
       end
     end
 
@@ -166,7 +166,7 @@ Puppet::Type.newtype(:discovery_key_value) do
   newparam(:token) do
     desc 'The ACL token, if the agent has `acl.enabled`; may be `Sensitive` or `Deferred`. `local` gives root the permissions of its agent.'
     sensitive true
-    validate { |value| raise ArgumentError, 'the token is no string: use the secret of one token' unless unwrap.call(value).is_a?(String) }
+    validate { |value| raise ArgumentError, 'the token is not a string: use a token secret' unless unwrap.call(value).is_a?(String) }
     munge { |value| unwrap.call(value) }
   end
 
@@ -206,15 +206,15 @@ Puppet::Type.newtype(:discovery_key_value) do
   end
 
   validate do
-    raise ArgumentError, 'the name is Deferred, and a purge must know all keys: write it as a string' if deferred.call(self[:name])
+    raise ArgumentError, 'the name cannot be Deferred, because a purge must know all keys: use a string' if deferred.call(self[:name])
 
     unused = %i[tls_server_name ca_file crl_file cert_file key_file].find { |name| self[name] } unless self[:tls]
     raise ArgumentError, "#{unused} has no effect without HTTPS: set tls => true" if unused
     next unless folder?
 
-    raise ArgumentError, "purge applies to a folder: write '#{self[:name]}/'" unless self[:name].end_with?('/')
+    raise ArgumentError, "'purge' applies only to a folder: write '#{self[:name]}/'" unless self[:name].end_with?('/')
     if parameter(:value) || parameter(:flags) || should(:ensure) == :absent
-      raise ArgumentError, 'a folder with purge has no value, flags or ensure => absent: remove them'
+      raise ArgumentError, "a folder with 'purge' cannot have 'value', 'flags' or ensure => absent: remove them"
     end
   end
 

@@ -25,7 +25,7 @@ Puppet::Type.newtype(:discovery_rolling_restart) do
     @managed ||= [self[:manages] || self[:notify]].flatten.compact.map do |reference|
       catalog.resource(reference.to_s) ||
         raise(Puppet::Error, "Discovery::Service '#{self[:service_id]}' manages #{reference}, which is not in the catalog: " \
-                             'declare it, or correct the parameter manages')
+                             "declare it, or correct the parameter 'manages'")
     end
   end
 end

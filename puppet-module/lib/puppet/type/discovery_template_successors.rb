@@ -24,7 +24,7 @@ Puppet::Type.newtype(:discovery_template_successors) do
     (Dir.glob('template_*.json', base: self[:name]) | marked).each do |name|
       update(File.join(self[:name], name), File.join(File.dirname(self[:name]), ".#{name}.succeeded"))
     rescue SystemCallError => e
-      warning("the helper for templates is not told whether a file resource replaces #{name}: #{e.message}")
+      warning("could not tell the template helper whether a file resource replaces #{name}: #{e.message}")
     end
   end
 

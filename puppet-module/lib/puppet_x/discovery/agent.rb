@@ -51,12 +51,12 @@ module PuppetX
       end
 
       def unexpected
-        error('sent an unexpected response: correct address and port')
+        error("sent an unexpected response: correct the parameters 'address' and 'port'")
       end
 
       def denial(text)
         error("denied access (#{text.scrub[0, 400].strip}): give this host a discovery::policy with write_keys on the servers, " \
-              'or with acl.enabled set token or token_file')
+              "or, if acl.enabled is true, set 'token' or 'token_file'")
       end
 
       # The slashes of a key stay.
@@ -79,7 +79,7 @@ module PuppetX
 
         failure = result&.problem || (known ? known[:failure] : "did not answer within #{@timeout} s")
         @outages[id] = { failure: failure, stalled: result.nil? }
-        raise error("#{failure}: run 'discovery info' on its host, or raise timeout")
+        raise error("#{failure}: run 'discovery info' on its host, or raise the parameter 'timeout'")
       end
 
       def answer_of(result)

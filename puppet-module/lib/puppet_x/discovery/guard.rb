@@ -248,10 +248,10 @@ module PuppetX
         @quiet[resource] = others if guarded.any?
         return true if resource.type == :notify && guarded.empty?
 
-        remedy = resource.type == :exec ? 'Give it creates, unless or refreshonly' : 'Remove the relationship'
+        remedy = resource.type == :exec ? 'Set "creates", "unless" or "refreshonly"' : 'Remove the relationship'
         effect = guarded.empty? ? '' : ", and does not refresh #{guarded.map(&:ref).join(', ')}"
-        resource.warning("Runs in every run, so it takes no turn of #{units.map(&:name).join(', ')}#{effect}. " \
-                         "#{remedy}, or the tag #{Scope::EXEMPT_TAG}.")
+        resource.warning("This resource runs in every Puppet run, so it takes no turn for #{units.map(&:name).join(', ')}#{effect}. " \
+                         "#{remedy}, or add the tag #{Scope::EXEMPT_TAG}.")
         true
       end
 

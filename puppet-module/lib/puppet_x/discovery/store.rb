@@ -61,7 +61,7 @@ module PuppetX
         raise @agent.denial("to some keys of #{folder}, so nothing is purged") if answer.filtered?
 
         if anonymous?
-          raise @agent.error("does not tell a client without a token whether it hides keys of #{folder}, so nothing is purged: " \
+          raise @agent.error("may hide keys from a client without a token, so nothing is purged in #{folder}: " \
                              'set token or token_file')
         end
         source = git_source(folder)

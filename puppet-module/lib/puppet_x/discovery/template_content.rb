@@ -83,7 +83,7 @@ module PuppetX
         FileUtils.mkdir_p(File.dirname(@record), mode: 0o700)
         File.write(@record, "#{@declared} #{present if present == digest(@initial)}\n")
       rescue SystemCallError => e
-        Puppet.warning("The next run renders #{@path} again: #{e.message}")
+        Puppet.warning("The next run renders #{@path} again, because this run could not save its state: #{e.message}")
       end
 
       def ask(line)

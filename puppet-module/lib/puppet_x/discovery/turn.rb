@@ -123,7 +123,7 @@ module PuppetX
           status = @process.value
           close
           [@output, @errors].each(&:close)
-          [reason.empty? ? "discovery rolling has ended: #{status}" : reason, status.exitstatus]
+          [reason.empty? ? "'discovery rolling' ended without giving a reason: #{status}" : reason, status.exitstatus]
         end
       end
     end

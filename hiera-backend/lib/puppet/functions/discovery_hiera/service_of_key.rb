@@ -12,7 +12,7 @@ Puppet::Functions.create_function(:'discovery_hiera::service_of_key') do
 
   def service_of_key(key)
     name, _, query = key.split('::', 3).last.partition('?')
-    refuse(key, 'names no service', 'write its name after the prefix') if name.empty?
+    refuse(key, 'names no service', 'write the service name after the prefix') if name.empty?
     query.split('&').each_with_object('service' => unescape(key, name)) do |pair, service|
       option, value = pair.split('=', 2)
       refuse(key, "has '#{pair}', which is not OPTION=VALUE", 'write options as in ?tag=primary&min=2') if value.nil?

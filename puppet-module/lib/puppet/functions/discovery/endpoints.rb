@@ -98,7 +98,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
 
     raise Puppet::Error, "discovery::endpoints('#{name}'): the service has #{found.size} #{'healthy ' if settings['passing']}" \
                          "endpoint#{'s' unless found.size == 1}, fewer than the minimum of #{settings['min']}: " \
-                         "run discovery why #{Shellwords.escape(name)}, or lower 'min'"
+                         "lower 'min', or find the cause with: discovery why #{Shellwords.escape(name)}"
   end
 
   def validated(options)

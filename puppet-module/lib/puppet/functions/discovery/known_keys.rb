@@ -27,7 +27,7 @@ Puppet::Functions.create_function(:'discovery::known_keys') do
       name = names.include?(key) ? key : known_name(key, names)
       if name != key
         refuse_duplicate(key, name) if given.key?(name) || corrected.key?(name)
-        call_function('warning', "discovery: the configuration has the unknown key '#{key}', which is written " \
+        call_function('warning', "discovery: the configuration has the unknown key '#{key}', which Puppet writes " \
                                  "as '#{name}': correct it in the Puppet code")
       end
       corrected[name] = value
@@ -37,7 +37,7 @@ Puppet::Functions.create_function(:'discovery::known_keys') do
   def known_name(key, names)
     if %w[service services check checks].include?(key)
       raise ArgumentError, "discovery: the configuration has the key '#{key}', but services and checks have their " \
-                           'own files: use discovery::service and discovery::check, or the parameters services and checks'
+                           'own files: use discovery::service and discovery::check, or the parameters "services" and "checks"'
     end
     underscored = key.tr('-', '_')
     return underscored if names.include?(underscored)

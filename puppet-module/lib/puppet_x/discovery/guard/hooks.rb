@@ -33,7 +33,7 @@ module PuppetX
           return if defined && owner.instance_method(name).arity.then { |found| found == arity || found.negative? }
 
           raise Puppet::Error, "discovery cannot guard changes on Puppet #{Puppet.version}, which lacks #{owner}##{name}: " \
-                               'upgrade the module discovery, or remove the parameter manages'
+                               "upgrade the discovery module, or remove the parameter 'manages'"
         end
 
         # Gives a run its guard.

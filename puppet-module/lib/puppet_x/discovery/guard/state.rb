@@ -102,7 +102,7 @@ module PuppetX
 
         def read
           stored = File.exist?(@path) ? JSON.parse(File.read(@path, encoding: 'UTF-8')) : {}
-          stored.is_a?(Hash) ? stored : raise(JSON::ParserError, 'it is no object')
+          stored.is_a?(Hash) ? stored : raise(JSON::ParserError, 'it is not a JSON object')
         rescue JSON::ParserError, SystemCallError => e
           Puppet.warning("#{@path} cannot be read, and is written anew; a refresh that was held may be lost: #{e.message[0, 100]}")
           {}

@@ -95,7 +95,7 @@ class ArticleExampleTest {
             """);
     assertEquals(
         List.of(
-            "discovery: the configuration has the unknown key 'recusors', which is written as"
+            "discovery: the configuration has the unknown key 'recusors', which Puppet writes as"
                 + " 'recursors': correct it in the Puppet code"),
         compiled.warnings());
   }

@@ -80,10 +80,10 @@ class HieraServiceKeyTest extends HieraSpec {
         "endpoints::db?min=-1 | 'min' is \"-1\", which is invalid: use a whole number",
         "endpoints::db?passing=no | 'passing' is \"no\", which is invalid: use true or false",
         "endpoints::%FF | is not valid UTF-8",
-        "endpoints::db?min=4 | has 3 healthy endpoints, fewer than its minimum of 4: run discovery"
-            + " why db",
+        "endpoints::db?min=4 | has 3 healthy endpoints, fewer than its minimum of 4: lower 'min',"
+            + " or find the cause with: discovery why db",
         "host_ports::db?min=3 | has 2 healthy endpoints, fewer than its minimum of 3",
-        "host_ports::a;b?min=1 | run discovery why a\\;b",
+        "host_ports::a;b?min=1 | find the cause with: discovery why a\\;b",
         "host_ports::portless | has the instance 'app' on web1, which has no port",
       })
   void anInvalidKeyOrTooFewEndpointsFailTheCatalogWhateverThePolicy(String key, String part) {

@@ -190,7 +190,7 @@ class HieraTest extends HieraSpec {
         "'uri: \"kv:a?dc=b\"' | the uri 'kv:a?dc=b' is not supported",
         "'options: { services: { x: app } }' | the option 'services' is",
         "'options: { services: { x: { passing: true } } }' | the option 'services' for the key 'x'"
-            + " has no service: add service: NAME",
+            + " has no service: add 'service: NAME'",
         "'options: { services: { x: { service: a, pasing: true } } }' | the option 'services' for"
             + " the key 'x': 'pasing' is unknown: use one of service, tag, datacenter, passing",
         "'options: { services: { x: { service: a, passing: yes please } } }' | 'passing' is"

@@ -134,7 +134,7 @@ class HieraWithoutAgentTest extends HieraSpec {
             List.of(
                 "discovery_hiera: the agent at 127.0.0.1:%d did not answer within 0.4 s; this"
                         .formatted(agent.port())
-                    + " catalog uses no data of this level"),
+                    + " catalog uses no data from this Hiera level"),
             compiled.warnings());
         assertEquals(1, agent.requests().size(), "a failure applies to the whole catalog");
       }
