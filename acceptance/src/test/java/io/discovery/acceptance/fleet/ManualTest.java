@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 class ManualTest extends Scenario {
   private static final String SERVERS = "a b c";
   private static final String PUPPET = "# puppet agent -t\n";
+  private static final String NO_RESTART_PENDING =
+      "# systemctl is-active discovery-restart\ninactive";
   private static final String IN_CHECKOUT = "# cd " + TutorialSite.CHECKOUT + "\n";
 
   /** The first package stands for a version before the last feature level. */
@@ -206,7 +208,7 @@ class ManualTest extends Scenario {
     site.hiera(page, "new");
     site.run(SERVERS, page, "upgrade");
     // On a busy machine, a restart can outlast its Puppet run.
-    site.run(SERVERS, "# systemctl is-active discovery-restart\ninactive");
+    site.run(SERVERS, NO_RESTART_PENDING);
     write("after");
     site.shell("a", "discovery snapshot save /root/newer.snap");
     site.hiera(page, "old");
@@ -236,7 +238,16 @@ class ManualTest extends Scenario {
     site.run("a", "# discovery operator raft list-peers\nNode …\na.…\nb.…\nd.…");
     assertServes("before");
 
-    site.destroy("b c d");
+    site.destroy("c d");
+    site.boot("e");
+    site.hiera(page, "dead");
+    site.run("a b web1", PUPPET);
+    site.run("e", PUPPET);
+    site.run("a b", NO_RESTART_PENDING);
+    site.run("a", page, "replaced");
+    assertServes("before");
+
+    site.destroy("b e");
     Machine last = site.machine("a");
     String confirmed = "echo yes | script -qec \"$0\" /dev/null";
     Transcript.run(page.block("run: recover"), line -> last.run("sh", "-c", confirmed, line));
