@@ -112,7 +112,7 @@
 # @param alias_service
 #   The id of the service whose health this check mirrors.
 # @param alias_node
-#   The node of that service; without `alias_service`, the check mirrors the health of the node.
+#   The node on which `alias_service` runs; without `alias_service`, the check mirrors the health of the node.
 # @param ttl
 #   How long a report is valid. The service sends its status to the agent; the agent runs nothing.
 # @param puppet
@@ -137,15 +137,15 @@
 # @param failures_before_critical
 #   How many consecutive critical results set the check to critical.
 # @param retry_interval
-#   The interval between runs until enough consecutive results confirm a change.
+#   The interval between runs while a change of status is not yet confirmed by enough consecutive results.
 # @param deregister_critical_service_after
 #   How long the check may be critical before its service is deregistered.
 # @param output_max_size
 #   How many bytes of the output are kept.
 # @param low_flap_threshold
-#   The percent state change at which the check stops flapping.
+#   The rate of status changes, in percent, at which the check no longer counts as flapping.
 # @param high_flap_threshold
-#   The percent state change at which the check starts flapping.
+#   The rate of status changes, in percent, at which the check counts as flapping.
 # @param hold_while_flapping
 #   Whether the check keeps its worst status while it is flapping.
 #

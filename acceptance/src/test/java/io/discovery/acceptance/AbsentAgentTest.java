@@ -60,7 +60,7 @@ class AbsentAgentTest {
               + " \"work\"";
       String why = awaitOutput(client, "no server accepts this agent", "why", "web");
       assertFalse(why.contains("which servers are running"), why);
-      awaitOutput(client, cause + "\n  remedy   set the key datacenter", "why", "web");
+      awaitOutput(client, cause + "\n  remedy   set \"datacenter\"", "why", "web");
       awaitOutput(client, cause, "why", "web.query.consul");
       awaitOutput(client, cause, "info");
       server.kill();

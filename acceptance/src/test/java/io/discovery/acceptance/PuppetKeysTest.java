@@ -117,7 +117,7 @@ class PuppetKeysTest {
     String late = "--no-preprocess_deferred";
     assertHas(
         run(puppet, UNCHANGED, manifest, late, "--noop"),
-        "noop has not started the agent",
+        "a noop run does not start the agent",
         "[app/port]/ensure: ");
 
     CompletableFuture<String> first =
@@ -284,7 +284,7 @@ class PuppetKeysTest {
           "give this host a discovery::policy with write_keys",
           denied + "to some keys of part/, so nothing is purged)",
           "0 of 1 keys are purged; " + denied,
-          "whether it hides keys of open/, so nothing is purged");
+          "may hide keys from a client without a token, so nothing is purged in open/");
       assertEquals("theirs", http.get("/v1/kv/race/1?raw").body());
       assertTrue(keys(http, "race/").contains("race/stray"), "no purge after a failed key");
       assertEquals(List.of("part/hidden", "part/stray"), keys(http, "part/"));

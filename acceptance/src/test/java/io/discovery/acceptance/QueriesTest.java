@@ -178,7 +178,7 @@ class QueriesTest {
     bothAnswer("hidden");
     for (Agent agent : List.of(server, client)) {
       String explained = why(agent, "hidden").text();
-      assertTrue(explained.contains("the token of DNS may not read the service \"db\""), explained);
+      assertTrue(explained.contains("the DNS token may not read the service \"db\""), explained);
     }
     assertTrue(client.dig().brief("db.service.discovery", "A").isEmpty());
     register("d", "10.0.0.4", "db", "new");

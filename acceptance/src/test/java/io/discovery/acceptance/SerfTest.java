@@ -88,7 +88,7 @@ class SerfTest {
         bothSeeEachOther(peer, one, two);
         Eventually.awaitTrue(
             "members with other keys are refused",
-            () -> one.logged().contains("compare its encrypt key"));
+            () -> one.logged().contains("on both agents, or look in the sender"));
         String members = one.command("members").run().requireSuccess().out();
         assertFalse(members.contains("stranger") || members.contains("plain"), members);
         // It repeats its join, which would succeed once its key is installed.

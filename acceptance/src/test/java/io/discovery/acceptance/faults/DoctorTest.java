@@ -187,7 +187,7 @@ class DoctorTest extends Scenario {
         "unknown configuration not examined: no permission to read " + file,
         "unknown certificate not examined",
         "unknown firewall not examined",
-        "remedy run discovery doctor as root",
+        "remedy run \"discovery doctor\" as root",
         "ok agent client agent m3 at 10.0.0.3 runs and has a leader");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
   }

@@ -63,7 +63,7 @@ class PuppetCheckTest {
       daemonRun(node, "critical", CACHED);
       assertTrue(node.http("/v1/agent/puppet").get("Failure").text().contains(CACHED));
       node.run("puppet", "config", "set", "use_cached_catalog", "true").requireSuccess();
-      daemonRun(node, "passing", "as use_cached_catalog requests");
+      daemonRun(node, "passing", "because use_cached_catalog is set");
 
       node.run("puppet", "agent", "--disable", "the disk is changed").requireSuccess();
       String disabled = node.check("puppet", "warning");

@@ -116,7 +116,7 @@ class RollingFleetTest extends Scenario {
     down.puppet().requireSuccess();
     // Its cache still has the bad catalog, and the slot is free.
     PuppetRun cached = waiting.puppet("--use_cached_catalog");
-    assertTrue(cached.output().contains("compiled before a failed turn has ended"), cached::output);
+    assertTrue(cached.output().contains("compiled before a failed turn ended"), cached::output);
     runAll().forEach(PuppetRun::requireSuccess);
     awaitPool("repaired");
     assertEquals(0, waiting.puppet().status());

@@ -122,7 +122,7 @@ class RollingTest {
     assertSays(POSTPONED, "a has not come back from its restart (check service:web: ls:", held);
     b.kill();
     b.start().ready();
-    assertSays(0, "a restart of b is pending since", b.command("why", "web").run());
+    assertSays(0, "a restart of b has been pending since", b.command("why", "web").run());
     awaitStatus("web: 0 of 2 restarted, waiting for a, 1 pending");
 
     // Without its slot, the instance counts as any other that is down.
@@ -209,7 +209,7 @@ class RollingTest {
     assertSays(
         1, "killed after 1s", rolling(a, "-service=db -timeout=1s", "tail", "-f", "/dev/null"));
     assertSays(1, "no service with the id", rolling(a, "-service=bd", "true"));
-    assertSays(2, "Write -service", rolling(a, "-service=db"));
+    assertSays(2, "Specify \"-service", rolling(a, "-service=db"));
     String last = "Warning: this removes the last healthy instance of db.";
     assertSays(0, last, a.command("drain", "-service=db").run());
     a.command("drain", "-disable", "-service=db").run().requireSuccess();
@@ -222,7 +222,7 @@ class RollingTest {
     Agent c = servers.client("c").ready();
     declare("cache", "1s", c, b);
     declare("queue", "1s", c, b);
-    assertSays(0, "The machine reboots", rolling(c, "-reboot", "rm", up(c, "queue").toString()));
+    assertSays(0, "The machine is rebooting", rolling(c, "-reboot", "rm", up(c, "queue").toString()));
     c.signal("TERM");
     c.awaitEnd();
     assertSays(POSTPONED, "c reboots", rolling(b, "-service=cache -wait=1s", "true"));
@@ -236,7 +236,7 @@ class RollingTest {
     assertSays(0, "Restarted", rolling(b, "-service=cache", "true"));
     awaitAnswers("queue", 2);
 
-    assertSays(0, "The machine reboots", rolling(c, "-reboot", "true"));
+    assertSays(0, "The machine is rebooting", rolling(c, "-reboot", "true"));
     c.command("leave").run().requireSuccess();
     assertSays(0, "Restarted", rolling(b, "-service=cache", "true"));
     b.remove("cache.json");
@@ -258,7 +258,7 @@ class RollingTest {
                       .body()
                       .contains("\"FailureTolerance\":1")
                   && last.dig().brief("consul.service.consul", "SRV").size() == 3);
-      assertSays(0, "The machine reboots", rolling(all.getFirst(), "-reboot", "true"));
+      assertSays(0, "The machine is rebooting", rolling(all.getFirst(), "-reboot", "true"));
       assertSays(
           POSTPONED, "consul may have 1 of 3", rolling(all.get(1), "-reboot -wait=1s", "true"));
 

@@ -192,7 +192,7 @@ class DrainTest {
 
       Command.Finished finished = client.command("drain", "-service=web").run();
       assertEquals(1, finished.status(), finished.output());
-      assertTrue(finished.err().contains("the servers do not show it"), finished.err());
+      assertTrue(finished.err().contains("the servers do not have it"), finished.err());
 
       server.start().ready();
       Eventually.awaitTrue(

@@ -187,7 +187,7 @@ class GossipEndpointsTest {
     assertTrue(api.get(KEYRING).body().contains("\"" + KEY + "\":1"));
     HttpResponse<String> early = api.put(KEYRING, body(OTHER_KEY));
     assertEquals(500, early.statusCode());
-    assertTrue(early.body().contains("not every member has this key"), early.body());
+    assertTrue(early.body().contains("these members do not have this key"), early.body());
     assertEquals(200, api.send("POST", KEYRING, body(OTHER_KEY)).statusCode());
     assertEquals(200, api.put(KEYRING, body(OTHER_KEY)).statusCode());
     assertEquals(200, api.send("DELETE", KEYRING, body(KEY)).statusCode());

@@ -199,7 +199,7 @@ class VerbsTest extends FakeAgent {
     assertEquals(0, run("watch", "-type=key", "-key=app"));
     assertEquals("{\n    \"Key\": \"app\"\n}\n", out.toString());
     assertEquals(2, run("watch", "-type=key"));
-    assertTrue(err.toString().startsWith("a watch of type key needs key"), err.toString());
+    assertTrue(err.toString().startsWith("a watch of type \"key\" needs the parameter \"key\""), err.toString());
   }
 
   @Test

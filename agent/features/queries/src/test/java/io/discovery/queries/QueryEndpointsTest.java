@@ -229,7 +229,7 @@ class QueryEndpointsTest {
     for (String name : List.of("db", "plain.query.consul")) {
       assertTrue(
           expect(200, get(ADMIN, "agent/why/" + name))
-              .contains("the token of DNS may not read the service"));
+              .contains("the DNS token may not read the service"));
     }
     assertFalse(expect(200, get(ADMIN, "agent/why/open.query.consul")).contains("stops"));
     assertTrue(

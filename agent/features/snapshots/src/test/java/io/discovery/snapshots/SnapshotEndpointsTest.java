@@ -303,7 +303,7 @@ public class SnapshotEndpointsTest {
     HttpResponse<String> refused = put("/v1/snapshot", newer.toByteArray());
     assertEquals(500, refused.statusCode());
     assertTrue(
-        refused.body().startsWith("Raft error when restoring snapshot: the state is of feature"),
+        refused.body().startsWith("Raft error when restoring snapshot: the snapshot needs feature"),
         refused.body());
     assertEquals(null, api.catalog.published().snapshot().restoring());
   }

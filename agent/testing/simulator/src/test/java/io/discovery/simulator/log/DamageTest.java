@@ -225,7 +225,7 @@ class DamageTest {
     SimulatedDisk disk = writtenDisk(new TreeMap<>());
     String last = newest(disk, "log-");
     disk.put(last, Arrays.copyOf(disk.bytes(last), Logs.FILE_HEADER_BYTES));
-    assertMessage(refused(disk), last, "was durable");
+    assertMessage(refused(disk), last, "had been synced to disk");
   }
 
   @Test
