@@ -1,5 +1,6 @@
 package io.discovery.reservations;
 
+import java.util.function.Predicate;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -22,11 +23,11 @@ final class Removals {
 
   /**
    * Returns the instances to remove now. A misspelled role refuses all instances, so a service
-   * loses one only while it has an allowed instance in DNS.
+   * loses one only while DNS has an instance that a policy selects. Instances on servers and external ones are allowed with any role, and prove nothing.
    */
   List<Survey.Finding> due(List<Survey.Finding> findings, Registry registry, long now) {
-    Set<InstanceKey> allowed = keys(findings, Survey.Verdict.ALLOWED);
-    Set<InstanceKey> refused = keys(findings, Survey.Verdict.REFUSED);
+    Set<InstanceKey> allowed = keys(findings, Survey.Finding::isSelected);
+    Set<InstanceKey> refused = keys(findings, each -> each.verdict() == Survey.Verdict.REFUSED);
     refusedSince.keySet().retainAll(refused);
     refused.forEach(key -> refusedSince.putIfAbsent(key, now));
     Map<String, Boolean> served = new HashMap<>();
@@ -51,9 +52,9 @@ final class Removals {
                         each.service().value().id())));
   }
 
-  private static Set<InstanceKey> keys(List<Survey.Finding> findings, Survey.Verdict verdict) {
+  private static Set<InstanceKey> keys(List<Survey.Finding> findings, Predicate<Survey.Finding> filter) {
     return findings.stream()
-        .filter(each -> each.verdict() == verdict)
+        .filter(filter)
         .map(Survey.Finding::key)
         .collect(Collectors.toSet());
   }

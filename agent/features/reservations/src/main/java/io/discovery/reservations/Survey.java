@@ -41,9 +41,13 @@ record Survey(AgentParts agent) {
   /**
    * An instance with a reserved name.
    *
-   * @param reason why it is refused or unknown
+   * @param reason why it is refused, unknown or exempt; empty if a policy selects its machine
    */
   record Finding(String service, String node, String id, Verdict verdict, String reason) {
+    boolean isSelected() {
+      return verdict == Verdict.ALLOWED && reason.isEmpty();
+    }
+
     InstanceKey key() {
       return new InstanceKey(FoldedNames.fold(node), id);
     }
@@ -122,6 +126,8 @@ record Survey(AgentParts agent) {
         && agent.state().external().servicesOn(node.name()).isEmpty()) {
       verdict = Verdict.UNKNOWN;
       reason = "no agent with a certificate for this node is connected to a server";
+    } else {
+      reason = "reservations do not apply to servers and external services";
     }
     return new Finding(
         FoldedNames.fold(service.name()), node.name(), service.id(), verdict, reason);

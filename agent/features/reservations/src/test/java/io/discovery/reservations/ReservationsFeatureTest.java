@@ -74,6 +74,14 @@ class ReservationsFeatureTest {
   }
 
   @Test
+  void aMisspelledRoleRemovesNothingAlthoughAServerHasAnInstance() {
+    register(agent.parts().node(), "passing");
+    assertEquals(List.of(), removed("wbe", 0));
+    assertEquals(List.of(), removed("wbe", DELAY));
+    assertEquals(List.of("lab"), removed("web", 2 * DELAY));
+  }
+
+  @Test
   void theCommandListsTheInstancesOfAPlannedReservation() {
     String table =
         VerbRun.of(
