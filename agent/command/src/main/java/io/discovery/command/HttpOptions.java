@@ -1,5 +1,6 @@
 package io.discovery.command;
 
+import java.util.List;
 import io.discovery.os.FileFailure;
 import io.discovery.tls.HttpsConnections;
 import io.discovery.tls.TlsFiles;
@@ -106,18 +107,19 @@ public final class HttpOptions {
     // As in Consul, either setting turns on TLS.
     boolean secure = AgentUrl.isSecure(target) || isTrue(value(null, "HTTP_SSL"));
     return new ApiClient(
-        target, first(token(), defaultToken), first(datacenter, ""), stale, secure ? tls() : null);
+        target, first(token(System.getenv()), defaultToken), first(datacenter, ""), stale, secure ? tls() : null);
   }
 
   /**
-   * The first of: -token, -token-file, the file of the environment, the token of the environment.
+   * Options come before the environment. During a move, the CONSUL_ variables hold Consul's token, so they count only if no DISCOVERY_ variable names one.
    */
-  private String token() {
-    String file = value(tokenFile, "HTTP_TOKEN_FILE");
-    String secret =
-        first(token, "").isEmpty() && !file.isEmpty()
-            ? readToken(file)
-            : value(token, "HTTP_TOKEN");
+  String token(Map<String, String> environment) {
+    String secret = first(token, "").isEmpty() ? token(tokenFile, "") : first(token, "");
+    for (String name : List.of("DISCOVERY_HTTP_TOKEN", "CONSUL_HTTP_TOKEN")) {
+      if (secret.isEmpty()) {
+        secret = token(environment.get(name + "_FILE"), environment.getOrDefault(name, ""));
+      }
+    }
     for (int i = 0; i < secret.length(); i++) {
       // The JDK would refuse the header with a message that contains the secret.
       if (Character.isISOControl(secret.charAt(i))) {
@@ -126,6 +128,10 @@ public final class HttpOptions {
       }
     }
     return secret;
+  }
+
+  private static String token(@Nullable String file, String otherwise) {
+    return file == null || file.isEmpty() ? otherwise : readToken(file);
   }
 
   public static String readToken(String file) {
