@@ -203,6 +203,14 @@ class VerbsTest extends FakeAgent {
   }
 
   @Test
+  void aWatchAcceptsEachSpellingOfTrue() {
+    answers.put("GET /v1/health/service/web?passing=1&pretty=", new Recorded(200, "[]"));
+    for (String value : List.of("true", "True", "1", "t")) {
+      assertEquals(0, run("watch", "-type=service", "-service=web", "-passingonly=" + value), err::toString);
+    }
+  }
+
+  @Test
   void aWatchRunsItsCommandUntilTheCommandFails() throws IOException {
     answers.put("GET /v1/catalog/nodes?index=0&wait=10m", new Recorded(200, "[]"));
     Path seen = Files.createTempFile("watch", "");

@@ -109,7 +109,7 @@ public final class WatchCommand extends ApiVerb {
     putParameter(given, "key", key);
     putParameter(given, "prefix", prefix);
     putParameter(given, "service", service);
-    putParameter(given, "passingonly", "true".equals(passingOnly) ? passingOnly : null);
+    putParameter(given, "passingonly", isPassingOnly() ? "true" : null);
     putParameter(given, "state", state);
     putParameter(given, "name", name);
     given.put("tag", tags);
@@ -118,6 +118,18 @@ public final class WatchCommand extends ApiVerb {
     } catch (WatchQuery.InvalidWatch e) {
       throw usageError(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Accepts the spellings of Consul. Other values stay false, as released versions read them. */
+  private boolean isPassingOnly() {
+    if (passingOnly == null || passingOnly.matches("(?i)(0|f|false)?")) {
+      return false;
+    }
+    boolean isTrue = passingOnly.matches("(?i)1|t|true");
+    if (!isTrue) {
+      warn("-passingonly=" + passingOnly + " is ignored; write \"true\" or \"false\".");
+    }
+    return isTrue;
   }
 
   private static void putParameter(
