@@ -43,7 +43,7 @@ function discovery::places(
       'ConditionPathExists=',
       "ConditionPathExists=${file}",
       '[Service]',
-      "ExecStartPre=+-/usr/bin/discovery unpack-cache '${file}' '${config_dir}/conf.d' \$DISCOVERY_OPTS",
+      "ExecStartPre=+-/usr/bin/discovery unpack-cache '${file}' '${config_dir}/puppet.d' '${config_dir}/conf.d' \$DISCOVERY_OPTS",
       'ExecStart=',
       "ExecStart=/usr/bin/discovery agent ${arguments} \$DISCOVERY_OPTS",
     ],

@@ -183,7 +183,7 @@ describe 'discovery' do
           ConditionPathExists=
           ConditionPathExists=/srv/my discovery/agent.json
           [Service]
-          ExecStartPre=+-/usr/bin/discovery unpack-cache '/srv/my discovery/agent.json' '/srv/my discovery/conf.d' $DISCOVERY_OPTS
+          ExecStartPre=+-/usr/bin/discovery unpack-cache '/srv/my discovery/agent.json' '/srv/my discovery/puppet.d' '/srv/my discovery/conf.d' $DISCOVERY_OPTS
           ExecStart=
           ExecStart=/usr/bin/discovery agent -config-file '/srv/my discovery/agent.json' \
           -config-dir '/srv/my discovery/puppet.d' -config-dir '/srv/my discovery/conf.d' $DISCOVERY_OPTS
