@@ -2,7 +2,7 @@
 #
 # `wait` for a slot (default 5m), `grace` between drain and change (10s), `timeout` for the checks to pass (5m),
 # `min_healthy` for which they must go on passing (60s for the first machine of a rollout, 10s for the others).
-# With `without_leader`, changes also happen while neither the agent nor the servers can decide. With `whole_run`, all
+# With `without_leader`, changes also happen if the agent is down or the cluster has no leader. With `whole_run`, all
 # resources of the catalog are guarded. `http_addr` is the agent's address, if its configuration does not show it.
 type Discovery::Rolling = Struct[
   {

@@ -28,7 +28,7 @@ public record HttpRequest(
     NONE,
     /** 307 and 308, after which the request is repeated with its body, but not without its TLS. */
     WITH_BODY,
-    /** After 301, 302 and 303 the request becomes a GET. No body goes to another server. */
+    /** After 301, 302 and 303 the request becomes a GET. After 307 and 308 it keeps its body. */
     ALL
   }
 }

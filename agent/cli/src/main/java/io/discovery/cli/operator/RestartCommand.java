@@ -83,10 +83,10 @@ public final class RestartCommand extends ApiVerb {
             .until(() -> agent.hasRestarted(runBefore) && (!exclusive || lock.isOver()));
     if (!back) {
       throw new ApiException(
-          "Restarted, but after %s the agent %s. Check its log. Other servers wait until it is healthy."
+          "Restarted, but after %s the agent %s. Check its log.%s"
               .formatted(
                   Durations.format(wait),
-                  agent.answers() ? "has not caught up" : "does not answer"));
+                  agent.answers() ? "has not caught up" : "does not answer", exclusive ? " The other servers do not restart until it is healthy." : ""));
     }
     lock.end();
     String refused = agent.refusedConfiguration();

@@ -42,8 +42,7 @@ record Systemd(Path directory, String systemctl) {
     int status = await(process);
     if (status != 0) {
       throw new ApiException(
-          "\"%s\" failed with status %d; run this command as root"
-              .formatted(String.join(" ", line), status));
+          "\"%s\" failed with status %d; %s".formatted(String.join(" ", line), status, "root".equals(System.getProperty("user.name")) ? "see its output above" : "run this command as root"));
     }
   }
 

@@ -100,7 +100,7 @@ final class EntryFiles<T> implements FileFollower<Entries<T>> {
       if (why.isEmpty()) {
         accepted.add(entry);
       } else {
-        String remedy = "change or remove one of them";
+        String remedy = accepted.size() < limit ? "change or remove one of them" : "remove an entry";
         conflicts.add(new Problem(entry.path(), entry.at(), entry.key(), "", why, remedy));
       }
     }

@@ -140,7 +140,7 @@ final class RollingControl {
   }
 
   /** {@code rolling resume}. */
-  @Command(name = "resume", description = "Ends a pause, or an allowed outage.")
+  @Command(name = "resume", description = {"Ends a pause, or an allowed outage.", "Give the same -service option that the pause or outage was started with."})
   static final class Resume extends Decision {
     @Override
     protected void run() {
