@@ -25,7 +25,9 @@ final class Connections {
   private static final System.Logger LOG = System.getLogger("io.discovery.http");
   private static final long NO_TIMER = -1;
   private static final String REMEDY =
-      "find the client that opens so many connections, or raise limits.http_max_conns_per_client";
+      "find the client that opens so many connections; the limit for one address is"
+          + " limits.http_max_conns_per_client, and the total limit is "
+          + HttpLimits.CONNECTIONS;
 
   private final Context loop;
   private final LongSupplier clock;
@@ -67,7 +69,7 @@ final class Connections {
     }
     if (evicted == guard) {
       refused.add(
-          client, "%d connections are open, all in use; %s".formatted(limit.size(), REMEDY));
+          client, "%d connections are open in total; %s".formatted(limit.size(), REMEDY));
       tooMany.answer(channel, tls != null);
       return;
     }

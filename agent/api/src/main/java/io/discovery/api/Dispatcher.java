@@ -225,7 +225,7 @@ final class Dispatcher {
     }
     String shown = path.length() > PATH_SHOWN ? path.substring(0, PATH_SHOWN) + "…" : path;
     throw HttpProblem.notFound(
-        "no endpoint \"" + shown + "\": check the path, which must begin with /v1/");
+        "no endpoint \"" + shown + "\": docs/reference/routes.md lists the endpoints");
   }
 
   private static void redirect(String path, HttpExchange bare) {

@@ -62,7 +62,8 @@ final class OtherDatacenters {
         && !(own && row.scope().ofDatacenter())) {
       throw new HttpProblem(
           403,
-          "request refused: a request from another datacenter must be for this datacenter, "
+          "request refused: other datacenters may use only the cluster-wide endpoints here, and"
+              + " only with ?dc="
               + of.datacenter());
     }
     if (requested.isEmpty()

@@ -20,8 +20,8 @@ final class TooManyConnections {
   private static final int MAX_LINGERING = 64;
 
   private static final String MESSAGE =
-      "connection refused: too many connections from this address are in use; close some, or raise"
-          + " limits.http_max_conns_per_client\n";
+      "connection refused: too many connections are in use, from this address or in total; close"
+          + " some. The limit for one address is limits.http_max_conns_per_client\n";
 
   private static final byte[] ANSWER =
       ("HTTP/1.1 429 Too Many Requests\r\nConnection: close\r\nContent-Type: text/plain\r\n"

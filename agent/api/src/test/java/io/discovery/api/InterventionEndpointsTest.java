@@ -82,14 +82,14 @@ class InterventionEndpointsTest {
   @CsvSource({
     "maintenance, 400, Missing value for enable",
     "maintenance?enable=maybe, 400, Invalid value for enable",
-    "maintenance?enable=true&for=soon, 400, Invalid ?for= value: \"soon\" is not a duration; write"
-        + " 30m",
-    "maintenance?enable=true&for=0s, 400, Invalid for",
+    "maintenance?enable=true&for=soon, 400, Invalid ?for= value: \"soon\" is not a positive"
+        + " duration; write 30m",
+    "maintenance?enable=true&for=0s, 400, Invalid ?for= value: \"0s\" is not a positive duration",
     "maintenance?enable=true&reason=a%0Ab, 400, Invalid reason: write one line",
     "service/maintenance/?enable=true, 400, Missing service ID",
     "service/maintenance/nobody?enable=true, 404, unknown service",
-    "service/weight/web?enable=true, 400, Missing weight",
-    "service/weight/web?enable=true&weight=70000, 400, Missing weight"
+    "service/weight/web?enable=true, 400, Missing or invalid weight",
+    "service/weight/web?enable=true&weight=70000, 400, Missing or invalid weight"
   })
   void invalidRequestsAreRefused(String target, int status, String beginning) {
     HttpResponse<String> answer = api.send("PUT", "/v1/agent/" + target, "");

@@ -71,7 +71,7 @@ class RemoteAgentRequestsTest {
       agent.remoteAgents = new LocalAgentHandler("another", far.answering);
       assertAnswer(
           504,
-          "the agent of far did not answer (this is the agent of another)",
+          "the agent of far did not answer (the request reached the node another instead)",
           agent.get(history));
       RequestForwarder silent = _ -> new CompletableFuture<>();
       agent.remoteAgents = silent;

@@ -97,7 +97,9 @@ public record AgentCheckEndpoints(AgentParts agent) implements Endpoints {
     String tail = exchange.tail(MISSING);
     if (!tail.endsWith(HISTORY)) {
       throw HttpProblem.notFound(
-          "no endpoint for a single check: request /v1/agent/check/ID" + HISTORY);
+          "no endpoint returns a single check: use /v1/agent/checks, or /v1/agent/check/ID"
+              + HISTORY
+              + " for the check's latest results");
     }
     exchange.requireWholeRegistry();
     if (agent.remoteAgents().answers(exchange)) {

@@ -228,8 +228,8 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
   private static String reloadProblems(List<String> quarantined) {
     StringBuilder text =
         new StringBuilder(
-            "reloaded, but not everything is in effect. A definition file is read again when it"
-                + " changes. The problems are:");
+            "reloaded, but not everything is in effect. Fix the problems below (a corrected"
+                + " definition file needs no further reload):");
     int named = Math.min(quarantined.size(), QUARANTINED_NAMED);
     for (String problem : quarantined.subList(0, named)) {
       text.append('\n').append(problem);

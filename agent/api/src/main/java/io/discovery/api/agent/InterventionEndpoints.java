@@ -108,7 +108,7 @@ public record InterventionEndpoints(LocalAgent local) implements Endpoints {
       throw HttpProblem.bad(
           "Invalid ?for= value: \""
               + given
-              + "\" is not a duration; write 30m, 2h or 1h30m, or omit it");
+              + "\" is not a positive duration; write 30m, 2h or 1h30m, or omit it");
     }
     return time;
   }
@@ -117,7 +117,7 @@ public record InterventionEndpoints(LocalAgent local) implements Endpoints {
     Long weight = query.unsigned("weight");
     if (weight == null || weight < 0 || weight > MAX_WEIGHT) {
       throw HttpProblem.bad(
-          "Missing weight: set the parameter \"weight\" to a number from 0 to "
+          "Missing or invalid weight: set the parameter \"weight\" to a number from 0 to "
               + MAX_WEIGHT
               + "; 0 removes the instance from DNS");
     }

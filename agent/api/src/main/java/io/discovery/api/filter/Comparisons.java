@@ -71,13 +71,13 @@ final class Comparisons {
     Field field = find(names.subList(0, known));
     String parent = String.join(".", names.subList(0, known));
     if (field instanceof Field.Keys) {
-      return "the key in %s is not a plain name: write %s[\"%s\"]"
+      return "the key in %s has special characters: write %s[\"%s\"]"
           .formatted(word, parent, names.get(known));
     }
     if (field != null) {
       return "Selector \"%s\" is not valid: %s".formatted(word, example(parent, field));
     }
-    return "%1$s is not a plain name: write \"%1$s\"".formatted(word);
+    return "%1$s needs quotation marks: write \"%1$s\"".formatted(word);
   }
 
   /** The length of the path's longest beginning that is a selector. */

@@ -162,7 +162,7 @@ class FilterTest {
           Name === x         | there is one "=" too many: write "==" or "!="
           Name<>x            | "<>" is not an operator: write "!="
           Name =~ x          | "=~" is not an operator: write "matches"
-          Port >= 80         | ">=" is not an operator: compare each value with "==", joined by "or"
+          Port >= 80         | ">=" is not an operator: write one "==" per value, joined by "or"
           Down == t && a     | "&&" is not an operator: write "and"
           Down == t AND a    | AND has capital letters: write operators in lower case
           NOT Down == t      | NOT has capital letters: write operators in lower case
@@ -180,8 +180,8 @@ class FilterTest {
           Name == 10.0.0.1   | 10.0.0.1 is neither a name nor a number: write "10.0.0.1"
           Name == $web       | $web is neither a name nor a number: write "$web"
           Port == 080        | 080 has a leading zero: remove it
-          Name == web-1      | web-1 is not a plain name: write "web-1"
-          Meta.my-key == 4   | the key in Meta.my-key is not a plain name: write Meta["my-key"]
+          Name == web-1      | web-1 needs quotation marks: write "web-1"
+          Meta.my-key == 4   | the key in Meta.my-key has special characters: write Meta["my-key"]
           Meta[x] == 1       | the key x has no quotation marks: write ["x"]
           Tags[0] == a       | an index such as [0] is not supported: write `"VALUE" in LIST`
           Meta["x" == 1      | "== 1" is unexpected: write a closing bracket before it

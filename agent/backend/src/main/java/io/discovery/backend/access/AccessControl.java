@@ -159,7 +159,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (caller instanceof Caller.Remote remote) {
       return "run the command as root on a server of "
           + remote.datacenter()
-          + "; that datacenter must not be configured as read_only here";
+          + "; for a write, that datacenter's entry in \"datacenters\" must not set read_only";
     }
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser
@@ -170,8 +170,8 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (via instanceof Caller.Host) {
       return "give that agent a certificate, or add its address to access.trusted_addresses";
     }
-    return "a machine may write only the node that matches its certname; run the command on a"
-        + " server, or grant the permission with discovery::policy";
+    return "by default a machine may only read the catalog and write the node that matches its"
+        + " certname; run the command on a server, or grant the permission with discovery::policy";
   }
 
   private void record(

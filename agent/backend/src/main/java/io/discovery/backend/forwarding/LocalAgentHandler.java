@@ -51,7 +51,7 @@ public final class LocalAgentHandler implements RequestForwarder {
     if (!isOf(asked.about())) {
       // In particular, requests without a node are refused here, because the API would answer them
       // without any limit.
-      return refused("this is the agent of " + node);
+      return refused("the request reached the node " + node + " instead");
     }
     if (inProgress.incrementAndGet() > MAX_IN_PROGRESS) {
       inProgress.decrementAndGet();

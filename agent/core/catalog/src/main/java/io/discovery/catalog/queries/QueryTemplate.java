@@ -101,7 +101,7 @@ public record QueryTemplate(boolean enabled, String regexp, boolean removeEmptyT
       }
       int group = number(expression.substring(open + 1, expression.length() - 1).strip());
       if (group < 0) {
-        throw new Invalid(false, "match: expected the number of a group");
+        throw new Invalid(false, "match() needs the number of a capture group, as in match(1)");
       }
       return group < groups.size() ? groups.get(group) : "";
     }
@@ -128,7 +128,8 @@ public record QueryTemplate(boolean enabled, String regexp, boolean removeEmptyT
   private Pattern compiled() {
     if (expandsTooFar()) {
       throw new Invalid(
-          true, "it exceeds " + MAX_EXPANDED + " characters when its repetitions are expanded");
+          true,
+          "the expression exceeds " + MAX_EXPANDED + " characters once repetitions are expanded");
     }
     try {
       return Pattern.compile(regexp);
