@@ -140,7 +140,7 @@ public final class RevocationPoller implements AutoCloseable {
       for (int j = 0; j < failed.size(); j++) {
         warn(
             failed.get(j),
-            "revocation lists come from another address because this one failed: "
+            "revocation lists come from another address because the download failed at "
                 + reasons.get(j));
       }
       store();

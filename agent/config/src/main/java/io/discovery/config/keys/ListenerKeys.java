@@ -30,7 +30,7 @@ public final class ListenerKeys {
   public static final ConfigKey<Integer> GIVEN_HTTPS_PORT =
       SECTION
           .port("ports.https", -1)
-          .doc("Port of the same API over TLS; it needs a certificate. Default: -1, off.");
+          .doc("Port of the HTTP API over TLS; it needs a certificate. Default: -1, off.");
 
   /** The read-only port. */
   public static final ConfigKey<Integer> UI_PORT =
@@ -98,7 +98,8 @@ public final class ListenerKeys {
   public static final ConfigKey<Boolean> UI_SHOWS_VALUES =
       SECTION
           .bool("ui_config.show_values", false)
-          .doc("Whether the read-only page of ports.ui shows the values of keys. Default: false.");
+          .doc("Whether the read-only page of ports.ui shows the values in the key-value"
+                   + " store. Default: false.");
 
   /**
    * Connections of one address to HTTP and HTTPS together. A forwarder or a template renderer on

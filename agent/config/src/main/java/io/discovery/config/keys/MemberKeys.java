@@ -75,7 +75,7 @@ public final class MemberKeys {
       SECTION
           .texts("start_join")
           .check(MemberKeys::hosts)
-          .doc("Like retry_join, but attempts do not count for retry_max.");
+          .doc("Like retry_join, but retry_max does not apply.");
 
   /** {@link #RETRY_JOIN} as {@code host:port} of the members' gossip. */
   public static final ConfigKey<List<String>> RETRY_MEMBERS =
@@ -93,19 +93,22 @@ public final class MemberKeys {
   public static final ConfigKey<Duration> RETRY_INTERVAL =
       SECTION
           .positive("retry_interval", Duration.ofSeconds(30))
-          .doc("Time between two attempts of retry_join. Default: 30s.");
+          .doc("Longest pause between two attempts of retry_join; the pause starts at 1s"
+                   + " and doubles. Default: 30s.");
 
   public static final ConfigKey<Integer> RETRY_MAX =
       SECTION
           .integer("retry_max", 0, 0, Integer.MAX_VALUE)
-          .doc("Failed attempts of retry_join before the agent stops. Default: 0, no limit.");
+          .doc("The agent exits if retry_join has not succeeded after retry_max times"
+                   + " retry_interval. Default: 0, no limit.");
 
   public static final ConfigKey<Boolean> REJOIN_AFTER_LEAVE =
       SECTION
           .bool("rejoin_after_leave", false)
           .doc(
-              "Whether an agent that has left the datacenter joins it again when it starts."
-                  + " Default: false.");
+              "Whether an agent that has left the datacenter rejoins its last known"
+                  + " members at the next start. The addresses in retry_join are joined in any"
+                  + " case. Default: false.");
 
   public static final ConfigKey<Duration> RECONNECT_TIMEOUT =
       SECTION

@@ -48,8 +48,8 @@ public final class NetworkKeys {
           .text("advertise_addr", "")
           .check(Addresses::optional)
           .doc(
-              "Address of this node for other agents. Default: bind_addr, or the host's private"
-                  + " address.");
+              "Address of this node for other agents. Default: bind_addr, or the host's"
+                  + " only private IPv4 address.");
 
   /** IP address of this node that is sent to other agents and clients. */
   public static final ConfigKey<String> ADVERTISE =
@@ -85,7 +85,7 @@ public final class NetworkKeys {
       SECTION
           .bool("translate_wan_addrs", false)
           .doc(
-              "Whether DNS answers for other datacenters contain WAN addresses:"
+              "Whether DNS answers about other datacenters contain WAN addresses:"
                   + " docs/integrate/dns.md. Default: false.");
 
   private NetworkKeys() {}

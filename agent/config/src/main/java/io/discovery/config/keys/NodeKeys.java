@@ -30,7 +30,8 @@ public final class NodeKeys {
       SECTION
           .text("datacenter", "dc1")
           .check(NodeKeys::datacenter)
-          .doc("Name of the datacenter, part of every DNS name. Default: dc1.");
+          .doc("Name of this agent's datacenter, which may be used in DNS names. Default:"
+                   + " dc1.");
 
   public static final ConfigKey<String> LOG_LEVEL =
       SECTION
@@ -78,8 +79,8 @@ public final class NodeKeys {
       SECTION
           .integer("check_output_max_size", CheckOutput.MAX_BYTES, 0, Integer.MAX_VALUE)
           .doc(
-              "How many bytes of a check's output the catalog gets. Default and maximum:"
-                  + " 4096.");
+              "How many bytes of a check's output are stored in the catalog. Default and"
+                  + " maximum: 4096.");
   public static final ConfigKey<Boolean> DISCARD_OUTPUT =
       SECTION
           .bool("discard_check_output", false)
@@ -90,8 +91,8 @@ public final class NodeKeys {
       SECTION
           .duration("settle_new", Duration.ZERO)
           .doc(
-              "How long a new service without a check waits for a check to be defined."
-                  + " Default: 0.");
+              "How long the agent waits before it registers a new service from a file if"
+                  + " the service has no check yet. Default: 0.");
 
   public static final ConfigKey<Duration> SETTLE_REMOVED =
       SECTION
@@ -119,7 +120,8 @@ public final class NodeKeys {
   static {
     SECTION
         .key("enable_local_script_checks", true, NodeKeys::localScripts)
-        .doc("No effect: commands in definition files always run.");
+        .doc("No effect: commands in a definition file always run if only root and the"
+                 + " agent's user can write the file.");
   }
 
   private NodeKeys() {}

@@ -71,8 +71,8 @@ public final class ServerKeys {
           .duration("session_ttl_min", Session.MIN_TTL)
           .refuseIf(
               ttl -> ttl.isZero() || ttl.compareTo(Session.MAX_TTL) > 0,
-              "is 0, or longer than the longest TTL of a session",
-              "write at most " + Session.MAX_TTL.toHours() + "h, or remove it")
+              "is 0, or longer than the maximum TTL of a session",
+              "write a duration above 0 and up to " + Session.MAX_TTL.toHours() + "h, or remove it")
           .doc("Shortest TTL of a session. Default: 10s.");
 
   private static final ConfigKey<Boolean> CLEANUP_DEAD_SERVERS =
@@ -135,10 +135,9 @@ public final class ServerKeys {
     if (onlyJoins(config) && isolated) {
       throw new ConfigException(
           Kind.CONDITIONAL,
-          "a server needs bootstrap_expect, the number of servers that form its cluster, unless it"
-              + " can join a cluster through retry_join or ports.serf_lan; write"
-              + " \"bootstrap_expect\": 1, or"
-              + " use -bootstrap-expect=1");
+          "a server needs bootstrap_expect if retry_join is empty and gossip"
+              + " (ports.serf_lan) is off; to join a cluster, set retry_join; for a single"
+              + " server, write \"bootstrap_expect\": 1, or use -bootstrap-expect=1");
     }
     if (expect > 1 && isolated) {
       throw new ConfigException(

@@ -95,7 +95,7 @@ public final class TlsKeys {
           "verify_outgoing",
           false,
           Fields::bool,
-          "Whether connections to other servers must use TLS. Default: false.");
+          "Whether this agent's connections to servers must use TLS. Default: false.");
   private static final ByPort<String> MIN_VERSION =
       ByPort.of(
           "tls_min_version",
@@ -126,8 +126,8 @@ public final class TlsKeys {
           .also("tls.defaults.verify_server_hostname")
           .also("tls.internal_rpc.verify_server_hostname")
           .doc(
-              "Whether a server's certificate must contain the name server.DC.DOMAIN."
-                  + " Default: false.");
+              "Whether a server's certificate must contain the name server.DC.DOMAIN or"
+                  + " one of server_certnames. It implies verify_outgoing. Default: false.");
 
   static final ConfigKey<List<String>> SERVER_CERTNAMES =
       SECTION
@@ -145,8 +145,9 @@ public final class TlsKeys {
       SECTION
           .<List<String>>key("crl_url", List.of(), (fields, name, _) -> crlUrls(fields, name))
           .doc(
-              "HTTPS URL from which servers download certificate revocation lists every 15"
-                  + " seconds. Several URLs are tried in order.");
+              "HTTPS URL from which servers, and client agents that serve HTTPS, download"
+                  + " certificate revocation lists every 15 seconds. Several URLs are tried in"
+                  + " order.");
 
   /** Settings of HTTPS; empty if it has no port or no certificate. */
   public static final ConfigKey<Optional<TlsSettings>> HTTPS = SECTION.derive(TlsKeys::https);
@@ -208,8 +209,8 @@ public final class TlsKeys {
           key,
           "is not an HTTPS address",
           "write a URL such as"
-              + " https://puppet:8140/puppet-ca/v1/certificate_revocation_list/ca, or a"
-              + " list of them");
+              + " https://puppet:8140/puppet-ca/v1/certificate_revocation_list/ca, or a list of"
+              + " them; a URL must not contain a user name or password");
     }
     return urls;
   }

@@ -124,7 +124,7 @@ final class ZoneTransferSection {
       fields.refuse(
           "key_name",
           "is missing or not a DNS name",
-          "write the name that the key has on the secondary");
+          "write the TSIG key's name as it is configured on the secondary");
     } else if (!TsigKey.ALGORITHMS.contains(algorithm)) {
       fields.refuse(
           "key_algorithm", "is not supported", "write " + String.join(" or ", TsigKey.ALGORITHMS));

@@ -174,7 +174,7 @@ public enum Metric implements MetricFamily {
   NOTIFY_FAILING(
       "discovery_notify_failing",
       Kind.GAUGE,
-      "1 while the last notification has not reached a contact.",
+      "1 while the last notification to this contact has not been delivered.",
       "contact"),
   NOTIFY_ATTEMPTS(
       "discovery_notify_attempts_total",
@@ -195,12 +195,12 @@ public enum Metric implements MetricFamily {
   RPC_CALLS(
       "discovery_rpc_calls_total",
       Kind.COUNTER,
-      "Calls from this agent to other servers.",
+      "Calls from this agent to servers.",
       "method"),
   RPC_FAILURES(
       "discovery_rpc_call_failures_total",
       Kind.COUNTER,
-      "Unanswered calls from this agent to other servers.",
+      "Unanswered calls from this agent to servers.",
       "method"),
   RPC_SERVED(
       "discovery_rpc_served_total",
@@ -208,7 +208,7 @@ public enum Metric implements MetricFamily {
       "Calls from other agents to this server.",
       "method"),
   RPC_CONNECTIONS(
-      "discovery_rpc_connections", Kind.GAUGE, "Agents connected to this server.", "from"),
+      "discovery_rpc_connections", Kind.GAUGE, "Open connections from other agents to this server.", "from"),
 
   DNS_ANSWERS(
       "discovery_dns_answers_total", Kind.COUNTER, "Answers to DNS queries.", "transport", "code"),
