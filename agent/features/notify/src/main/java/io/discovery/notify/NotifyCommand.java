@@ -45,7 +45,7 @@ public final class NotifyCommand extends ApiVerb {
       return;
     }
     if (!contacts.isEmpty()) {
-      throw usageError("Contacts need -test.");
+      throw usageError("Contacts can be specified only with -test.");
     }
     StatusJson status = client().get("/v1/notify/status").as(StatusJson.class);
     boolean configured = status.configured();

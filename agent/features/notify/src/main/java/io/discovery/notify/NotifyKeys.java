@@ -37,7 +37,7 @@ public final class NotifyKeys {
               + " docs/operate/notifications.md.",
           1,
           NotifyKeys::read,
-          (_, _) -> "only one file may have this key; there is also");
+          (_, _) -> "may be set only once, and conflicts with");
 
   private static final Duration HOLD = Duration.ofSeconds(30);
   private static final Duration REMIND = Duration.ofDays(1);
@@ -158,7 +158,8 @@ public final class NotifyKeys {
       fields.refuse(
           "",
           "is not a valid channel name",
-          "use at most 64 letters, digits, hyphens, underscores and dots");
+          "use at most 64 letters, digits, hyphens, underscores and dots,"
+              + " with a letter or digit first");
     }
     Format format = oneOf(fields, "format", Format.JSON);
     Secret routingKey = routingKey(fields, format);

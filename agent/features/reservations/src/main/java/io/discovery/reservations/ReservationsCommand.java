@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "reservations",
     description = {
-      "Shows which registered instances a reservation refuses.",
+      "Shows which registered instances are not allowed to use a reserved service name.",
       "Without -service, it uses the policies in effect. It changes nothing, and exits with 1 if an"
           + " instance is refused."
     })

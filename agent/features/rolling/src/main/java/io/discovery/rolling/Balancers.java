@@ -66,7 +66,7 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
             _ -> {
               LOG.log(
                   System.Logger.Level.WARNING,
-                  "turn does not wait for the templates of a datacenter that does not answer name="
+                  "datacenter does not answer, so the turn does not wait for its templates name="
                       + datacenter);
               return List.of();
             });

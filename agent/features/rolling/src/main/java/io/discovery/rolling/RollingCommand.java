@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
       ChangeCommand.class
     },
     description = {
-      "Restarts a service, or reboots, when the other machines can spare this one.",
+      "Restarts a service or reboots this machine, once enough other instances are available.",
       "Waits for a slot, drains the instance, runs the command after the grace period, and waits"
           + " until the checks pass again and keep passing under traffic. An instance that does"
           + " not come back keeps its slot.",

@@ -164,7 +164,8 @@ final class RollingControl {
     @Override
     protected void run() {
       show(
-          "An outage of %s is allowed for %s. To end it earlier, use \"discovery rolling resume\"."
+          ("An outage of %s is allowed for %s. To end it earlier, run"
+              + " \"discovery rolling resume\" with the same -service option, if any.")
               .formatted(
                   send("allow", "for=" + duration.toMillis() + "ms&"), Durations.format(duration)));
     }

@@ -38,7 +38,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
             "Rolling restarts, open turns and pauses.")
         .get("node/", Permission.NODE_READ, this::node, "Lists a node's unfinished restart turns.")
         .put("pause", Permission.OPERATOR_WRITE, this::pause, "Pauses rolling restarts.")
-        .put("resume", Permission.OPERATOR_WRITE, this::resume, "Resumes paused rolling restarts.")
+        .put("resume", Permission.OPERATOR_WRITE, this::resume, "Ends a pause or allowed outage.")
         .put("allow", Permission.OPERATOR_WRITE, this::allow, "Allows a planned outage.")
         .put("release/", Permission.NODE_WRITE, this::release, "Ends a node's restart turns.");
   }
@@ -105,7 +105,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
   }
 
   private void resume(HttpExchange exchange) {
-    write(exchange, new RollingCommands.Resume(decision(exchange)), "There is no such pause");
+    write(exchange, new RollingCommands.Resume(decision(exchange)), "There is no such pause or allowed outage");
   }
 
   private void release(HttpExchange exchange) {

@@ -50,7 +50,7 @@ final class TurnClient {
     private static final long serialVersionUID = 1L;
 
     TooOld() {
-      super("The running agent is too old to support turns for changes; restart it.");
+      super("The running agent is too old to support turns for Puppet runs; restart it.");
     }
   }
 

@@ -53,7 +53,7 @@ final class TurnFile {
       LOG.log(
           System.Logger.Level.ERROR,
           ("turns of rolling restarts lost file=%s why=%s;"
-                  + " run \"discovery rolling release\" for this node")
+                  + " run \"discovery rolling release NODE\" with the name of this node")
               .formatted(file, e.getMessage()));
     }
     return new Content(boot(), List.of(), List.of());

@@ -58,8 +58,8 @@ abstract class TurnVerb extends ApiVerb {
       names = "-timeout",
       paramLabel = "<duration>",
       description =
-          "Timeout for the command, and separately for the checks; default 5m, 15m for"
-              + " -reboot.")
+          "How long the command may run, and how long the checks may then take to pass;"
+              + " default 5m each, 15m with -reboot.")
   private @Nullable Duration timeout;
 
   @Option(

@@ -47,7 +47,7 @@ record StoredSnapshotEndpoints(
   private static final Duration RESTORE_TIMEOUT = Duration.ofMinutes(10);
 
   private static final String DISABLED =
-      "this server takes no snapshots: set snapshots.every and data_dir to take them";
+      "this server takes no snapshots, because snapshots.every is 0 or data_dir is not set";
 
   @Override
   public void addTo(Routes routes) {

@@ -181,7 +181,7 @@ final class ContentData {
         throw new Stuck("the key %s does not exist".formatted(source.name()));
       }
       return KeyValues.of(
-          new Source.Key(source.name() + ", by its default,", fallback.reveal(), false),
+          new Source.Key(source.name() + " (its default value)", fallback.reveal(), false),
           source.keys().syntax(),
           fields::count);
     }

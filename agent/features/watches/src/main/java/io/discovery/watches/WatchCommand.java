@@ -66,7 +66,7 @@ public final class WatchCommand extends ApiVerb {
   @Option(
       names = "-passingonly",
       paramLabel = "<bool>",
-      description = "With -type=service: only healthy instances.")
+      description = "With -type=service: only instances whose checks are all passing.")
   private @Nullable String passingOnly;
 
   @Option(

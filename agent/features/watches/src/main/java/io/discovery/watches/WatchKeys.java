@@ -140,7 +140,8 @@ public final class WatchKeys {
     if (!type.equals("script") && !type.equals("http")) {
       fields.refuse("handler_type", "is neither \"script\" nor \"http\"", "write one of them");
     } else if (type.equals("http")) {
-      fields.refuse("handler_type", "needs http_handler_config", "write {\"path\": \"http://…\"}");
+      fields.refuse("handler_type", "needs http_handler_config",
+          "add \"http_handler_config\": {\"path\": \"http://…\"}");
     } else if (args.isEmpty() == shell.isEmpty()) {
       fields.refuse(
           "",
@@ -174,7 +175,7 @@ public final class WatchKeys {
     if (timeout.isZero() || timeout.compareTo(MAX_TIMEOUT) > 0) {
       of.refuse(
           "timeout",
-          "is not between 0 and an hour",
+          "must be more than 0 and at most 1h",
           "write a duration such as 30s, or let the handler start a systemd unit");
     }
     return timeout;

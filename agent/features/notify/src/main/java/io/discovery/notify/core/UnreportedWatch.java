@@ -44,7 +44,8 @@ public final class UnreportedWatch {
       reported = LeaderWatch.incident(id, since, summary, now, 1, contacts);
       List<String> notes = new ArrayList<>(unreported);
       notes.add(
-          "No further failure is reported. Run \"discovery notify\" on the leader, and read the"
+          "Until this is fixed, new failures are not reported either."
+              + " Run \"discovery notify\" on the leader, and read the"
               + " leader's log. All servers need the same \"notify\" settings and a disk with free"
               + " space.");
       return new Notification(reported, Event.PROBLEM, List.of(), notes);

@@ -102,7 +102,7 @@ public final class Turns {
     removeCovered(order, Phase.PENDING::equals);
     if (entries.size() >= RollingState.MAX_TURNS
         || next.serviceIds().size() > RollingState.MAX_TURNS) {
-      return "this machine has %d open turns; end them with \"discovery rolling release\""
+      return "this machine has %d open turns; end them with \"discovery rolling release NODE\""
           .formatted(entries.size());
     }
     entries.put(order.id(), new TimedTurn(LocalTurn.waiting(next, repair), now));

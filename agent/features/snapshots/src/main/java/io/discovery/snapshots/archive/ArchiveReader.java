@@ -70,7 +70,7 @@ public final class ArchiveReader {
       requireZeros(in.readNBytes(Tar.padding(header.size())), Tar.padding(header.size()));
     }
     if (!Tar.isEnd(block())) {
-      throw damaged("the tar archive has only one of two end blocks");
+      throw damaged("the tar archive has only one of its two end blocks");
     }
     byte[] padding = in.readNBytes(MAX_PADDING + 1);
     if (padding.length > MAX_PADDING) {
