@@ -223,7 +223,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
               + directory.servers()
               + " why="
               + why
-              + "; start a discovery agent with \"server\": true at one of these addresses");
+              + "; if no server runs at these addresses, correct retry_join, or start an agent with"
+              + " \"server\": true there");
     }
     follower.evict();
   }
@@ -325,7 +326,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   public CompletionStage<Applied> submit(Command command, String token) {
     return left
         ? CompletableFuture.failedStage(
-            new CommandFailure(CommandFailure.Kind.REFUSED, "this agent has left"))
+            new CommandFailure(CommandFailure.Kind.REFUSED, "this agent has left the cluster"))
         : send(command, token)
             .thenCompose(
                 applied -> {

@@ -134,8 +134,9 @@ final class DatacenterHandshake {
       socket.write(FrameReader.buffer(name(tls != null))).onSuccess(_ -> secure(tls));
     } else if ((hello.getTlsOffer() == TlsOffer.TLS_OFFER_AVAILABLE) != (tls != null)) {
       refuse(
-          ("only the servers of %s expect TLS; give certificates to the servers of %s, or"
-                  + " set \"tls\" to false in that datacenter's \"datacenters\" entry")
+          ("the servers of %1$s expect TLS, but those of %2$s do not; give the servers of %2$s"
+                  + " certificates and enable TLS on both sides, or, on the servers of %1$s, set"
+                  + " \"tls\": false in the \"datacenters\" entry for %2$s")
               .formatted(
                   tls == null ? datacenter : self.datacenter(),
                   tls == null ? self.datacenter() : datacenter));
@@ -154,8 +155,8 @@ final class DatacenterHandshake {
           !dialed.isEmpty(),
           why ->
               fail(
-                  ("TLS with %s failed: %s (if the datacenters have different CAs, both need"
-                          + " ca_file in \"datacenters\")")
+                  ("TLS with %s failed: %s (if the datacenters have different CAs, each needs the"
+                          + " other's CA as ca_file in \"datacenters\")")
                       .formatted(datacenter, why)));
     }
   }

@@ -19,16 +19,16 @@ record DatacenterPolicy(GossipSettings self, Predicate<InetAddress> networks)
   @Override
   public @Nullable String refusal(String node, Endpoint endpoint, Map<String, String> tags) {
     if (!node.equals(self.node()) && !networks.test(endpoint.address())) {
-      return "its address %s is not in serf_lan_allowed_cidrs of %s; add its network there"
+      return "the address %s is not in serf_lan_allowed_cidrs of %s; add its network there"
           .formatted(endpoint.address().getHostAddress(), self.node());
     }
     String theirs = tags.get(DATACENTER);
     String ours = self.tags().get(DATACENTER);
     return theirs == null || ours == null || theirs.equals(ours)
         ? null
-        : ("it is in datacenter \"%s\", but this agent is in \"%s\"; correct the key"
-                + " \"datacenter\" on one of the two agents, or do not join them")
-            .formatted(theirs, ours);
+        : ("%s is in datacenter \"%s\", but %s is in \"%s\"; set \"datacenter\" to the same"
+                + " value on both, or do not join them")
+            .formatted(node, theirs, self.node(), ours);
   }
 
   @Override

@@ -323,10 +323,10 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
               return without.isEmpty()
                   ? keys(use, relayFactor)
                   : failed(
-                      "these members do not have this key: "
+                      "these members do not have this key, or did not answer: "
                           + String.join(", ", without)
-                          + "; install it on them first, or use -force, which disconnects these"
-                          + " members");
+                          + "; install the key on them first, or use -force, which disconnects"
+                          + " members that lack it");
             });
   }
 

@@ -84,7 +84,8 @@ final class JoinRetry implements AutoCloseable {
           return;
         }
         if (isOver(Duration.ofNanos(System.nanoTime() - begun))) {
-          fatal.accept("no address in retry_join answers, and retry_max is reached: " + why);
+          fatal.accept(
+              "no address in retry_join could be joined, and retry_max is reached: " + why);
           return;
         }
         LOG.log(

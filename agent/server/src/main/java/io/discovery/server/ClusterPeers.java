@@ -62,7 +62,7 @@ final class ClusterPeers implements LeaderProxy.Peers {
     if (!belongs && !removed) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "this server was removed from its cluster, and answers with its last state; to have it"
+          "this server was removed from its cluster, so it answers with outdated data; to have it"
               + " join again, stop it, empty "
               + directory
               + " and start it");

@@ -27,7 +27,8 @@ final class CopiedServer {
   /** The leader's reply to a server at {@code copy} whose id still answers at {@code original}. */
   static Reply refusal(UUID id, String original, String copy) {
     return Reply.refused(
-        "%s %s: the server at %s is running, and the server at %s uses a copy of that server's data directory"
+        ("%s %s: the server at %s is running, and the server at %s uses a copy of that server's"
+                + " data directory")
             .formatted(REFUSAL, id, original, copy));
   }
 
@@ -48,9 +49,10 @@ final class CopiedServer {
       return why;
     } catch (IOException e) {
       return why
-          + "; do not start the server until that directory is empty, because the marker file "
+          + "; "
           + MARKER
-          + " could not be written";
+          + " could not be written to block further starts, so keep this server stopped until the"
+          + " directory is empty";
     }
   }
 

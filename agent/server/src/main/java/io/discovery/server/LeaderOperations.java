@@ -163,7 +163,7 @@ final class LeaderOperations {
               ("leaving would stop the cluster: of the %d other voters, %d answer, but %d"
                           + " are needed; start")
                       .formatted(others.size(), alive, others.size() / 2 + 1)
-                  + " more servers first, or force this server to leave")
+                  + " more servers first, or leave anyway with \"discovery leave -force\"")
           .now();
     }
     return remove(server);

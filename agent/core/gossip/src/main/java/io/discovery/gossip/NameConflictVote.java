@@ -59,8 +59,7 @@ final class NameConflictVote implements PendingQueries.Replies {
                   + self.endpoint()
                   + " has the same name as the member at address="
                   + other
-                  + ": most members know this agent by that name; set a different node_name on the"
-                  + " other member"));
+                  + ": this agent keeps the name; set a different node_name on the other member"));
     }
   }
 }

@@ -128,9 +128,9 @@ public final class TransferResponder {
     if (request.type() != Type.SOA && !isListed(client, key)) {
       request.refuse(
           Rcode.REFUSED,
-          "no entry of zone_transfer.secondaries matches this address "
+          "no entry of zone_transfer.secondaries allows requests from this address "
               + (key == null ? "without a key" : "with the key " + key)
-              + "; add an entry, or configure the client to sign with the key in its entry");
+              + "; add such an entry, or have the client sign with the key listed for its address");
     }
     return request;
   }

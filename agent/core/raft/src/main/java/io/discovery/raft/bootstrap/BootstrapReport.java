@@ -72,8 +72,8 @@ final class BootstrapReport {
     }
     if (state.isFull() && promise == null) {
       parts.add(
-          ("this server has refused the plans of %d servers to form a cluster, and"
-                      + " cannot store more refusals; stop its")
+          ("this server has refused the bootstrap plans of %d servers, and cannot store more"
+                      + " refusals; stop its")
                   .formatted(BootstrapState.MAX_REFUSED)
               + " agent, remove raft/forming in its data directory, and start it again");
     }

@@ -13,9 +13,10 @@ public final class LogCorruption extends IOException {
 
   /** The remedy if the cause is unknown. */
   static final String RESTORE =
-      "Check the disk (its kernel messages, SMART). Then restore this data directory from a backup,"
-          + " or move it away and start with an empty one: services and checks register themselves"
-          + " again, but keys and values must be restored.";
+      "Check the disk (its kernel messages, SMART). Then move this data directory away and start"
+          + " with an empty one. If the other servers have a leader, it sends the data. If this is"
+          + " the only server, restore a backup with \"discovery snapshot restore\" to get keys and"
+          + " tokens back; services and checks register themselves again.";
 
   /**
    * @param file name in the log's directory

@@ -246,9 +246,9 @@ final class LogRecovery {
       notices.add(
           "torn tail cut "
               + where(tail)
-              + "; these entries were being written when the machine stopped; if this is the only"
-              + " server, it has lost nothing; otherwise it votes again once it has caught up with"
-              + " a leader; nothing to do");
+              + "; these entries were being written when the machine stopped; a single server has"
+              + " lost nothing, and a server with peers votes again once it has caught up with a"
+              + " leader; nothing to do");
     }
     tail.makeDurable();
   }
