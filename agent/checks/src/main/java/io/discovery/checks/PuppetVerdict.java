@@ -77,8 +77,8 @@ final class PuppetVerdict {
         + state.directory()
         + "/"
         + SUMMARY
-        + "; run \"puppet agent -t\", see \"systemctl status discovery-puppet.path\", or set"
-        + " state_dir";
+        + "; run \"puppet agent -t\"; if the file is still missing, check \"systemctl status"
+        + " discovery-puppet.path\" and the check's state_dir";
   }
 
   private static CheckResult evaluate(RunSummary run, State state, Duration maxAge, long now) {

@@ -55,7 +55,7 @@ final class ResolverDiagnosis {
     }
     String unit = kind.unit();
     if (stopped) {
-      return "%s is not running; start it; to see why it stopped, run: %s"
+      return "%s is not running and must be started; to see why it stopped, run: %s"
           .formatted(unit, ShellWords.of("journalctl", "-u", unit));
     }
     Optional<InetAddress> other = firstNameServer().filter(server -> !isLocal(server));

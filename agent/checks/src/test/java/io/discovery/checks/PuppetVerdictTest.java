@@ -169,13 +169,14 @@ class PuppetVerdictTest {
     assertEquals(
         CheckResult.critical(
             "no Puppet run has been seen: there is no /d/last_run_summary.yaml; run \"puppet agent"
-                + " -t\", see \"systemctl status discovery-puppet.path\", or set state_dir"),
+                + " -t\"; if the file is still missing, check \"systemctl status"
+                + " discovery-puppet.path\" and the check's state_dir"),
         PuppetVerdict.evaluate(new PuppetVerdict.State("/d", none, null, false), HOUR, RUN));
     assertEquals(
         CheckResult.critical(
             "the first Puppet run is in progress: there is no /d/last_run_summary.yaml; run"
-                + " \"puppet agent -t\", see \"systemctl status discovery-puppet.path\", or set"
-                + " state_dir"),
+                + " \"puppet agent -t\"; if the file is still missing, check \"systemctl status"
+                + " discovery-puppet.path\" and the check's state_dir"),
         PuppetVerdict.evaluate(new PuppetVerdict.State("/d", none, null, true), HOUR, RUN));
   }
 

@@ -72,8 +72,8 @@ final class StoreWriter {
       waiting.remove(one);
       one.stored.completeExceptionally(
           new LocalAgent.NotPersisted(
-              "the change is in force, but not stored, so a restart loses it: the disk does not"
-                  + " respond; repair the disk and repeat the request",
+              "the change is in force, but not stored, because the disk does not respond; a"
+                  + " restart would lose the change, so repair the disk and repeat the request",
               new IOException(e)));
     }
     return one.stored;
@@ -99,7 +99,8 @@ final class StoreWriter {
           "the change is in force, but not stored yet, so a restart would lose it: "
               + FileFailure.why(e)
               + remedy
-              + "; after that, the next registration also stores this change";
+              + "; once the agent can write again, it stores this change with the next"
+              + " registration";
       all.forEach(
           each -> each.stored.completeExceptionally(new LocalAgent.NotPersisted(message, e)));
     }

@@ -274,7 +274,8 @@ final class Ownership {
           "check \""
               + id
               + "\" represents a maintenance mode or drain; end it with"
-              + " \"discovery maint -disable\" or \"discovery drain -disable\"");
+              + " \"discovery maint -disable\" or \"discovery drain -disable\", and add \"-service"
+              + " ID\" if it applies to a service");
     } else if (ownChecks.containsKey(id) || id.equals(Check.SERF_HEALTH)) {
       step.refuse(false, "check \"" + id + "\" is this agent's own and cannot be deregistered");
     } else if (check(id) == null) {
@@ -302,8 +303,8 @@ final class Ownership {
         + id
         + " file="
         + path
-        + "; it returns after a reload, a restart or a change of the file, unless you also remove"
-        + " it from the file";
+        + "; it returns after a reload, a restart or a change of its definition, unless you also"
+        + " remove it from the file";
   }
 
   /**

@@ -196,7 +196,8 @@ final class SyncNotices {
               + services
               + " checks="
               + checks
-              + "; \"discovery catalog services\" lists what is there");
+              + "; there were too many to log each one; \"discovery catalog services\" lists the"
+              + " current services");
     }
     lines = 0;
     services = 0;

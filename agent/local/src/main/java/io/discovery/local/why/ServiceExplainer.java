@@ -195,7 +195,8 @@ public final class ServiceExplainer {
           new ExplanationStep(
               ExplanationStep.Link.ACCESS,
               ExplanationStep.Finding.STOPS,
-              "DNS answers SERVFAIL, because no server has told this agent yet what DNS may read",
+              "DNS answers SERVFAIL, because no server has told this agent yet which services and"
+                  + " nodes the DNS token may read",
               catalog.refusal().isEmpty()
                   ? "check which servers are running: discovery members"
                   : ServerRefusal.REMEDY));

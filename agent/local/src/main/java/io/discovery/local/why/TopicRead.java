@@ -39,7 +39,7 @@ record TopicRead(@Nullable PublishedState published, String failure) {
 
   /** Why there is no published state. */
   String whyMissing() {
-    return failure.isEmpty() ? "its data is too old" : failure;
+    return failure.isEmpty() ? "this agent's copy of the data is too old" : failure;
   }
 
   private static String reason(Throwable failure) {

@@ -236,7 +236,7 @@ final class CheckSteps {
   }
 
   private String report(Check check) {
-    return "find out why the service no longer reports its status; it must report to the agent on "
+    return "find out why the service does not report its status; it must report to the agent on "
         + node
         + " with PUT /v1/agent/check/pass/"
         + check.id();

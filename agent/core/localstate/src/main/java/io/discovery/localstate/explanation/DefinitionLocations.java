@@ -96,20 +96,20 @@ final class DefinitionLocations {
     return switch (gone.owner()) {
       case Owner.File file when gone.overridden() ->
           Link.DEFINITION.stops(
-              "it was deregistered over the API "
+              "it was deregistered (over the API, or by deregister_critical_service_after) "
                   + when
                   + ", although "
                   + file.path()
                   + " declares it",
-              "to restore the service, run \"discovery reload\"; to remove it permanently,"
-                  + " remove the file");
+              "to restore the service, run \"discovery reload\"; to remove it permanently, delete"
+                  + " its definition from the file");
       case Owner.File file ->
           Link.DEFINITION.stops(
               "it was removed " + when + ", when " + file.path() + " no longer declared it",
               "if that was a mistake, restore the file");
       case Owner.Api _, Owner.Agent _ ->
           Link.DEFINITION.stops(
-              "it was deregistered over the API " + when,
+              "it was deregistered (over the API, or by deregister_critical_service_after) " + when,
               "if that was a mistake, register it again");
     };
   }

@@ -225,7 +225,7 @@ public final class Explainer {
   private String refusedFiles() {
     long refused = evidence.files().stream().filter(file -> !file.problems().isEmpty()).count();
     return refused == 0
-        ? "the agent currently refuses no file"
-        : "the agent currently refuses " + refused + " of its files";
+        ? "the agent has accepted all existing definition files"
+        : "the agent currently refuses " + refused + " of its definition files";
   }
 }

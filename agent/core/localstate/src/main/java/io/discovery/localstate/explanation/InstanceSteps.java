@@ -189,8 +189,8 @@ final class InstanceSteps {
         selection.protects()
             ? Link.THRESHOLD.note(
                 share + "; because too few are healthy, unhealthy instances are returned, too",
-                "repair the unhealthy instances; to stop returning them, set protect_threshold to 0"
-                    + " in the definition")
+                "repair the unhealthy instances; to stop returning them, set protect_threshold to"
+                    + " 0 in the definition of every instance")
             : Link.THRESHOLD.fine(share));
   }
 

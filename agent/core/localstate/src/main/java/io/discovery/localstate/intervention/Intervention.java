@@ -51,8 +51,8 @@ public record Intervention(
 
     /** Why definitions must not use ids as in {@link #checkId}, and the remedy. */
     public static final String RESERVED =
-        "ids that begin with _node_maintenance, _service_maintenance: or _service_weight: are"
-            + " reserved for the agent; choose another id";
+        "the id _node_maintenance and ids that begin with \"_service_maintenance:\" or"
+            + " \"_service_weight:\" are reserved for the agent; choose another id";
 
     /** Id of the check that represents the intervention in the catalog. */
     public String checkId() {

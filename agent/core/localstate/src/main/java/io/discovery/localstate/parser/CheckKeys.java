@@ -7,7 +7,8 @@ final class CheckKeys {
   static final DefinitionKey ID =
       DefinitionKey.text("id", NameRules.LONGEST)
           .alias("check_id")
-          .byDefault("`name`, or `service:` and the id of the enclosing service")
+          .byDefault("`name`; inside a service, `service:SERVICE_ID`, plus `:1`, `:2`, … if it has"
+              + " several checks")
           .doc("The id of the check; it must be unique on this machine.");
 
   static final DefinitionKey NAME =

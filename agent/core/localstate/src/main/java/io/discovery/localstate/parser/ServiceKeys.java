@@ -92,8 +92,9 @@ final class ServiceKeys {
       DefinitionKey.whole(InstanceSelection.THRESHOLD, 0, PERCENT)
           .byDefault("0")
           .doc(
-              "If fewer than this percentage of the instances are healthy, all instances are"
-                  + " returned, and the unhealthy ones are marked.");
+              "If fewer than this percentage of the instances are healthy, the unhealthy ones are"
+                  + " returned too, and are marked. The highest value among the instances"
+                  + " applies.");
 
   static final ValueForm.Shape RESTART_LIMIT =
       ValueForm.Shape.of(
@@ -120,8 +121,8 @@ final class ServiceKeys {
       DefinitionKey.oneOf("announce", "at_once", "after_run")
           .byDefault("at_once")
           .doc(
-              "When a new service is first returned to clients: `at_once`, or `after_run`, that"
-                  + " is, after the Puppet run.");
+              "When a new service is first returned to clients: immediately (`at_once`) or after"
+                  + " the Puppet run (`after_run`).");
 
   static final DefinitionKey CHECK =
       DefinitionKey.of("check", new ValueForm.Checks(false)).doc("A check of the service.");

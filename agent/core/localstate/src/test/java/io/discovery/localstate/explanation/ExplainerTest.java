@@ -151,11 +151,13 @@ class ExplainerTest {
             "discovery members"),
         unanswered(
             fixture().gone(new Owner.File(ExplanationFixture.FILE), true),
-            "it was deregistered over the API 60s ago, although /etc/discovery/web.json declares"
+            "it was deregistered (over the API, or by deregister_critical_service_after) 60s ago,"
+                + " although /etc/discovery/web.json declares"
                 + " it",
             "discovery reload"),
         unanswered(
-            fixture().gone(new Owner.Api(), false), "it was deregistered over the API", "again"),
+            fixture().gone(new Owner.Api(), false), "it was deregistered (over the API, or by"
+                + " deregister_critical_service_after)", "again"),
         unanswered(
             fixture().gone(new Owner.File(ExplanationFixture.FILE), false),
             "it was removed 60s ago, when /etc/discovery/web.json no longer declared it",
