@@ -112,8 +112,9 @@ final class ClientListeners {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          ("unix_sockets: user and group not set socket=%s why=%s; set \"group\" to a group"
-                  + " of the agent's user, and do not set \"user\" to another user")
+          ("unix_sockets: user and group not set socket=%s why=%s; \"group\" must be a"
+              + " group that the agent's user belongs to, and \"user\" must be unset or the"
+              + " agent's user")
               .formatted(socket, FileFailure.why(e)));
     }
     Files.setAttribute(socket, "unix:mode", wanted.mode());

@@ -123,7 +123,7 @@ final class AgentCommand extends Verb {
   @Option(
       names = "-server-port",
       paramLabel = "<port>",
-      description = "Port for traffic between servers.")
+      description = "Port on which servers listen for other servers and for client agents.")
   private @Nullable Integer serverPort;
 
   @Option(
@@ -136,7 +136,8 @@ final class AgentCommand extends Verb {
       names = "-encrypt",
       paramLabel = "<key>",
       description =
-          "Key that encrypts gossip. Other users of this host can read it on the command line.")
+          "Key that encrypts gossip. Other users of this host can read it in the"
+              + " process list.")
   private @Nullable String encrypt;
 
   @Option(

@@ -55,7 +55,7 @@ public final class HttpOptions {
   @Option(
       names = "-stale",
       description =
-          "Lets any server answer without asking the leader; the data may be slightly old.")
+          "Lets any server answer without asking the leader; the data may be outdated.")
   private boolean stale;
 
   @Option(
@@ -147,7 +147,7 @@ public final class HttpOptions {
       throw new ApiException(
           "Cannot read the token file: "
               + FileFailure.why(e)
-              + ". Specify another file with -token-file.");
+              + ". Check the file's path and permissions.");
     }
   }
 

@@ -27,7 +27,7 @@ public record CertificateRisk(Supplier<List<Expiry>> expiries, InstantSource clo
     String what =
         switch (expiry.kind()) {
           case CERTIFICATE -> "The certificate of";
-          case AUTHORITY -> "The authority";
+          case AUTHORITY -> "The CA certificate";
           case REVOCATION_LIST -> "The revocation list of";
         };
     return "%s \"%s\" is valid only until %s; renew it."

@@ -79,8 +79,9 @@ public final class ServerRisks {
             : cutOff(data, port);
     return others.isEmpty() || !own.isEmpty()
         ? own
-        : ("These servers run, but do not follow this leader: %s. Check their disks, and"
-                + " check that packets, including large ones, pass between them and the leader.")
+        : ("These servers are running, but do not keep up with the leader: %s. Check"
+              + " their disks, and check that packets, including large ones, pass between"
+              + " them and the leader.")
             .formatted(named(others));
   }
 
@@ -150,8 +151,9 @@ public final class ServerRisks {
     if (percent(size.total(), limit) < FULL_PERCENT) {
       return "";
     }
-    return ("The state takes %d %% of state_max_mb. Keys take %d %%%s; nodes, services and checks"
-            + " take %d %%. Delete unused entries, or raise state_max_mb on all servers.")
+    return ("The cluster's data takes %d %% of state_max_mb. Keys take %d %%%s; nodes,"
+              + " services and checks take %d %%. Delete unused entries, or raise"
+              + " state_max_mb on all servers.")
         .formatted(
             percent(size.total(), limit),
             percent(size.keys(), limit),

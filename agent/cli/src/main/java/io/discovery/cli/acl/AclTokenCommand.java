@@ -142,8 +142,8 @@ final class AclTokenCommand {
   @Command(
       name = "update",
       description =
-          "Replaces the policies, roles and identities of a token; the -merge and"
-              + " -append options keep the existing ones.")
+          "Replaces the policies, roles and identities of a token. To keep the existing"
+              + " ones, use the -merge-* or -append-* options.")
   static final class Update extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private Accessor accessor;

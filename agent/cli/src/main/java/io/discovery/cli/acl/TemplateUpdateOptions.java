@@ -23,13 +23,14 @@ final class TemplateUpdateOptions {
   @Option(
       names = "-replace-templated-policy",
       paramLabel = "<template>",
-      description = "Replaces all templated policies by this one, with the variables of -var.")
+      description = "Replaces all templated policies with this template; -var sets its variables.")
   private @Nullable String replacing;
 
   @Option(
       names = "-replace-templated-policy-file",
       paramLabel = "<file>",
-      description = "Replaces all templated policies by those of a file, which may be empty.")
+      description = "Replaces all templated policies with those in a file; an empty file removes"
+              + " them all.")
   private @Nullable String replacingFile;
 
   boolean isGiven() {

@@ -124,7 +124,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
       while (isHeld(query(QUERY_WAIT))) {
         // The query blocks until something changes.
       }
-      return "another session holds it";
+      return "this command's session no longer holds the lock";
     } catch (ApiException e) {
       return String.valueOf(e.getMessage());
     }

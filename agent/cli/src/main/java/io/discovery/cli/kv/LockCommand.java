@@ -57,8 +57,9 @@ public final class LockCommand extends ApiVerb {
       names = "-monitor-retry",
       paramLabel = "<n>",
       description =
-          "How many times in a row a failed query is retried before the lock counts as lost."
-              + " Default: as many as fit into 11 seconds.")
+          "How many times in a row a failed query is retried before the lock counts as"
+              + " lost. Unlimited by default, but the lock also counts as lost if its session"
+              + " cannot be renewed for 11 seconds.")
   private int monitorRetries = Integer.MAX_VALUE;
 
   @Option(names = "-name", description = "Name of the lock's session.")
@@ -66,7 +67,8 @@ public final class LockCommand extends ApiVerb {
 
   @Option(
       names = "-child-exit-code",
-      description = "Exits with 2 instead of 0 if the command fails.")
+      description = "Exits with 2 if COMMAND fails. Without this option, a failed COMMAND gives"
+              + " exit status 0.")
   private boolean childExitCode;
 
   @Option(names = "-pass-stdin", description = "Passes standard input on to the command.")

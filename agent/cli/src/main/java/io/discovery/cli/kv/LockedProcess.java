@@ -94,7 +94,7 @@ final class LockedProcess {
     try {
       lock.end();
     } catch (ApiException e) {
-      err.println("The lock could not be released; it expires within a minute: " + e.getMessage());
+      err.println("The lock could not be released (it expires within a minute): " + e.getMessage());
     }
   }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "monitor",
     description = {
-      "Prints new lines of the agent's log until it is interrupted.",
+      "Prints new lines of the agent's log until you interrupt the command.",
       "-log-level may be more verbose than the agent's own log level."
     })
 public final class MonitorCommand extends ApiVerb {

@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
       "Stop the agent on this machine, then name its data directory, followed by copies of the data"
           + " directories of other servers, if there are any. The command shows the state of each,"
           + " selects the most complete one, and asks before it changes anything.",
-      "The first directory becomes the data directory of the new cluster. Its old log is kept"
-          + " beside it; the other directories are only read.",
+      "The first directory becomes the data directory of the new cluster. Its old"
+              + " Raft log is kept; the other directories are only read.",
       "The other servers join again by themselves if their data directories are empty."
     })
 final class OperatorRecoverCommand extends Verb {
@@ -136,7 +136,9 @@ final class OperatorRecoverCommand extends Verb {
       out.println("This is only true if the copies were made after the servers stopped.");
     } else {
       out.println(
-          "The last acknowledged writes may be lost: only %d of %d servers %s complete, and the others may have had newer entries. Usually only writes just before the failure are affected."
+          ("The last acknowledged writes may be lost: only %d of %d servers %s"
+              + " represented by a complete data directory, and the others may have had newer"
+              + " entries. Usually only writes just before the failure are affected.")
               .formatted(complete, voters, complete == 1 ? "is" : "are"));
       out.println(
           "If you can still read the data directory of one of these servers, copy it here and"
@@ -149,14 +151,15 @@ final class OperatorRecoverCommand extends Verb {
       long more = each.survivor().lastIndex() - recovery.best().lastIndex();
       if (more > 0) {
         out.println(
-            "%s has %d more entries of an earlier term. They were never acknowledged and are dropped."
+            ("%s has %d more log entries than the selected directory, but from an earlier"
+              + " Raft term. They were never acknowledged and are dropped.")
                 .formatted(each.directory(), more));
       }
     }
     out.println();
     out.println(
-        ("A new cluster with one server will be created from this state in %s. The other"
-                + " servers of the old cluster do not belong to the new cluster.")
+        ("A new cluster with one server will be created in %s, using this state. The"
+              + " other servers of the old cluster do not belong to the new cluster.")
             .formatted(directories.getFirst()));
     out.println(
         "To add one of them: stop its agent, move the directory \"raft\" out of its"

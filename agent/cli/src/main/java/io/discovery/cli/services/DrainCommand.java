@@ -55,7 +55,7 @@ public final class DrainCommand extends ApiVerb {
     if (!disable && weight == 0) {
       LastInstances.warnings(client(), node, service).forEach(this::warn);
     }
-    String now = disable ? "the one in its definition" : Integer.toString(weight);
+    String now = disable ? "back to the value in its definition" : Integer.toString(weight);
     if (!node.isEmpty()) {
       client().put(ApiClient.path("/v1/operator/weight/{}?service={}&", node, service) + wanted);
       println("The weight of \"" + service + "\" on " + node + " is now " + now);

@@ -30,12 +30,12 @@ import picocli.CommandLine.Parameters;
       "Checks definition and configuration files with the rules of the agent.",
       "Prints the errors and warnings that the agent would report at startup. Exits with 1 if a"
           + " file is invalid.",
-      "A problem counts as a warning, not an error, if an agent option, another"
-          + " file or running on a different host could resolve it."
+      "Without -strict, a problem is only a warning if it depends on this host, or"
+              + " if the agent's options or other files could resolve it."
     })
 public final class ValidateCommand extends Verb {
 
-  @Option(names = "-quiet", description = "Prints problems only.")
+  @Option(names = "-quiet", description = "Prints only errors, no warnings.")
   private boolean quiet;
 
   @Option(
@@ -54,8 +54,8 @@ public final class ValidateCommand extends Verb {
   @Option(
       names = "-whole",
       description = {
-        "With -as-configuration: the file is the complete configuration, so missing certificates"
-            + " are errors, too."
+        "With -as-configuration: the file is the complete configuration, so"
+              + " incomplete TLS settings are errors, too."
       })
   private boolean whole;
 
