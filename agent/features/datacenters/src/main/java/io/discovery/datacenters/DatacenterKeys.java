@@ -88,7 +88,7 @@ public final class DatacenterKeys {
       fields.refuse(
           "tls",
           "is false, but the entry configures certificates",
-          "remove either \"tls\", or ca_file and server_certnames");
+          "remove \"tls\" to use TLS, or else remove ca_file and server_certnames");
     }
     if (caFile.isEmpty() && !crlFile.isEmpty()) {
       fields.refuse(

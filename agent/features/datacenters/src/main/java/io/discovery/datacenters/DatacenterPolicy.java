@@ -79,9 +79,8 @@ final class DatacenterPolicy {
     try {
       if (own == null) {
         throw new IOException(
-            "the datacenter's entry sets ca_file, but this server has no certificate; set"
-                + " cert_file and"
-                + " key_file");
+            "the datacenter's entry sets ca_file, but this server has no certificate"
+                + " or no CA of its own; set the server's cert_file, key_file and ca_file");
       }
       TlsSettings base = own.settings();
       TlsFiles files =

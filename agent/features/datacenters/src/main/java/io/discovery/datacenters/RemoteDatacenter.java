@@ -112,7 +112,8 @@ final class RemoteDatacenter {
           System.Logger.Level.WARNING,
           "datacenter unreachable name="
               + name
-              + "; names that were looked up before are answered with the last known data: "
+              + "; names that were looked up before are answered with the last known"
+                + " data; cause: "
               + problem);
     }
   }

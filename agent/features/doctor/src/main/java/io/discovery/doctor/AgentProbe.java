@@ -86,7 +86,8 @@ final class AgentProbe {
                 "run \"systemctl start discovery\", or specify the agent's address with"
                     + " -http-addr")
             : Finding.problem(
-                "the answer at %s, with status %d, does not come from a running agent"
+                ("%s answers with status %d, but the answer does not come from a running"
+                + " agent")
                     .formatted(address, agent.answer()),
                 "if Consul or another program uses the port, stop that program or"
                     + " change ports.http"));

@@ -96,7 +96,7 @@ final class CertificateProbe {
               "correct the clock of this host or of the authority"));
     }
     if (now.isAfter(validity.until())) {
-      return Optional.of(Finding.problem(name + " has expired on " + validity.until(), RENEW));
+      return Optional.of(Finding.problem(name + " expired on " + validity.until(), RENEW));
     }
     return now.plus(SOON).isAfter(validity.until())
         ? Optional.of(Finding.warning(name + " expires on " + validity.until(), RENEW))

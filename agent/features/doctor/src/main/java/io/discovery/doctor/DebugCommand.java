@@ -103,7 +103,7 @@ public final class DebugCommand extends ApiVerb implements AgentProgram.Receiver
       throw usageError(
           "-interval must be positive, and -duration must be between 0 and "
               + MAX_SAMPLES
-              + " intervals");
+              + " times -interval");
     }
     // Before the recording, so that a wrong path does not cost it.
     Path result;

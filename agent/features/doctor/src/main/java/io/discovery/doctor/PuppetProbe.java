@@ -101,7 +101,7 @@ final class PuppetProbe {
       }
     }
     Instant known = max(lastUse(named), machine.modified(SETTINGS)).orElse(Instant.MIN);
-    String text = "the units read " + existing(named);
+    String text = "discovery's systemd units read " + existing(named);
     for (Used other : used) {
       if (other.layout().all().stream().noneMatch(named.all()::contains)) {
         if (other.last().isAfter(known)) {

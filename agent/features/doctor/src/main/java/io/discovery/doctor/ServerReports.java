@@ -56,7 +56,7 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
       if (!server.error().isEmpty()) {
         found.add(
             Finding.unknown(
-                server.server() + " has not probed: " + server.error(),
+                server.server() + " could not probe this host: " + server.error(),
                 "run \"discovery doctor\" on that server"));
       } else if (!server.member() && node.gossipPort() >= 0) {
         found.add(

@@ -127,12 +127,13 @@ record ExternalEndpoints(
       return "";
     }
     String machines = of.runOn().isEmpty() ? "the servers" : String.join(", ", of.runOn());
-    return "no machine can run the checks: none of %s answers the leader%s"
+    return ("no machine can run the checks: the leader has no answer from any"
+                + " candidate (%s)%s")
         .formatted(
             machines,
             of.isLocal()
-                ? " and has the declaration in its own files (a script check runs only on a"
-                    + " machine that declares it)"
+                ? " that has the declaration in its own files (a script check runs only on"
+                + " a machine that declares it)"
                 : "");
   }
 }

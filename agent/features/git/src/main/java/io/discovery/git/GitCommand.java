@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code git}: the Git sources of the key/value store. */
 @Command(
     name = "git",
-    description = "Shows and controls the Git repositories from which keys are written.",
+    description = "Shows and controls the Git sources that fill the key/value store.",
     subcommands = {
       GitCommand.Accept.class,
       GitCommand.Diff.class,
@@ -59,7 +59,8 @@ public final class GitCommand extends VerbGroup {
           given.isEmpty() ? sources().stream().map(SourceJson::name).toList() : given;
       if (names.isEmpty()) {
         throw new ApiException(
-            "No Git source is visible: add git_sync to the configuration of the servers.");
+            "No Git source is visible. Add git_sync to the configuration of the"
+                + " servers, or use a token that may read the source's keys.");
       }
       return names;
     }
@@ -127,7 +128,8 @@ public final class GitCommand extends VerbGroup {
       List<String> edited = source.edited();
       if (!edited.isEmpty()) {
         findings.add(
-            "%s has keys that were edited by hand; commit the change, or run %s:\n  %s"
+            ("%s has keys that were edited by hand; commit the change, or undo it"
+                + " with: %s\nEdited keys:\n  %s")
                 .formatted(
                     name,
                     ShellWords.of("discovery", "git", "reset", name),

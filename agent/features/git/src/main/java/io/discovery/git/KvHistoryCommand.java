@@ -48,7 +48,8 @@ public final class KvHistoryCommand extends ApiVerb {
     }
     if (history.edited()) {
       println(
-          "The key was edited by hand after its last commit. To undo the edit, run: "
+          "The key was edited by hand after its last commit. To undo the edits of"
+                + " all keys of this Git source, run: "
               + ShellWords.of("discovery", "git", "reset", source)
               + "\n");
     }

@@ -151,8 +151,8 @@ final class SourceLoop implements LeaderTask.Work {
     if (commit.isEmpty() || repository.commit(commit) == null) {
       throw new SyncFailure(
           SyncFailure.Kind.CLONE,
-          "the leader has not fetched the currently applied commit; \"discovery git status\" shows"
-              + " why");
+          "no commit is applied yet, or the leader has not fetched the applied"
+                + " commit; \"discovery git status\" shows why");
     }
     return KeyHistory.of(repository, settings.mapping(), commit, key, limit);
   }

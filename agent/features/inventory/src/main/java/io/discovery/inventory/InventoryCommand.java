@@ -31,7 +31,7 @@ public final class InventoryCommand extends ApiVerb {
   @Option(
       names = "-tag",
       paramLabel = "<tag>",
-      description = "Only instances with this tag; can be repeated.")
+      description = "Only instances with this tag. If repeated, all tags must match.")
   private List<String> tags = new ArrayList<>();
 
   @Option(
@@ -40,7 +40,7 @@ public final class InventoryCommand extends ApiVerb {
       description = "Only instances that match this filter expression, as in /v1/health/service.")
   private String filter = "";
 
-  @Option(names = "-instances", description = "Prints a plain list of the instances instead.")
+  @Option(names = "-instances", description = "Prints a JSON list of the instances instead of an inventory.")
   private boolean instances;
 
   /** With the variables of all hosts in this answer, Ansible need not ask for each. */
@@ -69,8 +69,8 @@ public final class InventoryCommand extends ApiVerb {
             each.node()
                 + "/"
                 + each.id()
-                + " is left out: Ansible uses the node's name for the control machine;"
-                + " rename the node");
+                + " is left out: its node is named like localhost, which Ansible treats as"
+                + " the control machine; rename the node");
       } else if (Member.isHost(each.node()) && Member.isHost(each.nodeAddress())) {
         members.add(each);
       } else {

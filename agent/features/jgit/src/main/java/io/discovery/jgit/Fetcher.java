@@ -136,8 +136,9 @@ final class Fetcher {
     if (!unknownKey.isEmpty()) {
       return new SyncFailure(
           SyncFailure.Kind.HOST_KEY,
-          ("the server of %s presents the host key %s, which %s does not list for that"
-                  + " server; if the key is right, add it to that file on all discovery servers")
+          ("the SSH server of %s presents the host key %s, but %s does not list this"
+                + " key for that host; if the key is right, add it to that file on all"
+                + " discovery servers")
               .formatted(remote, unknownKey, remote.knownHostsFile()));
     }
     if (http != null && !http.deniedOrigin().isEmpty()) {

@@ -83,8 +83,8 @@ final class MirrorTerm {
     if (configured == null || agents == null) {
       // The key may be missing on this server only, and an election must not empty DNS.
       failed(
-          "the leader has no consul_mirror; add that key on all servers. To remove the"
-              + " mirrored entries, set \"enabled\": false in it");
+          "the leader has no consul_mirror; add that key on all servers. To remove"
+                + " the mirrored entries, set \"enabled\": false in consul_mirror");
     } else if (configured.enabled()) {
       follow(agents, configured.handover());
     } else if (settle(Mirror::remove)) {

@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "compare",
     description = {
-      "Asks Consul and discovery for each DNS name and each health list, and prints the"
-          + " differences.",
+      "Asks Consul and discovery for each DNS name and for the health of each"
+                + " service, and prints the differences.",
       "Exits with 1 if an answer differs. The service \"consul\", which lists the"
           + " servers, is not compared."
     })
@@ -147,7 +147,7 @@ public final class CompareCommand extends ApiVerb {
       DnsSettings settings = api.get("/v1/agent/self").as(Self.class).debugConfig();
       return settings == null ? new DnsSettings("", "") : settings;
     } catch (ApiException e) {
-      throw new ApiException(e.getMessage() + " Give the DNS address with " + option + ".");
+      throw new ApiException(e.getMessage() + " The agent's DNS settings are therefore unknown; specify " + option + ".");
     }
   }
 

@@ -61,7 +61,7 @@ final class ConsulAccess {
       return ConsulClient.url(address);
     } catch (URISyntaxException e) {
       throw new ApiException(
-          "Consul's address is invalid: " + e.getReason() + "; use http://host:port");
+          "An address is invalid: " + e.getReason() + "; use http://host:port");
     }
   }
 

@@ -113,8 +113,8 @@ final class ConsulStateReader {
                 + " management token with -consul-token-file.");
       } else if (e.status() == 403) {
         run.note(
-            "Consul's token is not a management token, so entries that it may not"
-                + " read are missing.");
+            "Consul's token is not a management token, so the import lacks any"
+                + " entries that the token cannot read.");
       } else if (e.status() != 401) {
         throw e;
       }
