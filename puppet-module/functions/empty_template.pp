@@ -1,4 +1,4 @@
-# @summary Returns a file of that format without instances, which its consumer accepts.
+# @summary Returns valid content without any instances for a template format.
 #
 # @api private
 #

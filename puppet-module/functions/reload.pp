@@ -2,14 +2,14 @@
 #
 # The module itself does not need it, because the agent applies changed definitions and watches
 # without a reload. It is for manifests that change another key that `discovery reload` applies,
-# such as `log_level` in a file of `conf.d`. A reload also registers services again that are
+# such as `log_level` in a file of `conf.d`. A reload also restores services that are
 # declared in files and were deregistered over the API. The command fails while the agent refuses a file.
 #
 # @param command
 #   The path of the agent's command.
 #
 # @param unit
-#   The name of the agent's unit, which is reloaded if no port answers HTTP.
+#   The name of the agent's unit, which is reloaded if `config` has no usable HTTP address.
 #
 # @param config
 #   The agent's configuration, which contains its HTTP address.

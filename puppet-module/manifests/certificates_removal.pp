@@ -1,4 +1,4 @@
-# @summary Removes the copies of Puppet's certificate and key that the class `discovery` has asked for.
+# @summary Removes the copies of Puppet's certificate and key that were made for the agent.
 #
 # The file `certname` shows that they are copies. Other files stay, and so does their directory then. The package
 # would fill it again, unless it has the file `no-copies`.

@@ -1,6 +1,6 @@
 # @summary Declares a health check of this node or of one of its services, in one definition file.
 #
-# Exactly one of `args`, `script`, `http`, `tcp`, `ttl`, `puppet`, `grpc`, `h2ping`, `udp`, `os_service`,
+# Exactly one of `args`, `script`, `http`, `tcp`, `ttl`, `puppet`, `resolver`, `grpc`, `h2ping`, `udp`, `os_service`,
 # `docker_container_id` and `alias_service` selects the type of the check. A check may be declared before
 # its service: the agent adds it when the service is registered.
 #
@@ -63,7 +63,7 @@
 #   The status until the first result. The agent defaults to critical.
 # @param args
 #   A program and its arguments. The exit code sets the status: 0 is passing, 1 is warning, any
-#   other is critical. Single arguments, or the whole list, may be Sensitive.
+#   other is critical. Individual arguments, or the whole list, may be Sensitive.
 # @param script
 #   A command line for `/bin/sh`; the exit code sets the status as with `args`.
 # @param http
@@ -71,8 +71,9 @@
 # @param method
 #   The request method. The agent defaults to GET.
 # @param header
-#   The request headers: one value or several by name. Single values, or the whole hash, may be
-#   Sensitive; PuppetDB stores the parameter in clear text unless the whole hash is Sensitive.
+#   The request headers: a hash of header names, each with a value or a list of values. Individual values, or
+#   the whole hash, may be Sensitive; PuppetDB stores the parameter in clear text unless the whole hash is
+#   Sensitive.
 # @param body
 #   The request body.
 # @param disable_redirects
@@ -80,7 +81,7 @@
 # @param expect_status
 #   The HTTP statuses that pass, instead of 2xx; every other status is critical.
 # @param expect_body
-#   Text that the response body must contain.
+#   Text that the first 64 KiB of the response body must contain.
 # @param tls_skip_verify
 #   Whether any certificate is accepted.
 # @param tls_server_name
@@ -98,7 +99,7 @@
 # @param h2ping
 #   `host:port` of a server that must answer an HTTP/2 ping.
 # @param h2ping_use_tls
-#   Whether that connection uses TLS, which is the agent's default.
+#   Whether the `h2ping` connection uses TLS. The agent defaults to true.
 # @param udp
 #   `host:port`; the check fails if the port refuses the datagram.
 # @param udp_send
@@ -106,7 +107,7 @@
 # @param docker_container_id
 #   The id or the name of the container in which `args` runs.
 # @param shell
-#   Accepted for compatibility with existing code, and not written: `args` needs no shell.
+#   Ignored, because `args` needs no shell. Accepted for compatibility with existing code.
 # @param os_service
 #   The systemd unit that must be active.
 # @param alias_service
@@ -116,19 +117,18 @@
 # @param ttl
 #   How long a report is valid. The service sends its status to the agent; the agent runs nothing.
 # @param puppet
-#   Requirements for the last Puppet run: it must have succeeded, and not be older than `max_age`,
-#   by default an hour. `state_dir` is the directory with the state of the run, if it is not
-#   `puppet_state_dir` of the class `discovery`.
+#   Checks that the last Puppet run succeeded and is not older than the key `max_age` (default: one hour). The
+#   key `state_dir` names Puppet's state directory (default: `puppet_state_dir` of the class `discovery`).
 # @param resolver
-#   Tests that the machine's resolver forwards the agent's domain. The keys `file`, `sha256` and `unit`
-#   let the output name the cause of a failure. `discovery::forwarder` declares such a check.
+#   Tests that the machine's resolver forwards the agent's domain. With the keys `file`, `sha256` and `unit`,
+#   the check can also report the cause of a failure. `discovery::forwarder` declares such a check.
 # @param interval
 #   The time between two runs; a number without a unit is in seconds.
 # @param timeout
 #   The maximum duration of a run.
 # @param token
-#   Accepted for compatibility with existing code, with a warning, and not written: definitions in
-#   files need no token.
+#   Ignored with a warning, because definitions in files need no token. Accepted for compatibility with existing
+#   code.
 # @param success_before_passing
 #   How many consecutive passing or warning results a critical check needs to recover.
 # @param failures_before_warning

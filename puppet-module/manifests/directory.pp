@@ -1,4 +1,4 @@
-# @summary Creates the directory that is the title, without declaring it.
+# @summary Creates the directory named by the title, without declaring a `file` resource.
 #
 # Other modules, such as puppet/systemd, declare these directories with their own attributes. A second
 # `file` resource would fail the catalog.

@@ -1,7 +1,7 @@
 # @summary Declares a service on a machine without an agent, such as an appliance or a hosted database.
 #
-# Declare it on the servers. One of them runs its checks, and another one goes on when that one fails. A new
-# or changed service is in effect as soon as Puppet has run on one server. It ends when no server declares it
+# Declare it on the servers. One server runs the checks, and another takes over if that server fails. A new
+# or changed service is in effect as soon as Puppet has run on one server. It is removed when no server declares it
 # any more. If `run_on` names agents and a check runs a program, declare it on those agents, too.
 #
 # @example A database on Windows
@@ -31,13 +31,14 @@
 # @param weights
 #   The weights in SRV records, as for `discovery::service`.
 # @param protect_threshold
-#   The percentage of healthy instances below which all instances are answered.
+#   If fewer than this percentage of the instances are healthy, DNS returns all instances.
 # @param contact
-#   Who is told when the service fails.
+#   Mail addresses and channels that are notified when the service fails.
 # @param checks
 #   Checks with `tcp`, `udp`, `http`, `grpc`, `h2ping` or `args`.
 # @param run_on
-#   The node names of the agents that run the checks, for a network that only they reach. Default: the servers.
+#   The node names of the agents that run the checks. Set it if only those agents can reach the service.
+#   Default: the servers.
 # @param confirm
 #   Whether a failure counts only when a second machine finds it, too.
 define discovery::external_service (

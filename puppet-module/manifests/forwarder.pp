@@ -1,4 +1,4 @@
-# @summary Makes the machine's resolver forward the agent's domains, so that all programs can use the names.
+# @summary Makes the machine's resolver forward the agent's domains, so that all programs can resolve service names.
 #
 # The class adds files to the configuration of dnsmasq, NetworkManager's dnsmasq, unbound, BIND or
 # systemd-resolved, and restarts the resolver if they change. The resolver's own checker must accept a file
@@ -16,7 +16,8 @@
 # @param ensure
 #   `absent` removes everything that the class has added; so does `ensure => absent` of the class `discovery`.
 # @param resolver
-#   The resolver. Default: the one whose unit is enabled or running before the run.
+#   The resolver to configure. Default: the one whose systemd unit is enabled or running when the Puppet run
+#   starts.
 # @param domains
 #   The domains to forward. Default: `domain` and `alt_domain` of the agent.
 # @param reverse_zones
@@ -26,10 +27,10 @@
 # @param self_test_interval
 #   The time between two tests.
 # @param bind_options_file
-#   The file with BIND's `options`, to which two `include` statements are added, because BIND has no
-#   directory for drop-in files; on the RedHat family `/etc/named.conf`. `false`: you include
-#   `discovery.zones` at the top level or in a view, and `discovery.options` in `options`. Both are in
-#   `/etc/bind`, on the RedHat family in `/etc/named`.
+#   The file with BIND's `options` block; on the RedHat family the default is `/etc/named.conf`. The class adds
+#   two `include` statements to it, because BIND has no directory for drop-in files. With `false`, add them
+#   yourself: include `discovery.zones` at the top level or in a view, and `discovery.options` in `options`.
+#   Both files are in `/etc/bind`, or on the RedHat family in `/etc/named`.
 #
 class discovery::forwarder (
   Enum['present', 'absent']                                                          $ensure             = 'present',

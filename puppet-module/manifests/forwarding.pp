@@ -1,4 +1,4 @@
-# @summary Adds or removes one kind of forwarding, which is the title.
+# @summary Adds or removes the kind of DNS forwarding named by the title.
 #
 # It declares no `service` and no directory of the resolver, because other modules declare them.
 #
@@ -59,7 +59,7 @@ define discovery::forwarding (
       $add = "${sed} '0,/^[[:space:]]*options[[:space:]]*{/s||${zones}&${exceptions}|'"
       $remove = "${sed} 's|${zones}||; s|${exceptions}||'"
       $remedy = "include ${paths.join(' and ')} yourself, and set bind_options_file to false"
-      $undo = "{ ${remove}; echo 'BIND does not accept the forwarding in ${options}: correct it, or ${remedy}'; exit 1; }"
+      $undo = "{ ${remove}; echo 'BIND does not accept the forwarding in ${options}: correct that file, or ${remedy}'; exit 1; }"
       if $options and $present {
         # A new zone may conflict with one of BIND's own, and would stop its next start.
         exec { 'discovery: bind accepts the changed forwarding':

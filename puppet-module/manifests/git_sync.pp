@@ -1,6 +1,6 @@
 # @summary Writes the files of a Git branch to the key/value store.
 #
-# Declare it on all servers; their leader fetches. It takes effect without a restart. A commit is
+# Declare it on all servers; the leader fetches the branch. The resource takes effect without a restart. A commit is
 # applied as a whole, and errors never delete a key. If the resource is removed, its keys stay.
 #
 # @example Hiera data, one key for each file
@@ -24,20 +24,20 @@
 # @param path
 #   The directory of the repository whose files are read. Default: its root.
 # @param exclude
-#   Files that yield no keys, as patterns of `.gitignore`. Names that begin with a dot are excluded, too.
+#   Files to skip, as `.gitignore` patterns. Names that begin with a dot are skipped, too.
 # @param expand
 #   Whether YAML, JSON and properties files become one key for each value, instead of one for the file.
 # @param validate
-#   Whether a malformed YAML, JSON or properties file stops its commit although `expand` is false.
+#   Whether a commit with a malformed YAML, JSON or properties file is rejected even if `expand` is false.
 # @param hiera
-#   Whether a document that Hiera cannot read stops its commit. Default: true with `validate`, if the title or
-#   `prefix` contains `hiera`. Needs version 0.4.0 on all servers.
+#   Whether a commit is rejected if Hiera cannot read one of its documents. Default: true if `validate` is true
+#   and the title or `prefix` contains `hiera`. Needs version 0.4.0 or later on all servers.
 # @param interval
 #   The time between two polls. Default: 60s.
 # @param edits
 #   Whether keys that were changed by hand are only reported, which is the default, or reverted.
 # @param max_delete_percent
-#   A commit that deletes a larger share of the keys waits for `discovery git accept`. Default: 20.
+#   A commit that deletes more than this percentage of the keys waits for `discovery git accept`. Default: 20.
 # @param ssh_key_file
 #   The private key for SSH, without a passphrase. The agent's user must be able to read it.
 # @param known_hosts_file
@@ -45,7 +45,7 @@
 # @param username
 #   The user for HTTP and HTTPS.
 # @param password
-#   The password or access token of that user.
+#   The password or access token for `username`.
 # @param webhook_secret
 #   The secret, of at least 16 characters, with which the Git server may trigger a fetch.
 #

@@ -3,9 +3,9 @@
 # `config_dir` contains
 #
 # * `agent.json`, the agent's configuration;
-# * `puppet.d`, with one file for each service, check, watch, policy and Git source. Puppet
+# * `puppet.d`, with one file for each service, check, watch, policy or other definition. Puppet
 #   removes files that the catalog does not declare;
-# * `conf.d`, for definitions by hand and from other programs. Puppet creates the directory and never
+# * `conf.d`, for definitions written by hand or by other programs. Puppet creates the directory and never
 #   removes a file from it.
 #
 # The agent applies changed definitions and watches in both directories without a reload, an `exec` or
@@ -38,18 +38,18 @@
 #   }
 #
 # @param ensure
-#   With `absent`, the agent leaves its cluster, and the package, the files of this module and the
-#   forwarding are removed. The run fails and keeps the agent if the other servers need it for a quorum.
-#   Keep the other parameters, which tell the agent's address and directories.
+#   With `absent`, the agent leaves its cluster, and Puppet removes the package, the files of this module and
+#   the DNS forwarding. If the other servers need this agent for a quorum, the run fails and the agent stays.
+#   Keep the other parameters set, because the removal needs the agent's address and directories.
 # @param purge_data
 #   Whether `ensure => absent` also deletes `data_dir`. Snapshots outside of it and files in `conf.d` always stay.
 # @param install_method
-#   The source of the agent: `package`, the repositories of the node; `file`, the file at
-#   `package_source`; `none`, the agent is installed by other means. The defaults of owner, group,
-#   modes and service depend on it.
+#   How the agent is installed: `package` uses the node's package repositories, `file` uses the file at
+#   `package_source`, and `none` leaves the installation to you. The defaults for owner, group, modes and
+#   `manage_service` depend on this choice.
 # @param repository
-#   A repository to add for `install_method => package`: the `url` of the directory that `./run --package`
-#   has published, and the `key`, the text of its `discovery.asc`.
+#   A package repository to add for `install_method => package`. `url` is the URL of the directory that
+#   `./run --package` has published, and `key` is the content of the file `discovery.asc` in that directory.
 # @param package_name
 #   The name of the package.
 # @param package_ensure
@@ -60,18 +60,19 @@
 #   path on the node. The file name must be `discovery_VERSION_ARCH.deb` or
 #   `discovery-VERSION-RELEASE.ARCH.rpm`, unless `package_ensure` is a version.
 # @param package_checksum
-#   The SHA-256 digest of that package; required with `install_method => file`.
+#   The SHA-256 digest of the file at `package_source`; required with `install_method => file`.
 # @param extra_groups
 #   All supplementary groups of the agent's user, such as `docker` for checks of containers. They must
 #   exist. A change restarts the agent. Default: the groups are not managed.
 # @param command
-#   The path of the agent's command, which validates files.
+#   The path of the `discovery` executable, which Puppet runs to validate files, to take turns, and to restart
+#   or remove the agent.
 # @param validate
 #   Whether `command` validates a new configuration or definition before it replaces the present
 #   file. Files are not validated while the node does not have the command.
 # @param announce
-#   When a new service is first answered: `after_run`, at the end of the Puppet run that declares
-#   it, so that its package is installed; `at_once`, as soon as its checks pass.
+#   When a new service first appears in DNS. `after_run` also waits for the end of the Puppet run that declares
+#   the service, so that its package is installed by then. `at_once` waits only for its checks to pass.
 # @param hardened
 #   Whether the unit uses the stricter profile of the package, in which checks cannot use sudo or
 #   setuid programs.
@@ -84,7 +85,8 @@
 # @param config_defaults
 #   Default keys of the configuration, which `config_hash` and the parameters override.
 # @param consul_data
-#   Whether configuration, services, checks and watches of puppet-consul in Hiera apply, too. Those of this class override them.
+#   Whether to also use puppet-consul's Hiera data: configuration, services, checks and watches. The parameters
+#   of this class, except `config_defaults`, override that data.
 # @param config_dir
 #   The directory of `agent.json`, `puppet.d` and `conf.d`. Its parent directory must exist.
 # @param config_name
@@ -93,14 +95,14 @@
 #   The owner of directories and files. Default: root; with `install_method => none` the user that
 #   runs Puppet.
 # @param group
-#   The group of directories and files, with which the agent reads them. Default: discovery; with
+#   The group of directories and files, which gives the agent read access. Default: discovery; with
 #   `install_method => none` the group is not managed.
 # @param config_mode
 #   The mode of the configuration file and of definitions that contain a secret.
 # @param definition_mode
-#   The mode of all other definitions. Default: 0640; with `install_method => none` 0644.
+#   The mode of definitions that contain no secret. Default: 0640, or 0644 with `install_method => none`.
 # @param directory_mode
-#   The mode of the directories. Default: 0750; with `install_method => none` 0755.
+#   The mode of the directories. Default: 0750, or 0755 with `install_method => none`.
 # @param purge_config_dir
 #   Whether files in `puppet.d` that the catalog does not declare are removed. Files in `conf.d` are
 #   never removed.
@@ -111,9 +113,9 @@
 # @param data_dir_mode
 #   The mode of `data_dir` if Puppet creates it.
 # @param manage_service
-#   Whether Puppet manages the agent's service. Default: true; with `install_method => none` false.
+#   Whether Puppet manages the agent's service. Default: true, or false with `install_method => none`.
 # @param service_name
-#   The name of the service.
+#   The name of the agent's system service.
 # @param service_ensure
 #   Whether the service is running.
 # @param service_enable
@@ -144,7 +146,7 @@
 # @param data_dir
 #   The directory of the agent's state. Default: `/var/lib/discovery`.
 # @param node_meta
-#   Metadata of the node: values by name.
+#   Metadata of the node, as a hash of names and values.
 # @param bind_addr
 #   The address for traffic between agents.
 # @param advertise_addr
@@ -152,7 +154,7 @@
 # @param client_addr
 #   The address of the HTTP and DNS listeners. Default: loopback only.
 # @param addresses
-#   The addresses of single listeners; they override `client_addr`.
+#   The addresses of individual listeners; they override `client_addr`.
 # @param ports
 #   The ports by listener; -1 disables a listener.
 # @param domain
@@ -160,10 +162,11 @@
 # @param alt_domain
 #   A second DNS domain that the agent answers.
 # @param recursors
-#   Name servers for all other names, as IP addresses with or without a port.
+#   The name servers to which the agent forwards queries outside its domains, as IP addresses with or without a
+#   port.
 # @param server
-#   Whether the agent is a server, which holds the catalog of services. Default: false, a client
-#   agent, which sends its requests to servers.
+#   Whether the agent is a server, which holds the catalog of services. By default it is a client agent, which
+#   sends its requests to the servers.
 # @param bootstrap
 #   Whether a single server elects itself as the leader.
 # @param bootstrap_expect
@@ -173,37 +176,42 @@
 # @param retry_interval
 #   The time between two attempts to join.
 # @param snapshots
-#   The automatic snapshots of a server: the interval `every` (24h), the number `keep` (7) and the
-#   `directory` (`data_dir` with the suffix `-snapshots`). Puppet creates the directory if the
-#   package does not, unless `manage_data_dir` is false.
+#   The automatic snapshots of a server. `every` is the interval (default: 24h), `keep` is the number to keep
+#   (default: 7), and `directory` is their location (default: `data_dir` with the suffix `-snapshots`). Puppet
+#   creates the directory if the package does not, unless `manage_data_dir` is false or `install_method` is
+#   `none`.
 # @param log_level
 #   The lowest level of messages in the agent's log.
 # @param performance
-#   Timeouts between servers: `raft_multiplier` multiplies those of elections.
+#   Timeouts between servers. `raft_multiplier` scales Raft's heartbeat interval and election timeout.
 # @param server_certnames
 #   The certnames of the servers. Default with `tls => 'puppet'`: the certname of this node and the
 #   host names in `retry_join`.
 # @param tls
 #   With `puppet`, agents authenticate each other with Puppet's certificates, and HTTPS, if `ports`
 #   enables it, requires a client certificate. The package copies the certificates for the agent and
-#   keeps the copies up to date. A hash contains the agent's own TLS keys: `defaults`,
+#   keeps the copies up to date. Alternatively, pass a hash with the agent's TLS settings: `defaults`,
 #   `internal_rpc`, `https`.
 # @param tls_stage
-#   The step in which `tls => 'puppet'` is enabled in a running cluster: `certificates_only` on all
-#   machines, then `outgoing` on all machines, then `required`, the default.
+#   Enables `tls => 'puppet'` step by step in a running cluster. Roll out `certificates_only` to all machines,
+#   then `outgoing`, then `required` (the default).
 # @param tls_negotiate
-#   Whether the agent gets Puppet's certificate and uses TLS with every agent that has one, too. Default:
-#   true if the node has the package, a Puppet certificate and no TLS settings of its own.
+#   Whether the agent gets Puppet's certificate and uses TLS with every other agent that has a certificate.
+#   Default: true if the node's package supports this, and either `tls` is `puppet` or the node has a Puppet
+#   certificate and no TLS settings of its own.
 # @param protect_tls_key
 #   Whether only the agent's process gets Puppet's private key, not the programs of checks and watches.
 # @param crl_url
-#   The URLs at which servers fetch revocation lists; false for nowhere. Default with Puppet's certificates: its CA.
+#   The URLs from which servers download certificate revocation lists; `false` turns the download off. Default:
+#   the Puppet CA, if the agent uses Puppet's certificates.
 # @param access
-#   Trusted users and addresses, and the `mode`: `enforcing` closes a cluster that was upgraded.
+#   The trusted users and addresses, and the `mode` of access control. A cluster upgraded from a version without
+#   access control allows unauthorized requests until you set `mode` to `enforcing`.
 # @param acl
 #   Access control by tokens, as in Consul. Logs and diffs do not show a configuration with tokens.
 # @param audit_log
-#   The agent's key `audit`: `enabled`, `path`, `rotate_bytes` and `rotate_max_files`.
+#   The settings of the audit log (the agent's key `audit`): `enabled`, `path`, `rotate_bytes` and
+#   `rotate_max_files`.
 # @param ui
 #   Whether the HTTP API serves the web page; by default it does. To reach the page from other
 #   machines, open its read-only port with `ports => { 'ui' => 8580 }`.
@@ -212,7 +220,7 @@
 # @param server_service
 #   The name of the service that lists the servers.
 # @param settle_new
-#   How long a new service without a check waits for one before it is answered.
+#   How long a new service without a check stays out of DNS, waiting for a check to be defined.
 # @param settle_removed
 #   How long a definition may be missing, for instance while it moves between files, before its
 #   service is deregistered.
@@ -223,7 +231,7 @@
 #   The directory with the state of Puppet's runs, for `announce` and for checks of the type
 #   `puppet`.
 # @param enable_script_checks
-#   Whether clients may also register over HTTP checks that run programs.
+#   Whether checks that run programs may also be registered over HTTP.
 # @param enable_local_script_checks
 #   Accepted for compatibility with existing code, without effect: checks in local files may always
 #   run programs.

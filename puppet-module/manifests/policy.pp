@@ -32,20 +32,21 @@
 # @param write_keys
 #   Prefixes of the keys that may be read and written.
 # @param sessions
-#   Whether sessions, which locks need, may be created and destroyed: `true`, those of any node;
-#   `own`, those of the node whose name is the certname.
+#   Whether sessions, which locks need, may be created and destroyed. `true` allows this for any node, and `own`
+#   only for the node whose name is the certname.
 # @param read_events
 #   Prefixes of the names of events that may be listed and watched.
 # @param write_events
-#   Prefixes of the names of events that may also be fired.
+#   Prefixes of the names of events that may be fired, listed and watched.
 # @param write_nodes
 #   Prefixes of the names of other nodes that may be registered, changed and removed.
 # @param operator
 #   The access to Raft peers and autopilot; `write` also allows `force-leave`.
 # @param reserve_services
-#   Names of services that only these certificates and the servers may register; `*` matches any text.
+#   Names of services that only the servers and the machines matched by this policy may register; `*` matches
+#   any text.
 # @param own_address
-#   Whether an instance of these services must have the address from which its machine connects to the servers.
+#   Whether an instance of a service in `reserve_services` must have the address from which its machine connects to the servers.
 # @param rules
 #   Further rules in the language of Consul's ACLs: HCL or JSON text, or a hash.
 #

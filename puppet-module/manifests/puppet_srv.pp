@@ -30,8 +30,8 @@
 # @param configure_agent
 #   Whether the class changes `puppet.conf`.
 # @param ca_server
-#   The certificate authority. It is written to `puppet.conf`, because Puppet would otherwise send requests
-#   for certificates to any of the servers. Default: the one that the machine uses now.
+#   The host name of the Puppet CA. It is written to `puppet.conf`, because Puppet would otherwise send
+#   certificate requests to any of the Puppet servers. Default: the CA that the machine uses now.
 #
 class discovery::puppet_srv (
   Enum['present', 'absent']    $ensure          = 'present',

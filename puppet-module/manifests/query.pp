@@ -1,7 +1,7 @@
 # @summary Declares a prepared query: a name in DNS and HTTP for a selection of instances, with failover.
 #
 # Declare it on the servers of each datacenter that should answer it; client agents do not read queries.
-# A new or changed query is in effect as soon as Puppet has run on one server. It ends when no server
+# A new or changed query is in effect as soon as Puppet has run on one server. It is removed when no server
 # declares it any more. Write `${...}` of a template in single quotation marks.
 #
 # @example db.query.discovery: the primary, here or else in the nearest datacenter that has one
@@ -15,11 +15,11 @@
 # @param ensure
 #   Whether the query exists.
 # @param query_name
-#   The name of the query. A template answers all names that begin with it; it may be empty then.
+#   The name of the query. For a template, this is the prefix of the names that it answers, and may be empty.
 # @param service
 #   The service whose instances are selected.
 # @param tags
-#   The tags that an instance must have; with a leading `!`, that it must not have.
+#   The tags that an instance must have. `!TAG` excludes the instances with that tag.
 # @param only_passing
 #   Whether instances with the status warning are left out, too.
 # @param ignore_check_ids
@@ -29,25 +29,26 @@
 # @param service_meta
 #   The metadata that an instance must have.
 # @param near
-#   Sorts the instances by their distance from this node; `_agent` is the node that is asked, `_ip` that
-#   of the client.
+#   Sorts the instances by their distance from the named node. `_agent` stands for the node that receives the
+#   request, and `_ip` for the client's node.
 # @param nearest_n
 #   How many of the nearest other datacenters are tried if this one has no instance.
 # @param datacenters
-#   The datacenters that are tried after those.
+#   The datacenters to try after those selected by `nearest_n`.
 # @param merge
-#   Whether one answer has the instances of this datacenter and of those others, with SRV priorities in
-#   this order. Without `nearest_n` and `datacenters`: of all datacenters.
+#   Whether one answer combines the local instances with those of the datacenters selected by `nearest_n` and
+#   `datacenters`, with SRV priorities in that order. If neither parameter is set, all datacenters are combined.
 # @param ttl
 #   How long resolvers may cache the answer. Default: that of the service.
 # @param template
 #   Whether the query is a template.
 # @param regexp
-#   The regular expression of a template; its groups in the requested name are `${match(1)}` and so on.
+#   For a template, a regular expression that is matched against the requested name. Its groups are available as
+#   `${match(1)}` and so on.
 # @param remove_empty_tags
 #   Whether a template leaves out the tags that are empty for the requested name.
 # @param token
-#   The ACL token whose permissions select the instances, instead of those of the client.
+#   The ACL token with which the query reads the instances, instead of the client's own token.
 #
 define discovery::query (
   Enum['present', 'absent']                 $ensure            = 'present',

@@ -1,7 +1,7 @@
 # @summary Connects this datacenter to another one.
 #
 # Declare it on all servers, in both datacenters. It takes effect without a restart, and removing it
-# disconnects the two. A resource for the own datacenter is ignored, so all can share one list.
+# disconnects the two. A resource for the local datacenter is ignored, so all datacenters can share one list.
 #
 # @example Both datacenters have the same Puppet CA
 #   class { 'discovery': server => true, bootstrap_expect => 1, datacenter => 'rome' }
@@ -10,22 +10,22 @@
 #   }
 #
 # @param ensure
-#   Whether the servers connect to it.
+#   Whether the local servers connect to the remote datacenter.
 # @param servers
-#   Its servers, as `HOST` or `HOST:PORT`. The default port is 8300.
+#   The remote servers, as `HOST` or `HOST:PORT`. The default port is 8300.
 # @param ca
-#   The certificates of its authority in PEM, if that is not the authority of this datacenter. It is
-#   trusted only for the servers of that datacenter.
+#   The CA certificates of the remote datacenter as PEM text, if it has a different CA. That CA is trusted only
+#   for the remote servers.
 # @param crl_file
-#   A file with the revocation lists of that authority.
+#   A file with the revocation lists of the remote datacenter's CA.
 # @param server_certnames
-#   The certnames of its servers. Default: the hosts in `servers`.
+#   The certnames of the remote servers. Default: the hosts in `servers`.
 # @param dial
-#   `false` if only its servers can open connections.
+#   Set it to `false` if connections can be opened only from the remote side.
 # @param read_only
-#   Whether its clients may only read here.
+#   Whether clients in the remote datacenter have only read access to this one.
 # @param tls
-#   `false` if its servers have no certificates.
+#   Set it to `false` if the remote servers have no certificates.
 #
 define discovery::remote_datacenter (
   Enum['present', 'absent']          $ensure           = 'present',

@@ -61,24 +61,26 @@
 # @param max_unavailable
 #   How many instances rolling restarts may leave unavailable: a number or a percentage. The agent's default is 1.
 # @param manages
-#   The `service` resources, other resources and classes behind this instance. They change only in this machine's turn, and
-#   so do the modules of the services, whatever notifies them, the class with this declaration, and the instance's
-#   definition and checks. The tag `discovery_unguarded` exempts a resource.
+#   The `service` resources, other resources and classes that provide this instance. Puppet changes them only in
+#   this machine's turn of a rolling change. The same applies to the modules that declare those `service`
+#   resources, to the class that contains this declaration, to whatever notifies any of these, and to the
+#   instance's definition and checks. The tag `discovery_unguarded` exempts a resource.
 # @param rolling
-#   The times of such a turn, whether it goes on without a leader, and whether it guards the whole run.
+#   Options for the turn in which Puppet changes this instance: its time limits, whether it proceeds without a
+#   leader, and whether it guards the whole run. See `Discovery::Rolling`.
 # @param contact
-#   Up to eight mail addresses and channels that are notified of its failures, beside the contacts in
-#   the parameter `notifications` of the servers.
+#   Up to eight mail addresses and channels that are notified when the service fails, in addition to the
+#   contacts in the servers' parameter `notifications`.
 # @param checks
 #   The checks of this service.
 # @param announce
-#   When a new service is first answered: `after_run` or `at_once`. Default: `announce` of the class
+#   When a new service first appears in DNS: `after_run` or `at_once`. Default: `announce` of the class
 #   `discovery`.
 # @param service_config_hash
 #   Keys of the definition; they override the parameters.
 # @param token
-#   Accepted for compatibility with existing code, with a warning, and not written: definitions in
-#   files need no token.
+#   Ignored with a warning, because definitions in files need no token. Accepted for compatibility with existing
+#   code.
 #
 define discovery::service (
   Enum['present', 'absent']                                                        $ensure              = 'present',

@@ -1,6 +1,6 @@
-# @summary Declares a file that follows the catalog, such as the pool of a load balancer.
+# @summary Declares a file that is kept up to date from the catalog of services, such as the pool of a load balancer.
 #
-# A new or changed template gets its content within the run, or no instances if the catalog gives none yet. From then on,
+# A new or changed template is rendered during the Puppet run, without instances if the catalog has none yet. From then on,
 # the agent's helper writes the file.
 #
 # @example An upstream of nginx
@@ -22,19 +22,20 @@
 # @param path
 #   The file. Its directory must exist, and the path must have no symbolic link.
 # @param format
-#   A format that needs no template.
+#   A built-in format, instead of your own template in `content`.
 # @param content
 #   A Mustache template, instead of `format`.
 # @param service
-#   The service whose instances the file has; a content knows them as `instances`.
+#   The service whose instances the file lists. In `content`, they are available as `instances`.
 # @param query
 #   A prepared query, instead of `service`.
 # @param failover
-#   Whether the prepared query also selects in other datacenters. Default: false.
+#   Whether the prepared query may fail over to other datacenters. Default: false.
 # @param services
-#   Every service that has the `tags`, instead of `service`. A content knows them as `services`.
+#   Whether to list every service that has the `tags`, instead of one `service`. In `content`, the list is
+#   available as `services`.
 # @param tags
-#   The tags that an instance must have; with a leading `!`, that it must not have.
+#   The tags that an instance must have. `!TAG` excludes the instances with that tag.
 # @param filter
 #   A filter as for `/v1/health/service`.
 # @param datacenter
@@ -42,33 +43,37 @@
 # @param healthy
 #   Whether only healthy instances count. Default: true, except for `nftables_set`, `hosts` and `prometheus`.
 # @param min_instances
-#   With fewer instances, the file stays as it is. Default: 1.
+#   The minimum number of instances; below it, the file keeps its last content. Default: 1.
 # @param data
-#   Further sources for a content, by name: `service`, `services`, `query`, `nodes`, `key` or `prefix`, with their keys.
+#   Further data for `content`, as a hash of variable names and their sources. Each source is a hash with one of
+#   `service`, `services`, `query`, `nodes`, `key` and `prefix`, plus its options.
 # @param escape
-#   How a content writes values. Default: `word`.
+#   How values are escaped when they are inserted into `content`. Default: `word`.
 # @param pool_name
-#   The name of the backend, upstream, database or set. Default: that of the service, with `_` for other signs.
-#   With `services`, the beginning of each name; default: `svc-`.
+#   The name of the backend, upstream, database or set. Default: the service name, with special characters
+#   replaced by `_`. With `services`, it is the prefix of each pool's name (default: `svc-`), except for
+#   `nftables_set`, which requires it as the name of the set.
 # @param table
-#   For `nftables_set`, family and name of the table, such as `inet filter`. The file then replaces the sets by itself.
+#   For `nftables_set`, the family and name of the table, such as `inet filter`. If it is set, `nft -f FILE`
+#   replaces the elements of the sets.
 # @param options
-#   Text for the end of each server's line, or of pgbouncer's database.
+#   Text to append to each server line, or to pgbouncer's database entry.
 # @param directives
-#   Lines for the beginning of the backend, upstream or file of hosts.
+#   The first lines of the backend, upstream or hosts file.
 # @param initial_content
-#   The file until the first answer. Default: the format without instances, or nothing.
+#   The content of the file until it is first rendered. Default: the `format` without instances, or an empty
+#   file if `content` is set.
 # @param owner
 #   The owner of the file.
 # @param group
-#   Its group.
+#   The group of the file.
 # @param mode
-#   Its mode.
+#   The mode of the file.
 # @param validate_cmd
-#   Must accept a content before it replaces the file. The argument `%` is the new file; without one, the command
-#   sees the new content at `path`.
+#   A command that must accept the new content before it replaces the file. The argument `%` stands for the new
+#   file. Without that argument, the command sees the new content at `path`.
 # @param reload
-#   Runs after the file has changed.
+#   A command that runs after the file has changed.
 # @param interval
 #   The shortest time between two reloads. Default: 3s.
 #

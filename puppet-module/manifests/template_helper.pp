@@ -1,4 +1,4 @@
-# @summary Tells the helper for templates where the configuration is, if that is not the usual place.
+# @summary Tells the template helper where to find a configuration that is not at the default path.
 #
 # @api private
 class discovery::template_helper {

@@ -26,28 +26,28 @@
 #   What is watched: one key, all keys with a prefix, the names of services, the nodes, the
 #   instances of a service, checks, or events.
 # @param key
-#   For `key`: the key.
+#   For the type `key`: the key to watch.
 # @param keyprefix
-#   For `keyprefix`: the prefix of the keys.
+#   For the type `keyprefix`: the prefix of the keys.
 # @param service
-#   For `service`: the name of the service. For `checks`: only the checks of this service.
+#   For the type `service`: the name of the service. For the type `checks`: only the checks of this service.
 # @param service_tag
-#   For `service`: only instances with this tag, or with all of these tags.
+#   For the type `service`: only instances with this tag, or with all of these tags.
 # @param passingonly
-#   For `service`: only instances whose checks all pass.
+#   For the type `service`: only instances whose checks all pass.
 # @param state
-#   For `checks`: only checks with this status.
+#   For the type `checks`: only checks with this status.
 # @param event_name
-#   For `event`: only events with this name.
+#   For the type `event`: only events with this name.
 # @param datacenter
 #   The datacenter to watch. Default: that of the agent.
 # @param stale
 #   Whether any server may answer, possibly with data that is slightly out of date.
 # @param scope
-#   Which agents run the handler: `agent`, every agent with the watch; `cluster`, one of them for
-#   each change. The agent defaults to `agent`.
+#   With `agent` (the default), every agent that has this watch runs the handler. With `cluster`, only one of
+#   them runs it for each change.
 # @param args
-#   A program and its arguments, run as the agent's user. Single arguments, or the whole list, may
+#   A program and its arguments, run as the agent's user. Individual arguments, or the whole list, may
 #   be Sensitive.
 # @param handler
 #   A command line for `/bin/sh`, run as the agent's user.
@@ -56,8 +56,8 @@
 # @param method
 #   The request method. The agent defaults to POST.
 # @param header
-#   The request headers: one value or several by name. Single values, or the whole hash, may be
-#   Sensitive.
+#   The request headers: a hash of header names, each with a value or a list of values. Individual values, or
+#   the whole hash, may be Sensitive.
 # @param tls_skip_verify
 #   Whether any certificate is accepted.
 # @param timeout

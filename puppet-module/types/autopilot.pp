@@ -1,4 +1,4 @@
-# @summary The initial settings for the supervision of servers by the leader, used until the cluster has stored its own.
+# @summary The initial settings of autopilot, with which the leader supervises the servers. They apply until the cluster has stored its own.
 type Discovery::Autopilot = Struct[
   {
     Optional['cleanup_dead_servers']      => Boolean,

@@ -1,2 +1,2 @@
-# @summary Where revocation lists are downloaded: a URL, a list of them to try in order, or false for nowhere.
+# @summary The source of revocation lists: a URL, a list of URLs to try in order, or false for no download.
 type Discovery::Crl_url = Variant[Boolean[false], Discovery::Http_url, Array[Discovery::Http_url, 1, 16]]

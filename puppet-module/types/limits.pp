@@ -1,4 +1,4 @@
-# @summary The number of connections of one client, and the time that it has to identify itself.
+# @summary Limits for one client: how many connections it may open, and how soon it must identify itself.
 type Discovery::Limits = Struct[
   {
     Optional['http_max_conns_per_client'] => Variant[Discovery::Whole_number, Integer[-1, -1], Enum['-1']],

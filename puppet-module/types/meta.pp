@@ -1,4 +1,4 @@
-# @summary Metadata: values by name. Every value is written as a string, and undef values are left out.
+# @summary Metadata, as a hash of names and values. Every value is written as a string, and undef values are left out.
 type Discovery::Meta = Hash[
   Pattern[/\A(?!consul-)[A-Za-z0-9_-]{1,128}\z/],
   Optional[Variant[String[0, 512], Numeric, Boolean]],

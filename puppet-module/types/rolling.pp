@@ -1,9 +1,12 @@
 # @summary The options of the turns in which Puppet changes an instance.
 #
-# `wait` for a slot (default 5m), `grace` between drain and change (10s), `timeout` for the checks to pass (5m),
-# `min_healthy` for which they must go on passing (60s for the first machine of a rollout, 10s for the others).
-# With `without_leader`, changes also happen if the agent is down or the cluster has no leader. With `whole_run`, all
-# resources of the catalog are guarded. `http_addr` is the agent's address, if its configuration does not show it.
+# * `wait`: how long to wait for a slot; default 5m
+# * `grace`: the pause between the drain and the change; default 10s
+# * `timeout`: how long to wait for the checks to pass; default 5m
+# * `min_healthy`: how long the instance must then stay healthy; default 60s for the first machine of a rollout, 10s for the others
+# * `without_leader`: whether changes also happen if the agent is down or the cluster has no leader
+# * `whole_run`: whether all resources of the catalog are guarded
+# * `http_addr`: the agent's address, if Puppet cannot derive it from the agent's configuration
 type Discovery::Rolling = Struct[
   {
     Optional['wait']           => Pattern[/\A(?:[0-9]{1,5}(?:ms|s|m|h))+\z/],

@@ -21,7 +21,7 @@ require 'yaml'
 # restarts or has no leader. `timeout` limits the total waiting time of one catalog for the agent, whatever
 # the number of levels, documents and keys. After that, `on_error` applies: `fail` fails every lookup that
 # needs the answer, `stale` uses the answer that was stored for an earlier catalog, and `default` treats
-# the document or service as missing. `stale` and `default` log one warning. The same applies to a document
+# the document or service as missing. `stale` and `default` log one warning. `on_error` also applies to a document
 # or service if the agent denies access to it or to a part of it.
 #
 # All options are optional:
@@ -30,16 +30,16 @@ require 'yaml'
 #   its options: `passing` (only instances whose checks all pass; default `true`), `tag`, `datacenter`, and
 #   `min` (the catalog fails with fewer endpoints, or if their number is unknown)
 # * `timeout`: seconds, more than 0 and at most 30; default 30
-# * `on_error`: `fail`, the default, `stale` or `default`
+# * `on_error`: one of `fail`, `stale` and `default`; if it is not set, `fail` applies
 # * `address` and `port` of the agent, an IP address and a number; default `127.0.0.1` and `8500`
-# * `token`, or `token_file`, the path of a file with it: the ACL token, if the agent has `acl.enabled`;
-#   with `local`, the permissions of the local user apply instead
+# * `token` or `token_file`: the ACL token or the path of a file that contains it, if the agent has `acl.enabled`;
+#   with the token `local`, the permissions of the local user apply instead
 # * `tls`: `true` for HTTPS, by default on port 8501; `puppet` for HTTPS with the authority, revocation
 #   lists, certificate and key of Puppet
-# * `ca_file`, `crl_file`, `cert_file`, `key_file`: PEM files for `tls`; without `ca_file`, `true` trusts
+# * `ca_file`, `crl_file`, `cert_file`, `key_file`: PEM files for `tls`; without `ca_file`, `tls: true` trusts
 #   the authorities of the system
 # * `tls_server_name`: the name in the agent's certificate; default `address`, or with `puppet` the certname
-# * `nested`: whether the folders in a `kv:FOLDER/` are hashes; default `false`
+# * `nested`: whether the subfolders of a `kv:FOLDER/` become nested hashes; default `false`
 #
 # @example hiera.yaml
 #   version: 5

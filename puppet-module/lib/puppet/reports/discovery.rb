@@ -14,7 +14,7 @@ Puppet::Reports.register_report(:discovery) do
 
     It sends the request to the agent on the same host, or to the one in DISCOVERY_HTTP_ADDR. If the agent
     does not answer or refuses, Puppet prints a warning and cleans the node. The request has the token in
-    DISCOVERY_HTTP_TOKEN; without one, the agent judges the local user.
+    DISCOVERY_HTTP_TOKEN; without one, the permissions of the local user apply.
   TEXT
 
   def process; end

@@ -5,8 +5,8 @@ require_relative '../../puppet_x/discovery/http'
 
 Puppet::Reports.register_report(:discovery_expected) do
   desc <<-TEXT
-    Tells service discovery which services Puppet has declared on a node, so that its contacts are
-    notified of one that never registers. To enable it, add it to the reports in `puppet.conf` of the
+    Tells service discovery which services Puppet has declared on a node, so that contacts are
+    notified if a service never registers. To enable this processor, add it to the reports in `puppet.conf` of the
     Puppet server, for instance `reports = store,discovery,discovery_expected`.
 
     It writes the ids to the key `discovery/expected/CERTNAME`, through the same agent as the report

@@ -38,7 +38,7 @@ Puppet::Type.newtype(:discovery_key_value) do
   end
 
   newparam(:name, namevar: true) do
-    desc 'The key, or with `purge` the folder, which ends with a slash. Default: the title.'
+    desc 'The key. With `purge`, it is a folder and must end with a slash. Default: the title.'
     validate do |key|
       check.call(key, 'a UTF-8 string', key.is_a?(String) && key.dup.force_encoding(Encoding::UTF_8).valid_encoding?)
       text = key.dup.force_encoding(Encoding::UTF_8)
@@ -56,7 +56,7 @@ Puppet::Type.newtype(:discovery_key_value) do
   newproperty(:value) do
     desc <<-TEXT
       A string, `Binary`, number or boolean, of at most 512 KiB; may be `Sensitive` or `Deferred`. Without it, a new key
-      is empty and an existing one keeps its value. Logs and reports show only the digest of a value that is not one short line.
+      is empty and an existing one keeps its value. Unless the value is one short line, logs and reports show only its digest.
     TEXT
 
     attr_reader :bytes
@@ -158,7 +158,7 @@ Puppet::Type.newtype(:discovery_key_value) do
   end
 
   newparam(:timeout) do
-    desc 'The seconds for which a request is repeated while the agent starts or has no leader. A run waits once for an outage.'
+    desc 'How many seconds to retry a request while the agent starts or has no leader. A run waits only once for the same outage.'
     defaultto 60
     validate { |value| check.call(value, 'seconds, more than 0 and at most 600', value.is_a?(Numeric) && value.positive? && value <= 600) }
   end
@@ -186,7 +186,7 @@ Puppet::Type.newtype(:discovery_key_value) do
   end
 
   newparam(:ca_file) do
-    desc "The authorities of the agent's certificate, as a PEM file. Default: those of the system, or Puppet's."
+    desc "A PEM file with the CAs that verify the agent's certificate. Default: the system's CAs, or Puppet's CA with `tls => 'puppet'`."
     validate { |value| check_path.call(value) }
   end
 

@@ -5,7 +5,7 @@ require 'json'
 
 Puppet::Type.newtype(:discovery_template_successors) do
   @doc = <<-TEXT
-    @summary Keeps the helper for templates away from a file that a `file` resource takes over. The class `discovery` declares it.
+    @summary Stops the template helper from changing a file that a `file` resource takes over. The class `discovery` declares it.
 
     The helper cannot tell this from the file, whose content may be the same. So a marker beside the directory of the
     declarations tells it. The helper removes the marker together with its template.

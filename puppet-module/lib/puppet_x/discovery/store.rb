@@ -62,7 +62,7 @@ module PuppetX
 
         if anonymous?
           raise @agent.error("may hide keys from a client without a token, so nothing is purged in #{folder}: " \
-                             'set token or token_file')
+                             "set 'token' or 'token_file'")
         end
         source = git_source(folder)
         raise Puppet::Error, "#{folder} belongs to the Git source #{source}, so nothing is purged: delete files in Git instead" if source

@@ -24,19 +24,19 @@ require_relative '../../../puppet_x/discovery/http'
 #
 # * `passing`: whether only instances whose checks all pass are returned; default `true`
 # * `tag`: only instances with this tag
-# * `datacenter`, or `dc`: the datacenter of the service; default that of the agent. Without a token, the
-#   agent then answers from memory, also while that datacenter is unreachable
+# * `datacenter`, or `dc`: the datacenter of the service; default that of the agent. If you set this option and use no
+#   token, the agent answers from its cache, even while that datacenter is unreachable
 # * `min`: the catalog fails if the agent reports fewer endpoints
 # * `default`: the value if the agent does not answer, for instance in the run that installs it
-# * `on_error`: `'default'` or `'fail'`; without the option `default`, `'default'` returns `[]`, or
-#   fails if `min` is set
+# * `on_error`: `'fail'` fails the catalog, and `'default'` returns the option `default`. If that option is missing,
+#   `'default'` returns `[]`, or fails if `min` is set
 # * `timeout`: seconds, more than 0 and at most 30; default 30
 # * `address` and `port` of the agent, an IP address and a number; default `127.0.0.1` and `8500`
-# * `token`, or `token_file`, the path of a file with it: the ACL token, if the agent has `acl.enabled`;
-#   with `local`, the permissions of the local user apply instead
+# * `token` or `token_file`: the ACL token or the path of a file that contains it, if the agent has `acl.enabled`;
+#   with the token `local`, the permissions of the local user apply instead
 # * `tls`: `true` for HTTPS, by default on port 8501; `'puppet'` for HTTPS with the authority, revocation
 #   lists, certificate and key of Puppet
-# * `ca_file`, `crl_file`, `cert_file`, `key_file`: PEM files for `tls`; without `ca_file`, `true` trusts
+# * `ca_file`, `crl_file`, `cert_file`, `key_file`: PEM files for `tls`; without `ca_file`, `tls => true` trusts
 #   the authorities of the system
 # * `tls_server_name`: the name in the agent's certificate; default `address`, or with `'puppet'` the certname
 #
