@@ -83,7 +83,7 @@
 # @param expect_body
 #   Text that the first 64 KiB of the response body must contain.
 # @param tls_skip_verify
-#   Whether any certificate is accepted.
+#   Whether to accept the server's certificate without verifying it.
 # @param tls_server_name
 #   The name that is sent to the server (SNI) and that the certificate must contain.
 # @param tls_expiry_warning

@@ -56,8 +56,8 @@
 # @param enable_tag_override
 #   Whether clients may change the tags through the catalog of services.
 # @param protect_threshold
-#   If fewer than this percentage of the instances are healthy, all instances are answered, and the
-#   unhealthy ones are marked.
+#   If fewer than this percentage of the instances are healthy, the unhealthy ones are answered too,
+#   and are marked. The highest value among the instances applies.
 # @param max_unavailable
 #   How many instances rolling restarts may leave unavailable: a number or a percentage. The agent's default is 1.
 # @param manages

@@ -59,7 +59,7 @@
 #   The request headers: a hash of header names, each with a value or a list of values. Individual values, or
 #   the whole hash, may be Sensitive.
 # @param tls_skip_verify
-#   Whether any certificate is accepted.
+#   Whether to accept the server's certificate without verifying it.
 # @param timeout
 #   The maximum duration of the handler, at most an hour. The agent defaults to 30 seconds for a
 #   program and to 10 seconds for a request.

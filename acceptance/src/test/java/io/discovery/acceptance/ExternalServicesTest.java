@@ -161,8 +161,8 @@ class ExternalServicesTest extends Scenario {
     assertTrue(
         list.err()
             .contains(
-                "plugin.example.lan/plugin is not checked: no machine can run the checks: none of"
-                    + " dmz"),
+                "plugin.example.lan/plugin is not checked: no machine can run the checks: the"
+                    + " leader has no answer from any candidate (dmz)"),
         list::output);
 
     client.drop("plugin.json", declaration("plugin", program));

@@ -221,7 +221,7 @@ class DoctorTest extends Scenario {
     expect(
         network,
         CLIENT,
-        problem + "the certificate of m3 in the chain of " + certificate + " has expired");
+        problem + "the certificate of m3 in the chain of " + certificate + " expired on");
     Files.writeString(certificate, Files.readString(Path.of(authority.file("m1.pem"))));
     expect(network, CLIENT, problem + "key_file " + authority.file("m3.key") + " does not belong");
     Files.writeString(certificate, valid);

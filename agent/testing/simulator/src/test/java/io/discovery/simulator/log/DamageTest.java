@@ -217,7 +217,7 @@ class DamageTest {
     for (String name : Logs.snapshots(disk)) {
       disk.put(name, Arrays.copyOf(disk.bytes(name), 100));
     }
-    assertMessage(refused(disk), newest, "cut", "backup");
+    assertMessage(refused(disk), newest, "truncated", "backup");
   }
 
   @Test
