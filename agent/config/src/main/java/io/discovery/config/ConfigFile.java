@@ -27,6 +27,12 @@ public record ConfigFile(Path path, boolean named, boolean trusted, byte[] conte
   static @Nullable ConfigFile read(Path path, boolean named) throws ConfigException {
     try {
       if (Files.size(path) > JsonDocument.MAX_BYTES) {
+        if (named) {
+          // The agent must not start without the settings of this file, such as its ACLs.
+          throw new ConfigException(
+              "configuration %s is larger than %d bytes; split it into several files"
+                  .formatted(path, JsonDocument.MAX_BYTES));
+        }
         return null;
       }
       byte[] content = Files.readAllBytes(path);

@@ -15,6 +15,7 @@ import io.discovery.config.keys.ServerKeys;
 import io.discovery.config.keys.TlsKeys;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigSchema;
+import io.discovery.document.JsonDocument;
 import io.discovery.gossip.swim.Timing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +64,13 @@ class ConfigReaderTest {
 
   private String refusal(String keys) {
     return String.valueOf(assertThrows(ConfigException.class, () -> read(keys)).getMessage());
+  }
+
+  @Test
+  void aNamedFileThatIsTooLargeIsRefusedInsteadOfSkipped() {
+    options.dev = true;
+    String refusal = refusal(" ".repeat(JsonDocument.MAX_BYTES));
+    assertTrue(refusal.contains("agent.json is larger than 1048576 bytes"), refusal);
   }
 
   @Test
