@@ -182,10 +182,14 @@ final class RequestForwarding {
       forwarded.body().drop();
       return;
     }
-    if (bytesInFlight + forwarded.body().content().length > HttpLimits.ANSWERS_IN_FLIGHT) {
+    int size = forwarded.body().content().length;
+    if (size > HttpLimits.UNCOUNTED_ANSWER && bytesInFlight + size > HttpLimits.ANSWERS_IN_FLIGHT) {
       forwarded.body().drop();
-      throw new HttpProblem(
-          429, "read refused: too many large answers are being sent; retry later");
+      String why = "too many large answers are being sent";
+      // A client would repeat a transaction after 429, although the server may have applied it.
+      throw exchange.request().method().equals("GET")
+          ? new HttpProblem(429, "read refused: " + why + "; retry later")
+          : new HttpProblem(500, "a server has run the request, but its answer is lost: " + why);
     }
     response.setStatusCode(forwarded.status());
     forwarded.headers().forEach(each -> response.putHeader(each.name(), each.value()));
