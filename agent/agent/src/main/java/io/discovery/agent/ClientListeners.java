@@ -113,8 +113,8 @@ final class ClientListeners {
       LOG.log(
           System.Logger.Level.WARNING,
           ("unix_sockets: user and group not set socket=%s why=%s; \"group\" must be a"
-              + " group that the agent's user belongs to, and \"user\" must be unset or the"
-              + " agent's user")
+                  + " group that the agent's user belongs to, and \"user\" must be unset or the"
+                  + " agent's user")
               .formatted(socket, FileFailure.why(e)));
     }
     Files.setAttribute(socket, "unix:mode", wanted.mode());
@@ -315,7 +315,8 @@ final class ClientListeners {
   static IOException withPortHolder(Exception failure, int port) {
     String message = String.valueOf(failure.getMessage());
     for (Throwable at = failure; at != null; at = at.getCause()) {
-      if (at instanceof BindException) {
+      // A privileged port and an address of another host cause this exception, too.
+      if (at instanceof BindException && String.valueOf(at.getMessage()).contains("in use")) {
         return new IOException(
             "port " + port + " is used by " + PortHolder.of(port) + ". " + message, at);
       }
