@@ -199,15 +199,25 @@ class VerbsTest extends FakeAgent {
     assertEquals(0, run("watch", "-type=key", "-key=app"));
     assertEquals("{\n    \"Key\": \"app\"\n}\n", out.toString());
     assertEquals(2, run("watch", "-type=key"));
-    assertTrue(err.toString().startsWith("a watch of type \"key\" needs the parameter \"key\""), err.toString());
+    assertTrue(
+        err.toString().startsWith("a watch of type \"key\" needs the parameter \"key\""),
+        err.toString());
   }
 
   @Test
   void aWatchAcceptsEachSpellingOfTrue() {
     answers.put("GET /v1/health/service/web?passing=1&pretty=", new Recorded(200, "[]"));
     for (String value : List.of("true", "True", "1", "t")) {
-      assertEquals(0, run("watch", "-type=service", "-service=web", "-passingonly=" + value), err::toString);
+      assertEquals(
+          0, run("watch", "-type=service", "-service=web", "-passingonly=" + value), err::toString);
     }
+  }
+
+  @Test
+  void aWatchRunsItsCommandWithoutAShellForEachSpellingOfFalse() {
+    answers.put("GET /v1/catalog/nodes?index=0&wait=10m", new Recorded(200, "[]"));
+    assertEquals(1, run("watch", "-type=nodes", "-shell=0", "sh", "-c", "exit 3; exit 4"));
+    assertEquals("Error executing handler: exit status 3\n", err.toString());
   }
 
   @Test

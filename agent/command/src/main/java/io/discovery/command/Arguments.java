@@ -15,6 +15,16 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class Arguments {
   private Arguments() {}
 
+  /** Whether this is one of Consul's spellings of true. */
+  public static boolean meansTrue(String value) {
+    return value.matches("(?i)1|t|true");
+  }
+
+  /** Whether this is one of Consul's spellings of false. */
+  public static boolean meansFalse(String value) {
+    return value.matches("(?i)0|f|false");
+  }
+
   /**
    * Rewrites options with two dashes, which Consul accepts as well, to one dash, with which they
    * are declared here, and {@code -flag false} to {@code -flag=false}. Arguments after the options

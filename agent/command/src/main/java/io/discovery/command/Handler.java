@@ -14,7 +14,7 @@ public final class Handler {
   /** Returns a process that uses the standard streams of this one. */
   public ProcessBuilder of(List<String> command) {
     List<String> words =
-        shell.equals("false") ? command : List.of("/bin/sh", "-c", String.join(" ", command));
+        Arguments.meansFalse(shell) ? command : List.of("/bin/sh", "-c", String.join(" ", command));
     return new ProcessBuilder(words).inheritIO();
   }
 }

@@ -1,6 +1,5 @@
 package io.discovery.command;
 
-import java.util.List;
 import io.discovery.os.FileFailure;
 import io.discovery.tls.HttpsConnections;
 import io.discovery.tls.TlsFiles;
@@ -9,6 +8,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -54,8 +54,7 @@ public final class HttpOptions {
 
   @Option(
       names = "-stale",
-      description =
-          "Lets any server answer without asking the leader; the data may be outdated.")
+      description = "Lets any server answer without asking the leader; the data may be outdated.")
   private boolean stale;
 
   @Option(
@@ -98,20 +97,25 @@ public final class HttpOptions {
   private @Nullable String serverName;
 
   boolean namesAddress() {
-    return !value(address, "HTTP_ADDR").isEmpty() || isTrue(value(null, "HTTP_SSL"));
+    return !value(address, "HTTP_ADDR").isEmpty() || Arguments.meansTrue(value(null, "HTTP_SSL"));
   }
 
   /** Creates a client for the agent that these options name; the default token may be empty. */
   ApiClient client(String defaultToken) {
     String target = first(value(address, "HTTP_ADDR"), DEFAULT_ADDRESS);
     // As in Consul, either setting turns on TLS.
-    boolean secure = AgentUrl.isSecure(target) || isTrue(value(null, "HTTP_SSL"));
+    boolean secure = AgentUrl.isSecure(target) || Arguments.meansTrue(value(null, "HTTP_SSL"));
     return new ApiClient(
-        target, first(token(System.getenv()), defaultToken), first(datacenter, ""), stale, secure ? tls() : null);
+        target,
+        first(token(System.getenv()), defaultToken),
+        first(datacenter, ""),
+        stale,
+        secure ? tls() : null);
   }
 
   /**
-   * Options come before the environment. During a move, the CONSUL_ variables hold Consul's token, so they count only if no DISCOVERY_ variable names one.
+   * Options come before the environment. During a move, the CONSUL_ variables hold Consul's token,
+   * so they count only if no DISCOVERY_ variable names one.
    */
   String token(Map<String, String> environment) {
     String secret = first(token, "").isEmpty() ? token(tokenFile, "") : first(token, "");
@@ -169,10 +173,6 @@ public final class HttpOptions {
     } catch (IOException e) {
       throw new ApiException(String.valueOf(e.getMessage()));
     }
-  }
-
-  private static boolean isTrue(String text) {
-    return text.equalsIgnoreCase("true") || text.equals("1");
   }
 
   /** Returns the option if it is given, else the DISCOVERY_ variable, else the CONSUL_ variable. */

@@ -16,7 +16,13 @@ import picocli.CommandLine;
 
 class TokenOptionsTest {
   static final List<String> SOURCES =
-      List.of("-token", "-token-file", "DISCOVERY_HTTP_TOKEN_FILE", "DISCOVERY_HTTP_TOKEN", "CONSUL_HTTP_TOKEN_FILE", "CONSUL_HTTP_TOKEN");
+      List.of(
+          "-token",
+          "-token-file",
+          "DISCOVERY_HTTP_TOKEN_FILE",
+          "DISCOVERY_HTTP_TOKEN",
+          "CONSUL_HTTP_TOKEN_FILE",
+          "CONSUL_HTTP_TOKEN");
 
   @ParameterizedTest
   @FieldSource("SOURCES")
@@ -34,7 +40,8 @@ class TokenOptionsTest {
         environment.put(source, value);
       }
     }
-    HttpOptions parsed = CommandLine.populateCommand(new HttpOptions(), options.toArray(String[]::new));
+    HttpOptions parsed =
+        CommandLine.populateCommand(new HttpOptions(), options.toArray(String[]::new));
     assertEquals("of " + first, parsed.token(environment));
   }
 }

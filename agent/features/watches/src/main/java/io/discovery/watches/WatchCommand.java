@@ -3,6 +3,7 @@ package io.discovery.watches;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.Arguments;
 import io.discovery.command.Handler;
 import io.discovery.command.Progress;
 import io.discovery.command.Response;
@@ -122,10 +123,10 @@ public final class WatchCommand extends ApiVerb {
 
   /** Accepts the spellings of Consul. Other values stay false, as released versions read them. */
   private boolean isPassingOnly() {
-    if (passingOnly == null || passingOnly.matches("(?i)(0|f|false)?")) {
+    if (passingOnly == null || passingOnly.isEmpty() || Arguments.meansFalse(passingOnly)) {
       return false;
     }
-    boolean isTrue = passingOnly.matches("(?i)1|t|true");
+    boolean isTrue = Arguments.meansTrue(passingOnly);
     if (!isTrue) {
       warn("-passingonly=" + passingOnly + " is ignored; write \"true\" or \"false\".");
     }
