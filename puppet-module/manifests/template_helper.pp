@@ -4,11 +4,14 @@
 class discovery::template_helper {
   $dir = $discovery::config_dir
   $file = "${dir}/${discovery::config_name}"
-  if $discovery::packaged and $file != '/etc/discovery/agent.json' {
+  if $discovery::packaged {
+    $needed = $file != '/etc/discovery/agent.json'
     $drop_ins = '/etc/systemd/system/discovery-templates.service.d'
-    discovery::directory { $drop_ins: }
-    -> file { "${drop_ins}/places.conf":
-      ensure  => file,
+    if $needed {
+      discovery::directory { $drop_ins: before => File["${drop_ins}/places.conf"] }
+    }
+    file { "${drop_ins}/places.conf":
+      ensure  => if $needed { 'file' } else { 'absent' },
       owner   => 'root',
       group   => 'root',
       mode    => '0644',

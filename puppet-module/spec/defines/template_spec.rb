@@ -37,6 +37,13 @@ describe 'discovery::template' do
     it { is_expected.to contain_file(file).with_ensure('absent') }
   end
 
+  context 'with the default directory of the configuration' do
+    let(:pre_condition) { 'include discovery' }
+    let(:params) { { format: 'json', service: 'web' } }
+
+    it { is_expected.to contain_file('/etc/systemd/system/discovery-templates.service.d/places.conf').with_ensure('absent') }
+  end
+
   context 'with another directory of the configuration' do
     let(:pre_condition) { "class { 'discovery': config_dir => '/srv/discovery' }" }
     let(:params) { { format: 'json', service: 'web' } }
