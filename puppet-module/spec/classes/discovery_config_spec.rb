@@ -73,6 +73,10 @@ describe 'discovery' do
     end
 
     with_params(config_hash: { http_config: { block_endpoints: ['/v1/kv'] } }) { it { expect(warnings).to be_empty } }
+
+    with_params(config_hash: { watches: [{ type: 'nodes', args: ['/bin/true'], token: 'x' }] }, config_mode: '0644') do
+      it { expect(warnings).to include(/all users can read it/) }
+    end
     with_params(config_hash: { http_config: { block_endpoint: ['/v1/kv'] } }) do
       it { expect(warnings).to include(/http_config does not match/) }
     end
