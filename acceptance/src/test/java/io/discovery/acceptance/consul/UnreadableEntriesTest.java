@@ -37,10 +37,13 @@ class UnreadableEntriesTest extends Scenario {
     String catalog = token(read("node", "") + read("service", ""));
     String keys = token(read("key", ""));
     assertFails(importWith(catalog, "keys"), "lacks permission to read every key");
-    assertFails(importWith(token("acl = \\'read\\'"), "keys"), "lacks permission to read every key");
-    assertFails(importWith(token(read("key", "shop/")), "keys"), "lacks permission to read every key");
+    assertFails(
+        importWith(token("acl = \\'read\\'"), "keys"), "lacks permission to read every key");
+    assertFails(
+        importWith(token(read("key", "shop/")), "keys"), "lacks permission to read every key");
     assertEquals("[\"shop/a\"]", ours.http().get("/v1/kv/?keys").body().strip());
-    assertFails(importWith(keys, "nodes,queries"), "lacks permission to read every node, service, query");
+    assertFails(
+        importWith(keys, "nodes,queries"), "lacks permission to read every node, service, query");
     importWith(keys, "keys").requireSuccess();
     importWith(catalog, "nodes").requireSuccess();
   }

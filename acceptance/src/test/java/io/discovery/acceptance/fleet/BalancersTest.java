@@ -102,7 +102,9 @@ class BalancersTest extends Scenario {
   void aNewServiceWithTheTagGetsABackendWithoutARun() {
     register("-name=shop -tag=http -port=9003");
     await("curl -s -H 'Host: shop.example.test' localhost", "9003");
-    await("curl -s localhost:8500/v1/agent/checks", "All rendered files are up to date with the catalog");
+    await(
+        "curl -s localhost:8500/v1/agent/checks",
+        "All rendered files are up to date with the catalog");
     assertNoRequestHasFailed();
   }
 

@@ -74,7 +74,8 @@ class DockerCheckTest {
       assertEquals(CheckStatus.CRITICAL, shell(id, "exit 2").status());
       CheckResult late = run(id, Duration.ofSeconds(8), "/bin/sh", "-c", "echo begun; sleep 60");
       assertEquals(CheckStatus.CRITICAL, late.status());
-      assertTrue(late.output().startsWith("Timed out waiting for a result from container"), late.output());
+      assertTrue(
+          late.output().startsWith("Timed out waiting for a result from container"), late.output());
       assertTrue(late.output().endsWith("begun\n"), late.output());
       assertEquals(CheckStatus.PASSING, shell(id, "exit 0").status());
     }

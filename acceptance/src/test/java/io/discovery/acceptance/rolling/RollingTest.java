@@ -222,7 +222,8 @@ class RollingTest {
     Agent c = servers.client("c").ready();
     declare("cache", "1s", c, b);
     declare("queue", "1s", c, b);
-    assertSays(0, "The machine is rebooting", rolling(c, "-reboot", "rm", up(c, "queue").toString()));
+    assertSays(
+        0, "The machine is rebooting", rolling(c, "-reboot", "rm", up(c, "queue").toString()));
     c.signal("TERM");
     c.awaitEnd();
     assertSays(POSTPONED, "c reboots", rolling(b, "-service=cache -wait=1s", "true"));

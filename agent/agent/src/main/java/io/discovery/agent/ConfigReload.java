@@ -78,7 +78,10 @@ final class ConfigReload {
       current = source.read();
     } catch (ConfigException e) {
       return Reloaded.refusing(
-          e.reason().lines().map(each -> "the agent keeps its current configuration: " + each).toList());
+          e.reason()
+              .lines()
+              .map(each -> "the agent keeps its current configuration: " + each)
+              .toList());
     }
     Logging.change(current.get(NodeKeys.LOG_LEVEL));
     List<String> messages = new ArrayList<>();

@@ -68,8 +68,7 @@ final class Connections {
       counters.refused();
     }
     if (evicted == guard) {
-      refused.add(
-          client, "%d connections are open in total; %s".formatted(limit.size(), REMEDY));
+      refused.add(client, "%d connections are open in total; %s".formatted(limit.size(), REMEDY));
       tooMany.answer(channel, tls != null);
       return;
     }

@@ -241,7 +241,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
     String option = scheme.equals("ui") ? "" : "-" + scheme + "-port, ";
     return new IOException(
         ("%1$s cannot listen on %2$s: %3$s; choose another port or address with %5$sports.%4$s or"
-             + " addresses.%4$s")
+                + " addresses.%4$s")
             .formatted(scheme.toUpperCase(Locale.ROOT), where, cause.getMessage(), scheme, option),
         cause);
   }

@@ -117,7 +117,7 @@ public final class ReadOnlyListener {
     if (!browsers.isOwnName(host)) {
       throw HttpProblem.denied(
           ("this agent does not know the name %s in the Host header; if the name is legitimate, add"
-               + " it to access.allowed_hosts")
+                  + " it to access.allowed_hosts")
               .formatted(LogText.value(host.substring(0, Math.min(host.length(), MAX_SHOWN)))));
     }
     String path = PercentEncoding.decodePath(Objects.requireNonNullElse(request.path(), ""));

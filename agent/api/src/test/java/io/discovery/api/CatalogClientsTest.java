@@ -263,7 +263,8 @@ class CatalogClientsTest {
     for (String cutOff : List.of("{\"Node\": \"a", "{\"Node\": \"a\",", "{\"Node\":")) {
       String error = api.put("/v1/" + route, cutOff).body();
       assertTrue(
-          error.contains("the text ends in the middle of") && error.contains("send the whole body"), error);
+          error.contains("the text ends in the middle of") && error.contains("send the whole body"),
+          error);
     }
     for (String invalid : List.of(" ", "{\"a\": \0}", "name = web", "{ # why\n}")) {
       HttpResponse<String> refused = api.put("/v1/" + route, invalid);

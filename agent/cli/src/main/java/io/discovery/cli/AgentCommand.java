@@ -142,7 +142,7 @@ final class AgentCommand extends Verb {
 
   @Option(
       names = "-rejoin",
-      description = "Rejoins the last known members, even if this agent has left the cluster.")
+      description = "Remembers the members even after leaving, and rejoins them at the next start.")
   private @Nullable Boolean rejoin;
 
   @Option(

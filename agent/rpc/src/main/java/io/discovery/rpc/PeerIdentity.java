@@ -62,7 +62,7 @@ public record PeerIdentity(
         || hello.getNewestProtocol() < OLDEST_PROTOCOL) {
       throw new IllegalArgumentException(
           ("the peer supports the protocol versions %d to %d, but this server supports %d to %d;"
-               + " upgrade the older agent")
+                  + " upgrade the older agent")
               .formatted(
                   hello.getOldestProtocol(),
                   hello.getNewestProtocol(),

@@ -107,7 +107,7 @@ final class SenderPolicy {
         ? "run both agents as the same user, or add %s to access.trusted_addresses"
             .formatted(address)
         : ("give that agent a certificate or an agent token and have it join a server, or add %1$s"
-               + " to access.trusted_addresses of the servers, or run `%2$s` on a server")
+                + " to access.trusted_addresses of the servers, or run `%2$s` on a server")
             .formatted(address, ShellWords.of("discovery", "join", address));
   }
 

@@ -125,7 +125,7 @@ final class Streams implements AutoCloseable {
     StreamConnection removed = limit.opened(from, added);
     if (removed != null) {
       closed.add(
-          from,
+          removed.other.address().getHostAddress(),
           MAX_ACCEPTED
               + " streams are open, which is the limit; find out which program on that host opens"
               + " so many");

@@ -80,8 +80,8 @@ public final class ServerRisks {
     return others.isEmpty() || !own.isEmpty()
         ? own
         : ("These servers are running, but do not keep up with the leader: %s. Check"
-              + " their disks, and check that packets, including large ones, pass between"
-              + " them and the leader.")
+                + " their disks, and check that packets, including large ones, pass between"
+                + " them and the leader.")
             .formatted(named(others));
   }
 
@@ -152,8 +152,8 @@ public final class ServerRisks {
       return "";
     }
     return ("The cluster's data takes %d %% of state_max_mb. Keys take %d %%%s; nodes,"
-              + " services and checks take %d %%. Delete unused entries, or raise"
-              + " state_max_mb on all servers.")
+            + " services and checks take %d %%. Delete unused entries, or raise"
+            + " state_max_mb on all servers.")
         .formatted(
             percent(size.total(), limit),
             percent(size.keys(), limit),

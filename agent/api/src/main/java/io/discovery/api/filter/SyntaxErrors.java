@@ -51,8 +51,7 @@ final class SyntaxErrors {
         new Mistake("<>|(?i:ne)\\b", "\"$0\" is not an operator: write \"!=\""),
         new Mistake("=|(?i:eq|equals)\\b", "\"$0\" is not an operator: write \"==\""),
         new Mistake(
-            "[<>]=?",
-            "\"$0\" is not an operator: write one \"==\" per value, joined by \"or\""),
+            "[<>]=?", "\"$0\" is not an operator: write one \"==\" per value, joined by \"or\""),
         UPPER_CASE),
     NEGATED_OPERATOR(
         "\"in\", \"contains\" or \"matches\"",

@@ -248,7 +248,8 @@ public final class Authentication {
       throw HttpProblem.denied(
           "this agent's copy of the policies has not been confirmed by a leader for "
               + Durations.format(access.config().maxStale())
-              + "; repair the servers, or raise access.max_stale (acl.token_ttl if" + " acl.down_policy is \"deny\")");
+              + "; repair the servers, or raise access.max_stale (acl.token_ttl if"
+              + " acl.down_policy is \"deny\")");
     }
   }
 

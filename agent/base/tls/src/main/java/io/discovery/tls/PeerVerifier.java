@@ -91,8 +91,8 @@ final class PeerVerifier extends X509ExtendedTrustManager {
       // Without a cause, because the log shows the innermost message.
       throw new CertificateException(
           ("the certificate of %s was issued by \"%s\", which is not in ca_file and has no"
-               + " revocation list in crl_file; to trust this issuer, add its certificate to"
-               + " ca_file or its revocation list to crl_file")
+                  + " revocation list in crl_file; to trust this issuer, add its certificate to"
+                  + " ca_file or its revocation list to crl_file")
               .formatted(
                   CertificateNames.principal(chain[0]),
                   CertificateNames.principal(unlisted.getFirst())));

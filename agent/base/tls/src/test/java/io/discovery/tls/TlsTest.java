@@ -199,8 +199,8 @@ class TlsTest {
 
   private static String unlisted(String name, String issuer) {
     return ("the certificate of %s was issued by \"%s\", which is not in ca_file and has"
-                + " no revocation list in crl_file; to trust this issuer, add its certificate to"
-                + " ca_file or its revocation list to crl_file")
+            + " no revocation list in crl_file; to trust this issuer, add its certificate to"
+            + " ca_file or its revocation list to crl_file")
         .formatted(name, issuer);
   }
 

@@ -29,7 +29,8 @@ final class TemplateUpdateOptions {
   @Option(
       names = "-replace-templated-policy-file",
       paramLabel = "<file>",
-      description = "Replaces all templated policies with those in a file; an empty file removes"
+      description =
+          "Replaces all templated policies with those in a file; an empty file removes"
               + " them all.")
   private @Nullable String replacingFile;
 

@@ -67,7 +67,8 @@ public final class LockCommand extends ApiVerb {
 
   @Option(
       names = "-child-exit-code",
-      description = "Exits with 2 if COMMAND fails. Without this option, a failed COMMAND gives"
+      description =
+          "Exits with 2 if COMMAND fails. Without this option, a failed COMMAND gives"
               + " exit status 0.")
   private boolean childExitCode;
 

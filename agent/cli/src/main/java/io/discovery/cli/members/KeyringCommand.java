@@ -88,7 +88,8 @@ public final class KeyringCommand extends ApiVerb {
 
   @Option(
       names = "-local-only",
-      description = "With -list: has no effect, because only the keys of this datacenter are ever"
+      description =
+          "With -list: has no effect, because only the keys of this datacenter are ever"
               + " listed.")
   private boolean localOnly;
 

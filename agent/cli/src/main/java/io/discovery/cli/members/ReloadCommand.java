@@ -10,11 +10,11 @@ import picocli.CommandLine.Command;
     description = {
       "Makes the agent read its files again.",
       "The agent applies log_level, gossip keys, names added to server_certnames,"
-              + " definitions and watches. Changed definitions and watches also take effect"
-              + " without this command.",
+          + " definitions and watches. Changed definitions and watches also take effect"
+          + " without this command.",
       "Prints the configuration changes that need a restart.",
       "If a file is refused, the command names it and exits with 1; the other"
-              + " definition files still take effect."
+          + " definition files still take effect."
     })
 public final class ReloadCommand extends ApiVerb {
   private static final int REFUSED = 500;

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
           + " directories of other servers, if there are any. The command shows the state of each,"
           + " selects the most complete one, and asks before it changes anything.",
       "The first directory becomes the data directory of the new cluster. Its old"
-              + " Raft log is kept; the other directories are only read.",
+          + " Raft log is kept; the other directories are only read.",
       "The other servers join again by themselves if their data directories are empty."
     })
 final class OperatorRecoverCommand extends Verb {
@@ -137,8 +137,8 @@ final class OperatorRecoverCommand extends Verb {
     } else {
       out.println(
           ("The last acknowledged writes may be lost: only %d of %d servers %s"
-              + " represented by a complete data directory, and the others may have had newer"
-              + " entries. Usually only writes just before the failure are affected.")
+                  + " represented by a complete data directory, and the others may have had newer"
+                  + " entries. Usually only writes just before the failure are affected.")
               .formatted(complete, voters, complete == 1 ? "is" : "are"));
       out.println(
           "If you can still read the data directory of one of these servers, copy it here and"
@@ -152,14 +152,14 @@ final class OperatorRecoverCommand extends Verb {
       if (more > 0) {
         out.println(
             ("%s has %d more log entries than the selected directory, but from an earlier"
-              + " Raft term. They were never acknowledged and are dropped.")
+                    + " Raft term. They were never acknowledged and are dropped.")
                 .formatted(each.directory(), more));
       }
     }
     out.println();
     out.println(
         ("A new cluster with one server will be created in %s, using this state. The"
-              + " other servers of the old cluster do not belong to the new cluster.")
+                + " other servers of the old cluster do not belong to the new cluster.")
             .formatted(directories.getFirst()));
     out.println(
         "To add one of them: stop its agent, move the directory \"raft\" out of its"

@@ -19,11 +19,11 @@ import picocli.CommandLine.Option;
     description = {
       "Restarts the agent. With -safe, servers restart one at a time.",
       "Uses systemd if it manages the agent; otherwise asks the agent to restart"
-              + " itself. Does nothing if the agent would fail to start with its current"
-              + " configuration; this check is skipped after an upgrade.",
+          + " itself. Does nothing if the agent would fail to start with its current"
+          + " configuration; this check is skipped after an upgrade.",
       "With -safe, a server restarts only while enough other servers are healthy to"
-              + " form a quorum. A leader first transfers leadership. So this command can be"
-              + " run on all servers at once."
+          + " form a quorum. A leader first transfers leadership. So this command can be"
+          + " run on all servers at once."
     })
 public final class RestartCommand extends ApiVerb {
 
@@ -39,7 +39,7 @@ public final class RestartCommand extends ApiVerb {
       description = {
         "How long to wait for the other servers, and then for the restart; default 2m.",
         "With -safe and systemd, a server that is still waiting after this time goes"
-              + " on waiting in the background, and restarts later."
+            + " on waiting in the background, and restarts later."
       })
   private Duration wait;
 
@@ -87,7 +87,8 @@ public final class RestartCommand extends ApiVerb {
           "Restarted, but after %s the agent %s. Check its log.%s"
               .formatted(
                   Durations.format(wait),
-                  agent.answers() ? "has not caught up" : "does not answer", exclusive ? " Do not restart other servers until this one is healthy." : ""));
+                  agent.answers() ? "has not caught up" : "does not answer",
+                  exclusive ? " Do not restart other servers until this one is healthy." : ""));
     }
     lock.end();
     String refused = agent.refusedConfiguration();

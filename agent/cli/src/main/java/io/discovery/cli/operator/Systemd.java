@@ -42,7 +42,13 @@ record Systemd(Path directory, String systemctl) {
     int status = await(process);
     if (status != 0) {
       throw new ApiException(
-          "\"%s\" failed with status %d; %s".formatted(String.join(" ", line), status, "root".equals(System.getProperty("user.name")) ? "see its output above" : "run this command as root"));
+          "\"%s\" failed with status %d; %s"
+              .formatted(
+                  String.join(" ", line),
+                  status,
+                  "root".equals(System.getProperty("user.name"))
+                      ? "see its output above"
+                      : "run this command as root"));
     }
   }
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "Prints the errors and warnings that the agent would report at startup. Exits with 1 if a"
           + " file is invalid.",
       "Without -strict, a problem is only a warning if it depends on this host, or"
-              + " if the agent's options or other files could resolve it."
+          + " if the agent's options or other files could resolve it."
     })
 public final class ValidateCommand extends Verb {
 
@@ -55,7 +55,7 @@ public final class ValidateCommand extends Verb {
       names = "-whole",
       description = {
         "With -as-configuration: the file is the complete configuration, so"
-              + " incomplete TLS settings are errors, too."
+            + " incomplete TLS settings are errors, too."
       })
   private boolean whole;
 

@@ -123,7 +123,9 @@ record WatchedPath(Path path, boolean single, FileFormat format) {
   private Problem tooMany() {
     return FileProbe.problem(
         path,
-        "contains more than " + MAX_FILES + " definition files, and those beyond this limit are not read",
+        "contains more than "
+            + MAX_FILES
+            + " definition files, and those beyond this limit are not read",
         "put several definitions into one file, under the keys \"services\" and \"checks\"");
   }
 

@@ -98,8 +98,9 @@ public final class ListenerKeys {
   public static final ConfigKey<Boolean> UI_SHOWS_VALUES =
       SECTION
           .bool("ui_config.show_values", false)
-          .doc("Whether the read-only page of ports.ui shows the values in the key-value"
-                   + " store. Default: false.");
+          .doc(
+              "Whether the read-only page of ports.ui shows the values in the key-value"
+                  + " store. Default: false.");
 
   /**
    * Connections of one address to HTTP and HTTPS together. A forwarder or a template renderer on

@@ -93,14 +93,16 @@ public final class MemberKeys {
   public static final ConfigKey<Duration> RETRY_INTERVAL =
       SECTION
           .positive("retry_interval", Duration.ofSeconds(30))
-          .doc("Longest pause between two attempts of retry_join; the pause starts at 1s"
-                   + " and doubles. Default: 30s.");
+          .doc(
+              "Longest pause between two attempts of retry_join; the pause starts at 1s"
+                  + " and doubles. Default: 30s.");
 
   public static final ConfigKey<Integer> RETRY_MAX =
       SECTION
           .integer("retry_max", 0, 0, Integer.MAX_VALUE)
-          .doc("The agent exits if retry_join has not succeeded after retry_max times"
-                   + " retry_interval. Default: 0, no limit.");
+          .doc(
+              "The agent exits if retry_join has not succeeded after retry_max times"
+                  + " retry_interval. Default: 0, no limit.");
 
   public static final ConfigKey<Boolean> REJOIN_AFTER_LEAVE =
       SECTION

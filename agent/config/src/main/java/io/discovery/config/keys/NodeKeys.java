@@ -30,8 +30,9 @@ public final class NodeKeys {
       SECTION
           .text("datacenter", "dc1")
           .check(NodeKeys::datacenter)
-          .doc("Name of this agent's datacenter, which may be used in DNS names. Default:"
-                   + " dc1.");
+          .doc(
+              "Name of this agent's datacenter, which may be used in DNS names. Default:"
+                  + " dc1.");
 
   public static final ConfigKey<String> LOG_LEVEL =
       SECTION
@@ -120,8 +121,9 @@ public final class NodeKeys {
   static {
     SECTION
         .key("enable_local_script_checks", true, NodeKeys::localScripts)
-        .doc("No effect: commands in a definition file always run if only root and the"
-                 + " agent's user can write the file.");
+        .doc(
+            "No effect: commands in a definition file always run if only root and the"
+                + " agent's user can write the file.");
   }
 
   private NodeKeys() {}

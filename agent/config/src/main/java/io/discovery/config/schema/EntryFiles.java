@@ -100,7 +100,8 @@ final class EntryFiles<T> implements FileFollower<Entries<T>> {
       if (why.isEmpty()) {
         accepted.add(entry);
       } else {
-        String remedy = accepted.size() < limit ? "change or remove one of them" : "remove an entry";
+        String remedy =
+            accepted.size() < limit ? "change or remove one of them" : "remove an entry";
         conflicts.add(new Problem(entry.path(), entry.at(), entry.key(), "", why, remedy));
       }
     }

@@ -69,7 +69,10 @@ public final class IgnoredKeys {
               "snapshot_agent",
               "servers make snapshots by themselves",
               "configure them with the key \"snapshots\""),
-          new Row("audit.sink audit.rpc_enabled", "the audit log is one file", "choose that file with audit.path"),
+          new Row(
+              "audit.sink audit.rpc_enabled",
+              "the audit log is one file",
+              "choose that file with audit.path"),
           // Access
           new Row(
               "acl_enforce_version_8",
@@ -115,7 +118,8 @@ public final class IgnoredKeys {
               "the TLS library chooses the cipher suite",
               HARMLESS),
           // Addresses and members
-          new Row("serf_lan_bind", "Consul used this name only before 1.0", "rename it to serf_lan"),
+          new Row(
+              "serf_lan_bind", "Consul used this name only before 1.0", "rename it to serf_lan"),
           new Row(
               "serf_wan serf_wan_bind gossip_wan reconnect_timeout_wan",
               "there is no gossip between datacenters",

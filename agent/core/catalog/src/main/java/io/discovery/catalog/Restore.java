@@ -68,7 +68,7 @@ final class Restore {
   private static @Nullable String incompatibility(Snapshot restored, Snapshot before) {
     if (restored.featureLevel() > before.featureLevel()) {
       return ("the snapshot needs feature level %d, but this cluster is at level %d; upgrade all"
-                  + " servers to the version that saved the snapshot, or a newer one")
+              + " servers to the version that saved the snapshot, or a newer one")
           .formatted(restored.featureLevel(), before.featureLevel());
     }
     if (restored.clusterTime() < 0 || restored.clusterTime() > LATEST_TIME_MILLIS) {

@@ -42,7 +42,7 @@ final class InboundRequests {
     if (readOnly && !request.method().equals("GET")) {
       throw new IllegalArgumentException(
           ("%s: datacenter %s may only read in %s; to allow writes, remove read_only"
-                + " from the \"datacenters\" entry on the servers of the target datacenter")
+                  + " from the \"datacenters\" entry on the servers of the target datacenter")
               .formatted(AccessControl.DENIED, from, own));
     }
     return new Call(call.method(), "", call.timeoutMillis(), ForwardingCodec.encode(limited));

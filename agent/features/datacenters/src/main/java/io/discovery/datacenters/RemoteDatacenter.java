@@ -113,7 +113,7 @@ final class RemoteDatacenter {
           "datacenter unreachable name="
               + name
               + "; names that were looked up before are answered with the last known"
-                + " data; cause: "
+              + " data; cause: "
               + problem);
     }
   }

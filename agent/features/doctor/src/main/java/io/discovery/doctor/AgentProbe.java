@@ -87,7 +87,7 @@ final class AgentProbe {
                     + " -http-addr")
             : Finding.problem(
                 ("%s answers with status %d, but the answer does not come from a running"
-                + " agent")
+                        + " agent")
                     .formatted(address, agent.answer()),
                 "if Consul or another program uses the port, stop that program or"
                     + " change ports.http"));

@@ -109,7 +109,9 @@ record Configuration(@Nullable AgentConfig config, Path directory, List<Finding>
                       definitions.services(),
                       definitions.checks(),
                       Validator.describe(definitions.entries()),
-                      paths.isEmpty() ? "command-line options only, no files" : String.join(", ", paths))));
+                      paths.isEmpty()
+                          ? "command-line options only, no files"
+                          : String.join(", ", paths))));
     }
     List<Finding> distinct = all.stream().distinct().toList();
     List<Finding> shown = new ArrayList<>(distinct.stream().limit(MAX_FINDINGS).toList());

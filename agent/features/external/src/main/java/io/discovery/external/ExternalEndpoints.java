@@ -128,12 +128,12 @@ record ExternalEndpoints(
     }
     String machines = of.runOn().isEmpty() ? "the servers" : String.join(", ", of.runOn());
     return ("no machine can run the checks: the leader has no answer from any"
-                + " candidate (%s)%s")
+            + " candidate (%s)%s")
         .formatted(
             machines,
             of.isLocal()
                 ? " that has the declaration in its own files (a script check runs only on"
-                + " a machine that declares it)"
+                    + " a machine that declares it)"
                 : "");
   }
 }

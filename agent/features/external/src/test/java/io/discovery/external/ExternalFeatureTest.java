@@ -126,7 +126,11 @@ class ExternalFeatureTest {
     declare("db.json", DB + ", 'run_on': ['dmz'], 'check': {'args': ['true'], 'interval': '1s'}");
     awaitInstances("db", "db1.example.lan critical");
     external()
-        .fails(1, "db1.example.lan/db is not checked: ", "no answer from any candidate (dmz)", "its own files");
+        .fails(
+            1,
+            "db1.example.lan/db is not checked: ",
+            "no answer from any candidate (dmz)",
+            "its own files");
     assertTrue(server.get("/v1/agent/why/db").contains("on db1.example.lan is not checked"));
     assertEquals(Map.of("", 1.0), server.metric(ExternalMetrics.UNCHECKED));
   }

@@ -129,7 +129,7 @@ public final class GitCommand extends VerbGroup {
       if (!edited.isEmpty()) {
         findings.add(
             ("%s has keys that were edited by hand; commit the change, or undo it"
-                + " with: %s\nEdited keys:\n  %s")
+                    + " with: %s\nEdited keys:\n  %s")
                 .formatted(
                     name,
                     ShellWords.of("discovery", "git", "reset", name),

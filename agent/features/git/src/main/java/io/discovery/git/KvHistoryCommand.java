@@ -44,12 +44,13 @@ public final class KvHistoryCommand extends ApiVerb {
     List<KeyVersion> versions = history.versions();
     if (versions.isEmpty()) {
       throw new ApiException(
-          "No commit of the Git source " + source + " has set the key " + name + ".");
+          "No commit of the Git source %s has set the key %s. At most %d commits are searched."
+              .formatted(source, name, KeyHistory.MAX_COMMITS));
     }
     if (history.edited()) {
       println(
           "The key was edited by hand after its last commit. To undo the edits of"
-                + " all keys of this Git source, run: "
+              + " all keys of this Git source, run: "
               + ShellWords.of("discovery", "git", "reset", source)
               + "\n");
     }

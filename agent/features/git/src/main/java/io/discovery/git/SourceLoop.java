@@ -152,7 +152,7 @@ final class SourceLoop implements LeaderTask.Work {
       throw new SyncFailure(
           SyncFailure.Kind.CLONE,
           "no commit is applied yet, or the leader has not fetched the applied"
-                + " commit; \"discovery git status\" shows why");
+              + " commit; \"discovery git status\" shows why");
     }
     return KeyHistory.of(repository, settings.mapping(), commit, key, limit);
   }

@@ -40,7 +40,9 @@ public final class InventoryCommand extends ApiVerb {
       description = "Only instances that match this filter expression, as in /v1/health/service.")
   private String filter = "";
 
-  @Option(names = "-instances", description = "Prints a JSON list of the instances instead of an inventory.")
+  @Option(
+      names = "-instances",
+      description = "Prints a JSON list of the instances instead of an inventory.")
   private boolean instances;
 
   /** With the variables of all hosts in this answer, Ansible need not ask for each. */

@@ -137,8 +137,8 @@ final class Fetcher {
       return new SyncFailure(
           SyncFailure.Kind.HOST_KEY,
           ("the SSH server of %s presents the host key %s, but %s does not list this"
-                + " key for that host; if the key is right, add it to that file on all"
-                + " discovery servers")
+                  + " key for that host; if the key is right, add it to that file on all"
+                  + " discovery servers")
               .formatted(remote, unknownKey, remote.knownHostsFile()));
     }
     if (http != null && !http.deniedOrigin().isEmpty()) {

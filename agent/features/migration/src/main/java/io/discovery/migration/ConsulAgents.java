@@ -92,7 +92,9 @@ final class ConsulAgents {
       return new String(in.readNBytes(MAX_TOKEN_BYTES), StandardCharsets.UTF_8).strip();
     } catch (IOException e) {
       throw new ConsulFailure(
-          "token_file cannot be read: " + FileFailure.why(e) + "; check that the file exists and that the agent's user may read it");
+          "token_file cannot be read: "
+              + FileFailure.why(e)
+              + "; check that the file exists and that the agent's user may read it");
     }
   }
 }

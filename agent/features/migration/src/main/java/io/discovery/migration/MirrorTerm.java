@@ -84,7 +84,7 @@ final class MirrorTerm {
       // The key may be missing on this server only, and an election must not empty DNS.
       failed(
           "the leader has no consul_mirror; add that key on all servers. To remove"
-                + " the mirrored entries, set \"enabled\": false in consul_mirror");
+              + " the mirrored entries, set \"enabled\": false in consul_mirror");
     } else if (configured.enabled()) {
       follow(agents, configured.handover());
     } else if (settle(Mirror::remove)) {

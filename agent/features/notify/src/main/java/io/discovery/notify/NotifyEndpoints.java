@@ -105,7 +105,7 @@ record NotifyEndpoints(AgentParts agent, @Nullable Notifications notifications)
           if (!(applied.result() instanceof Command.Result.Done)) {
             throw HttpProblem.notFound(
                 ("\"%s\" has no open incident; \"discovery notify\" lists the open incidents, and"
-                     + " \"discovery maint\" prevents new incidents")
+                        + " \"discovery maint\" prevents new incidents")
                     .formatted(name));
           }
           exchange.answer(ResponseContent.TRUE);

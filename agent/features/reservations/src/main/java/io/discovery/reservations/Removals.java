@@ -1,6 +1,5 @@
 package io.discovery.reservations;
 
-import java.util.function.Predicate;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Decides which refused instances leave the catalog. Times are monotonic, ns. One thread. */
@@ -23,7 +23,8 @@ final class Removals {
 
   /**
    * Returns the instances to remove now. A misspelled role refuses all instances, so a service
-   * loses one only while DNS has an instance that a policy selects. Instances on servers and external ones are allowed with any role, and prove nothing.
+   * loses one only while DNS has an instance that a policy selects. Instances on servers and
+   * external ones are allowed with any role, and prove nothing.
    */
   List<Survey.Finding> due(List<Survey.Finding> findings, Registry registry, long now) {
     Set<InstanceKey> allowed = keys(findings, Survey.Finding::isSelected);
@@ -52,10 +53,8 @@ final class Removals {
                         each.service().value().id())));
   }
 
-  private static Set<InstanceKey> keys(List<Survey.Finding> findings, Predicate<Survey.Finding> filter) {
-    return findings.stream()
-        .filter(filter)
-        .map(Survey.Finding::key)
-        .collect(Collectors.toSet());
+  private static Set<InstanceKey> keys(
+      List<Survey.Finding> findings, Predicate<Survey.Finding> filter) {
+    return findings.stream().filter(filter).map(Survey.Finding::key).collect(Collectors.toSet());
   }
 }

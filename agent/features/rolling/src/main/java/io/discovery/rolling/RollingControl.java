@@ -140,7 +140,12 @@ final class RollingControl {
   }
 
   /** {@code rolling resume}. */
-  @Command(name = "resume", description = {"Ends a pause, or an allowed outage.", "Give the same -service option that the pause or outage was started with."})
+  @Command(
+      name = "resume",
+      description = {
+        "Ends a pause, or an allowed outage.",
+        "Give the same -service option that the pause or outage was started with."
+      })
   static final class Resume extends Decision {
     @Override
     protected void run() {
@@ -165,7 +170,7 @@ final class RollingControl {
     protected void run() {
       show(
           ("An outage of %s is allowed for %s. To end it earlier, run"
-              + " \"discovery rolling resume\" with the same -service option, if any.")
+                  + " \"discovery rolling resume\" with the same -service option, if any.")
               .formatted(
                   send("allow", "for=" + duration.toMillis() + "ms&"), Durations.format(duration)));
     }

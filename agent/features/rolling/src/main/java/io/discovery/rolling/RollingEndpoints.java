@@ -105,7 +105,10 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
   }
 
   private void resume(HttpExchange exchange) {
-    write(exchange, new RollingCommands.Resume(decision(exchange)), "There is no such pause or allowed outage");
+    write(
+        exchange,
+        new RollingCommands.Resume(decision(exchange)),
+        "There is no such pause or allowed outage");
   }
 
   private void release(HttpExchange exchange) {

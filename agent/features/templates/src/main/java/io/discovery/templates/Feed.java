@@ -100,7 +100,7 @@ final class Feed {
       throw new Rendering.Stuck(
           why.startsWith("Invalid request")
               ? "a server runs a version that does not support this kind of source; upgrade that"
-                    + " server"
+                  + " server"
               : why);
     }
     return Json.read(body, Source.Answer.class);

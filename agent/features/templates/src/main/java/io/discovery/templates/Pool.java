@@ -47,7 +47,8 @@ record Pool(String name, Member first, List<Member> members) {
         kept.add(each);
       } else {
         omitted.add(
-            ("the service %s is left out: a name must begin with a letter or digit, have" + " at most 59 letters, digits, \"_\", \".\" or \"-\", and not contain \"..\"")
+            ("the service %s is left out: a name must begin with a letter or digit, have"
+                    + " at most 59 letters, digits, \"_\", \".\" or \"-\", and not contain \"..\"")
                 .formatted(Escape.WORD.apply(each.name)));
       }
     }

@@ -74,8 +74,10 @@ record Rendering(String text, List<String> omitted) {
         .forEach(
             it ->
                 omitted.add(
-                    it.label() + " is down in HAProxy, because"
-                        + " the resolver does not answer for " + it.address()));
+                    it.label()
+                        + " is down in HAProxy, because"
+                        + " the resolver does not answer for "
+                        + it.address()));
     return format.render(of, pools, machine);
   }
 

@@ -102,8 +102,8 @@ final class SourceKeys {
           "datacenter", "can be \"*\" only for services and nodes", "name one datacenter");
     }
     if (kind == Kind.SERVICES && source.tags().stream().anyMatch(Source::hasVariables)) {
-      fields.refuse("tags",
-          "cannot contain {{…}} if the source is \"services\"", "write fixed tags");
+      fields.refuse(
+          "tags", "cannot contain {{…}} if the source is \"services\"", "write fixed tags");
     }
     try {
       var _ = Selection.filter(source.selector(false));

@@ -140,7 +140,9 @@ public final class WatchKeys {
     if (!type.equals("script") && !type.equals("http")) {
       fields.refuse("handler_type", "is neither \"script\" nor \"http\"", "write one of them");
     } else if (type.equals("http")) {
-      fields.refuse("handler_type", "needs http_handler_config",
+      fields.refuse(
+          "handler_type",
+          "needs http_handler_config",
           "add \"http_handler_config\": {\"path\": \"http://…\"}");
     } else if (args.isEmpty() == shell.isEmpty()) {
       fields.refuse(

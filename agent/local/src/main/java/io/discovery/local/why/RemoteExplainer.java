@@ -91,7 +91,9 @@ final class RemoteExplainer {
           new ExplanationStep(
               ExplanationStep.Link.REGISTRATION,
               ExplanationStep.Finding.STOPS,
-              "datacenter " + reach.name() + " has no such instance, or DNS has no permission to"
+              "datacenter "
+                  + reach.name()
+                  + " has no such instance, or DNS has no permission to"
                   + " read it",
               "in that datacenter, run \"discovery why\" on the machine that should have the"
                   + " service"));

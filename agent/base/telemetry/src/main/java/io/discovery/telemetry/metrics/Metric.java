@@ -193,10 +193,7 @@ public enum Metric implements MetricFamily {
       "discovery_gossip_bytes_total", Kind.COUNTER, "Bytes in gossip packets.", "direction"),
 
   RPC_CALLS(
-      "discovery_rpc_calls_total",
-      Kind.COUNTER,
-      "Calls from this agent to servers.",
-      "method"),
+      "discovery_rpc_calls_total", Kind.COUNTER, "Calls from this agent to servers.", "method"),
   RPC_FAILURES(
       "discovery_rpc_call_failures_total",
       Kind.COUNTER,
@@ -208,7 +205,10 @@ public enum Metric implements MetricFamily {
       "Calls from other agents to this server.",
       "method"),
   RPC_CONNECTIONS(
-      "discovery_rpc_connections", Kind.GAUGE, "Open connections from other agents to this server.", "from"),
+      "discovery_rpc_connections",
+      Kind.GAUGE,
+      "Open connections from other agents to this server.",
+      "from"),
 
   DNS_ANSWERS(
       "discovery_dns_answers_total", Kind.COUNTER, "Answers to DNS queries.", "transport", "code"),

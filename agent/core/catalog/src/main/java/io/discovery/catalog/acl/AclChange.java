@@ -188,7 +188,7 @@ public final class AclChange {
   private @Nullable String check(AclGrants grants) {
     if (grants.count() > AclLimits.MAX_GRANTS) {
       return ("%d policies, roles and identities are linked, but at most %d are allowed; combine"
-                  + " policies")
+              + " policies")
           .formatted(grants.count(), AclLimits.MAX_GRANTS);
     }
     String unsupported = grants.refusalAt(featureLevel);

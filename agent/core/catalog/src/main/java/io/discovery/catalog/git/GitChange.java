@@ -51,7 +51,7 @@ public final class GitChange {
       return ApplyResult.refused(
           at,
           ("the cluster already has the maximum of %d Git sources; remove one with \"discovery git"
-               + " forget\"")
+                  + " forget\"")
               .formatted(GitState.MAX_SOURCES));
     }
     return switch (command) {

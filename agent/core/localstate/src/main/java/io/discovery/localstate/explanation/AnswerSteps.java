@@ -166,7 +166,7 @@ final class AnswerSteps {
             + (dns.ofQuery()
                 ? "; if the token was deleted or has expired, give the query another token"
                 : "; DNS uses this agent's acl.tokens.dns or, if that is not set,"
-                      + " acl.tokens.default; if neither is set, it uses the anonymous token"));
+                    + " acl.tokens.default; if neither is set, it uses the anonymous token"));
   }
 
   private Optional<ExplanationStep> address(Instance instance) {

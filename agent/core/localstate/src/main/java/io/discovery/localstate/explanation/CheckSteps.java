@@ -116,7 +116,7 @@ final class CheckSteps {
     String remedy =
         check.output().startsWith("drained by " + Turn.DRAIN_AUTHOR + " until")
             ? "wait for the end of this machine's turn; \"discovery rolling status\" shows the"
-                  + " progress"
+                + " progress"
             : ShellWords.of("discovery", "drain", "-disable", "-service", check.serviceId()) + on();
     return service.weights().passing() == 0
         ? Link.INTERVENTION.stops(text.replaceFirst("at drained", "drained"), remedy)
@@ -245,7 +245,7 @@ final class CheckSteps {
   private String tcp(CheckKind.Tcp tcp, Measured measured) {
     String at = tcp.host() + ":" + tcp.port();
     String other =
-        tcp.port() == service.port()
+        service.port() == 0 || tcp.port() == service.port()
             ? ""
             : "; the service itself is declared with port " + service.port();
     return measured.check().output().contains(CONNECTION_REFUSED)

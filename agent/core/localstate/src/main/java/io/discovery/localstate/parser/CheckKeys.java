@@ -7,8 +7,9 @@ final class CheckKeys {
   static final DefinitionKey ID =
       DefinitionKey.text("id", NameRules.LONGEST)
           .alias("check_id")
-          .byDefault("`name`; inside a service, `service:SERVICE_ID`, plus `:1`, `:2`, … if it has"
-              + " several checks")
+          .byDefault(
+              "`name`; inside a service, `service:SERVICE_ID`, plus `:1`, `:2`, … if it has"
+                  + " several checks")
           .doc("The id of the check; it must be unique on this machine.");
 
   static final DefinitionKey NAME =

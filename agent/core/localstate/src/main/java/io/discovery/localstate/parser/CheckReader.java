@@ -142,7 +142,7 @@ final class CheckReader {
     }
     if (!fields.has(key.name())) {
       key.refuse(
-          fields, "a " + kind.name() + " check needs an interval", "write \"interval\": \"10s\"");
+          fields, "the " + kind.name() + " check needs an interval", "write \"interval\": \"10s\"");
     } else if (!key.given(fields)) {
       key.refuse(fields, "must be greater than zero", "write \"interval\": \"10s\"");
     } else if (!interval.isZero() && interval.compareTo(MIN_INTERVAL) < 0) {

@@ -48,8 +48,9 @@ final class HttpKeys {
   private static final DefinitionKey EXPECT_STATUS =
       DefinitionKey.of("expect_status", new ValueForm.IntList(100, 599))
           .byDefault("200 to 299")
-          .doc("The HTTP statuses that pass; every other status is critical. If this key is not"
-              + " set, 429 is a warning.");
+          .doc(
+              "The HTTP statuses that pass; every other status is critical. If this key is not"
+                  + " set, 429 is a warning.");
 
   private static final DefinitionKey EXPECT_BODY =
       DefinitionKey.text("expect_body", 1024)

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 /** The keys of all checks that use TLS. */
 final class TlsKeys {
   private static final DefinitionKey SKIP_VERIFY =
-      DefinitionKey.bool("tls_skip_verify").doc("Whether to accept the server's certificate"
-          + " without verifying it.");
+      DefinitionKey.bool("tls_skip_verify")
+          .doc("Whether to accept the server's certificate" + " without verifying it.");
 
   private static final DefinitionKey SERVER_NAME =
       DefinitionKey.text(

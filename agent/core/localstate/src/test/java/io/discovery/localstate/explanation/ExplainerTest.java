@@ -156,8 +156,9 @@ class ExplainerTest {
                 + " it",
             "discovery reload"),
         unanswered(
-            fixture().gone(new Owner.Api(), false), "it was deregistered (over the API, or by"
-                + " deregister_critical_service_after)", "again"),
+            fixture().gone(new Owner.Api(), false),
+            "it was deregistered (over the API, or by" + " deregister_critical_service_after)",
+            "again"),
         unanswered(
             fixture().gone(new Owner.File(ExplanationFixture.FILE), false),
             "it was removed 60s ago, when /etc/discovery/web.json no longer declared it",

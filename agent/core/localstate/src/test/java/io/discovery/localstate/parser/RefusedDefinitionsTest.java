@@ -130,7 +130,7 @@ class RefusedDefinitionsTest {
               "check.args: is a string, not a list; write it between [ and ]"),
           new Refused(
               check("\"args\": [\"x\"]"),
-              "check.interval: a script check needs an interval; write \"interval\": \"10s\""),
+              "check.interval: the script check needs an interval; write \"interval\": \"10s\""),
           new Refused(
               check("\"args\": [\"x\"], \"interval\": \"0s\""),
               "check.interval: must be greater than zero (\"0s\"); write \"interval\": \"10s\""),
@@ -211,7 +211,7 @@ class RefusedDefinitionsTest {
                   + " between { and }"),
           new Refused(
               check("\"puppet\": {}"),
-              "check.interval: a puppet check needs an interval; write \"interval\": \"10s\""),
+              "check.interval: the puppet check needs an interval; write \"interval\": \"10s\""),
           new Refused(
               check("\"puppet\": {\"maxAges\": 5}, \"interval\": 60"),
               "check.puppet.maxAges: unknown key; did you mean max_age?"));

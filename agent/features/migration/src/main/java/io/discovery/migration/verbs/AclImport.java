@@ -151,8 +151,8 @@ final class AclImport {
           secret.equals("<hidden>")
               ? "Consul hides the secret; give a management token with -consul-token-file"
               : "the secret is not a UUID; create a new token instead. If this is a"
-                + " management token, you can keep its secret by setting"
-                + " acl.tokens.initial_management to it";
+                  + " management token, you can keep its secret by setting"
+                  + " acl.tokens.initial_management to it";
       run.count("tokens", name(theirs), Outcome.NEW, why);
       return;
     }

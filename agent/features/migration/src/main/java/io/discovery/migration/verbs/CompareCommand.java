@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
     name = "compare",
     description = {
       "Asks Consul and discovery for each DNS name and for the health of each"
-                + " service, and prints the differences.",
+          + " service, and prints the differences.",
       "Exits with 1 if an answer differs. The service \"consul\", which lists the"
           + " servers, is not compared."
     })
@@ -129,6 +129,10 @@ public final class CompareCommand extends ApiVerb {
       }
       return new DnsProbe(ConsulAccess.url(given), option);
     }
+    if (httpAddress.startsWith("unix:")) {
+      throw new ApiException(
+          "A Unix socket does not show the agent's DNS address; specify " + option + ".");
+    }
     String port = settings(api, option).dnsPort();
     if (!port.matches("[1-9][0-9]{0,4}")) {
       throw new ApiException(
@@ -147,7 +151,11 @@ public final class CompareCommand extends ApiVerb {
       DnsSettings settings = api.get("/v1/agent/self").as(Self.class).debugConfig();
       return settings == null ? new DnsSettings("", "") : settings;
     } catch (ApiException e) {
-      throw new ApiException(e.getMessage() + " The agent's DNS settings are therefore unknown; specify " + option + ".");
+      throw new ApiException(
+          e.getMessage()
+              + " The agent's DNS settings are therefore unknown; specify "
+              + option
+              + ".");
     }
   }
 

@@ -60,8 +60,7 @@ final class ConsulAccess {
     try {
       return ConsulClient.url(address);
     } catch (URISyntaxException e) {
-      throw new ApiException(
-          "An address is invalid: " + e.getReason() + "; use http://host:port");
+      throw new ApiException("An address is invalid: " + e.getReason() + "; use http://host:port");
     }
   }
 

@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
       "Copies keys, nodes without an agent, prepared queries, policies, roles and tokens from"
           + " Consul, and lists what is not imported.",
       "Writes only what differs, and deletes nothing. Exits with 1 if an entry"
-                + " was refused, or if Consul's token lacks permission to read some"
-                + " entries."
+          + " was refused, or if Consul's token lacks permission to read some"
+          + " entries."
     })
 final class ImportConsulCommand extends ApiVerb {
   @Mixin private ConsulAccess consul;
@@ -79,8 +79,8 @@ final class ImportConsulCommand extends ApiVerb {
     if (!state.hidden.isEmpty()) {
       throw new ApiException(
           ("The import is incomplete: Consul's token lacks permission to read every"
-                + " %s, and Consul omits unreadable entries without an error. Give a"
-                + " management token with -consul-token-file.")
+                  + " %s, and Consul omits unreadable entries without an error. Give a"
+                  + " management token with -consul-token-file.")
               .formatted(String.join(", ", state.hidden)));
     }
     failIf(run.hasRefusals());

@@ -100,8 +100,10 @@ public final class Turns {
       }
     }
     removeCovered(order, Phase.PENDING::equals);
-    if (entries.size() >= RollingState.MAX_TURNS
-        || next.serviceIds().size() > RollingState.MAX_TURNS) {
+    if (next.serviceIds().size() > RollingState.MAX_TURNS) {
+      return "a turn can include at most " + RollingState.MAX_TURNS + " services";
+    }
+    if (entries.size() >= RollingState.MAX_TURNS) {
       return "this machine has %d open turns; end them with \"discovery rolling release NODE\""
           .formatted(entries.size());
     }

@@ -303,7 +303,8 @@ class InstalledSnapshotTest {
     String last = Logs.segments(disk).getLast();
     disk.put(last, java.util.Arrays.copyOf(disk.bytes(last), Logs.FILE_HEADER_BYTES));
     LogCorruption damage = assertThrows(LogCorruption.class, () -> Logs.open(disk));
-    assertTrue(String.valueOf(damage.getMessage()).contains("had been synced to disk"), damage.toString());
+    assertTrue(
+        String.valueOf(damage.getMessage()).contains("had been synced to disk"), damage.toString());
   }
 
   private static void write61(LogStore store) throws IOException {
