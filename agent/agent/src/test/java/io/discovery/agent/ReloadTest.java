@@ -53,7 +53,7 @@ class ReloadTest {
       assertTrue(messages.contains("\ndatacenter: changed, in force after a restart"), messages);
       agent.awaitLog("[DEBUG] watches: watch handled watch=services /v1/catalog/services");
       Files.writeString(file, "{\"log_level\": \"loud\"}");
-      assertTrue(agent.put(RELOAD).contains("not changed: " + file + ":1:15: log_level \"loud\""));
+      assertTrue(agent.put(RELOAD).contains("keeps its current configuration: " + file + ":1:15: log_level \"loud\""));
       String refused = agent.put("/v1/agent/restart");
       assertTrue(
           refused.startsWith(
