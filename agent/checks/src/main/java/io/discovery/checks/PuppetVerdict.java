@@ -141,7 +141,7 @@ final class PuppetVerdict {
     }
     if (report.cachedCatalogStatus().equals("on_failure")) {
       failures.addFirst(
-          "the server was unreachable or sent no catalog, so the cached one was used");
+          "the Puppet server was unreachable or sent no catalog, so the cached one was used");
     }
     return failures;
   }

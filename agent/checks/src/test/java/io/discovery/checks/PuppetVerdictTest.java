@@ -96,7 +96,7 @@ class PuppetVerdictTest {
       delimiter = '|',
       textBlock =
           """
-          agent-ok      | cached_catalog_status: on_failure            | CRITICAL | failed: the server was unreachable or sent no catalog, so the cached one was used; see
+          agent-ok      | cached_catalog_status: on_failure            | CRITICAL | failed: the Puppet server was unreachable or sent no catalog, so the cached one was used; see
           noop          | cached_catalog_status: on_failure            | CRITICAL | so the cached one was used; see
           failed        | cached_catalog_status: on_failure            | CRITICAL | so the cached one was used, 2 of 10 resources failed; see
           agent-ok      | cached_catalog_status: explicitly_requested  | PASSING  | 0 changed; the cached catalog was used, because use_cached_catalog is set

@@ -210,7 +210,7 @@ public final class ServiceExplainer {
             new ExplanationStep(
                 ExplanationStep.Link.RESOLVER,
                 ExplanationStep.Finding.NOTE,
-                "programs on " + here.node() + " cannot resolve the names of any service",
+                "programs on " + here.node() + " cannot resolve any service name",
                 check.output()));
       }
     }

@@ -51,7 +51,9 @@ final class AnswerSteps {
     }
     return Optional.of(
         Link.ACCESS.note(
-            token(dns) + " may hide instances from this agent",
+            "instances might be missing here, because this agent receives only those that "
+                + token(dns)
+                + " is allowed to read",
             "to see all instances, run on a server: "
                 + ShellWords.of("discovery", "why", question.service())));
   }

@@ -68,7 +68,7 @@ public final class Explainer {
     } else if (!catalog.problem().isEmpty()) {
       steps.add(
           Link.CLUSTER.note(
-              "the servers cannot be reached ("
+              "this agent cannot get current data from the servers ("
                   + catalog.problem()
                   + "), so the following may be out of date",
               "check which servers are running: discovery members"));

@@ -158,8 +158,8 @@ final class InstanceSteps {
                   "it is not in the catalog: " + declared.problem(),
                   declared.problem().contains(Reservation.REFUSAL)
                       ? RESERVED
-                      : "see the agent's log; if another writer changes the entry, look for a"
-                          + " second agent with the name of this node")
+                      : "see the agent's log; if the catalog entry keeps being overwritten,"
+                          + " look for a second agent with the name of this node")
               : leaderless(declared.problem());
     };
   }

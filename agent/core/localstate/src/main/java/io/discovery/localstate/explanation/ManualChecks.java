@@ -28,7 +28,7 @@ record ManualChecks(String node, String place, boolean showsSecrets) {
   }
 
   private String whereToFind() {
-    return (place.isEmpty() ? "" : ", as " + place + " declares it")
+    return (place.isEmpty() ? "" : " (the check is declared in " + place + ")")
         + "; to see the whole command, run \"discovery why\" as root on "
         + node;
   }

@@ -57,8 +57,8 @@ public final class QueryExplanation {
   public static Explanation missing(ExplanationRequest question, Collection<String> names) {
     List<String> near = NearNames.of(question.query(), names);
     String list =
-        "GET /v1/query lists the queries; a template is looked up by name, not by its ID; if a file"
-            + " declares the query, check in a server's log whether the file was refused";
+        "GET /v1/query lists the queries; a query template is looked up by name, not by its ID;"
+            + " if a file declares the query, check in a server's log whether the file was refused";
     return stopped(
         question,
         Link.QUERY.stops(

@@ -125,8 +125,9 @@ public final class RemoteAgentReports {
     String why =
         account instanceof Report.Unavailable silent
             ? silent.why() + "; only that agent knows the definition files and when the checks ran"
-            : "its agent was not asked, because too many nodes are affected;"
-                + " to ask it: "
+            : "its agent was not asked, because this command asks at most "
+                + MAX_AGENTS
+                + " agents; to ask that agent, run: "
                 + ShellWords.of("discovery", "why", service, "-node", chain.node());
     List<ExplanationStep> steps = new ArrayList<>(chain.steps());
     steps.addFirst(Link.DEFINITION.note(why, ""));

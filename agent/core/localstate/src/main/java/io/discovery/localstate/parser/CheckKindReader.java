@@ -68,7 +68,7 @@ final class CheckKindReader {
     while (asked.size() > 1) {
       fields.notice(
           givenBy(asked.removeLast(), fields),
-          "is not checked, because the check also has " + givenBy(asked.getFirst(), fields),
+          "is ignored, because the check also has " + givenBy(asked.getFirst(), fields),
           "write a separate check for each kind");
     }
   }

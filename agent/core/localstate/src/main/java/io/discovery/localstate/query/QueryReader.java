@@ -188,7 +188,7 @@ public final class QueryReader {
           failover,
           "targets",
           "Targets cannot be populated with NearestN or Datacenters",
-          "write only one of them");
+          "remove \"targets\", or remove \"nearest_n\" and \"datacenters\"");
     }
     given.add(QuerySelection.TARGETS);
     return targets;

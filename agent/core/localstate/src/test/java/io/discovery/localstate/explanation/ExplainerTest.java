@@ -65,7 +65,8 @@ class ExplainerTest {
                 .registered("here", WEB, broken)
                 .declared(WEB, SyncStatus.REGISTERED, "", broken),
             "check \"http1\" is critical for 5m: 503 Service Unavailable",
-            "send the request to http://a_b yourself, as " + ExplanationFixture.FILE),
+            "send the request to http://a_b yourself (the check is declared in "
+                + ExplanationFixture.FILE),
         unanswered(
             fixture().registered("there;echo hi", WEB, UNHEALTHY, NODE_FAILED),
             "the agent on there;echo hi cannot be reached",
@@ -215,7 +216,7 @@ class ExplainerTest {
   @Test
   void withoutServersTheExplanationSaysThatItMayBeOutOfDate() {
     List<ExplanationStep> steps = fixture().withoutServers().explain(ASKED).steps();
-    assertTrue(steps.getFirst().text().startsWith("the servers cannot be reached"));
+    assertTrue(steps.getFirst().text().startsWith("this agent cannot get current data"));
     assertEquals("this agent has no information about a service \"web\"", steps.getLast().text());
   }
 

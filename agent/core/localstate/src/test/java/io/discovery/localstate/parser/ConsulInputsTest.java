@@ -160,7 +160,7 @@ class ConsulInputsTest {
 
   @Test
   void keysThatConsulIgnoresGetANotice() {
-    assertNotice(HTTP, "'TCP': ':1'", "tcp: is not checked, because the check also has http");
+    assertNotice(HTTP, "'TCP': ':1'", "tcp: is ignored, because the check also has http");
     assertNotice("'AliasNode': 'db'", "'Interval': '5s'", "interval: has no effect");
     assertNotice("'TTL': '5s'", "'ServiceID': 'db'", "service_id: has no effect");
   }
