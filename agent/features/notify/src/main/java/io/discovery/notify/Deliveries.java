@@ -166,7 +166,7 @@ final class Deliveries {
 
   private void giveUp(Outbox.Delivery refused, String why) {
     String contact = refused.contact();
-    lose(refused.message(), contact, "the receiver refused it, and " + why);
+    lose(refused.message(), contact, "the receiver refused it; it is not retried, because " + why);
     results.add(
         new AlertCommands.Delivery(refused.message().id(), contact, true, refusals.get(contact)));
   }

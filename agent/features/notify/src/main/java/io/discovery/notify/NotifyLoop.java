@@ -163,7 +163,7 @@ final class NotifyLoop {
         && !(failure instanceof CommandFailure f && f.kind() == CommandFailure.Kind.NO_LEADER)) {
       LOG.log(
           Level.WARNING,
-          "notifications wait for the cluster: " + why,
+          "notifications are delayed: " + why,
           failure instanceof CommandFailure ? null : failure);
     }
     warning = why;

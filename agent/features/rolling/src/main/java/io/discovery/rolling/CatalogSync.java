@@ -135,7 +135,7 @@ final class CatalogSync {
   private void failed(String why, Turns turns) {
     if (!why.equals(warned)) {
       warned = why;
-      LOG.log(System.Logger.Level.WARNING, "turns not exchanged with the servers why=" + why);
+      LOG.log(System.Logger.Level.WARNING, "cannot sync restart turns with the servers why=" + why);
     }
     retryAt = scheduler.nanos() + RETRY.toNanos();
     reset(turns);

@@ -77,7 +77,7 @@ final class TemplateWait {
                   .limit(3)
                   .map(each -> each.getKey() + " " + each.getValue())
                   .collect(Collectors.joining("; "))
-              : "the servers of a datacenter have not answered which machines have templates";
+              : "the servers of a datacenter have not reported which machines have templates";
       LOG.log(
           System.Logger.Level.WARNING,
           "turn no longer waits for templates why=" + LogText.value(why));

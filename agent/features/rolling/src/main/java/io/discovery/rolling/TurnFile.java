@@ -52,8 +52,9 @@ final class TurnFile {
     } catch (IOException | IllegalArgumentException e) {
       LOG.log(
           System.Logger.Level.ERROR,
-          ("turns of rolling restarts lost file=%s why=%s;"
-                  + " run \"discovery rolling release NODE\" with the name of this node")
+          ("cannot read the saved restart turns file=%s why=%s;"
+                  + " to free their slots,"
+                + " run \"discovery rolling release NODE\" with the name of this node")
               .formatted(file, e.getMessage()));
     }
     return new Content(boot(), List.of(), List.of());

@@ -68,8 +68,8 @@ final class OwnContent {
    */
   static String problemWithMembers(Template of) {
     if (UNSUPPORTED.matcher(of.content().reveal()).find()) {
-      return "a template tag uses syntax that is not supported:"
-          + " \"../\", or a dot in the text after \"equals\"";
+      return "a {{…}} tag contains \"../\", or uses \"equals\" with a value"
+          + " that contains a dot (neither is supported)";
     }
     String problem = problemWith(of, "", 1);
     return problem.isEmpty()

@@ -145,7 +145,7 @@ class ContentTest {
           {'key': 'a', 'datacenter': '*'} | x | only for services and nodes
           {'key': 'yaml', 'parse': 'yaml'} | {{typo}} | 'typo'
           {'service': 'db'} | {{#s}}{{#has_tag.a}}{{typo}}{{/has_tag.a}}{{/s}} | 'typo'
-          {'key': 'yaml', 'parse': 'yaml'} | {{s.d.equals.1.2}} | a dot in the text
+          {'key': 'yaml', 'parse': 'yaml'} | {{s.d.equals.1.2}} | that contains a dot
           {'services': true} | {{#s}}{{nmae}}{{/s}} | 'nmae'
           """)
   void failsAndQuotesNoValue(String source, String content, String reason) throws IOException {

@@ -48,7 +48,7 @@ public final class LeaderWatch {
         server,
         new Texts(
             "commits",
-            " is the leader, but cannot commit writes: too few servers store them",
+            " is the leader, but cannot commit writes: too few servers confirm them",
             List.of(
                 "Meanwhile DNS answers with the last known health, and no other failure is"
                     + " reported.",

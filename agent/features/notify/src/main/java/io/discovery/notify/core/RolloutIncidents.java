@@ -120,7 +120,7 @@ final class RolloutIncidents {
     }
     long since = stuck.stream().mapToLong(RolloutIncidents::since).min().orElse(out.now);
     return new Report(
-        "%s: changes of %s have been held for %s"
+        "%s: changes on %s have been held for %s"
             .formatted(first.service(), nodes, Phrases.duration(out.now - since)),
         false,
         List.of(first.service()),

@@ -85,7 +85,7 @@ class NotifierTest {
       sent.addAll(site.pass(HOUR / 2));
       assertEquals(run < 4 ? 0 : 1, sent.size());
     }
-    assertEquals(List.of("[WARNING] puppetmaster: changes of b, c have been held for 2h 0m"), sent);
+    assertEquals(List.of("[WARNING] puppetmaster: changes on b, c have been held for 2h 0m"), sent);
   }
 
   @Test
