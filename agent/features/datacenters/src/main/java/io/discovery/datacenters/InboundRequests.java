@@ -41,7 +41,7 @@ final class InboundRequests {
     // A token or a permissive cluster would allow more than the permissions do.
     if (readOnly && !request.method().equals("GET")) {
       throw new IllegalArgumentException(
-          ("%s: datacenter %s may only read in %s; to allow writes, remove read_only"
+          ("%s: datacenter %s has read-only access to %s; to allow writes, remove read_only"
                   + " from the \"datacenters\" entry on the servers of the target datacenter")
               .formatted(AccessControl.DENIED, from, own));
     }

@@ -78,6 +78,6 @@ class InboundRequestsTest {
                     IllegalArgumentException.class,
                     () -> limit(method, "", client(BuiltIn.ALL), true))
                 .getMessage());
-    assertTrue(why.contains("paris may only read in home"), why);
+    assertTrue(why.contains("paris has read-only access to home"), why);
   }
 }

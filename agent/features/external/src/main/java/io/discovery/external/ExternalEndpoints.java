@@ -132,8 +132,8 @@ record ExternalEndpoints(
         .formatted(
             machines,
             of.isLocal()
-                ? " that has the declaration in its own files (a script check runs only on"
-                    + " a machine that declares it)"
+                ? ", or none that answers has the same declaration in its own files,"
+                    + " which a script check requires"
                 : "");
   }
 }

@@ -172,7 +172,9 @@ final class RunnerLoop {
     if (!why.isEmpty() && !why.equals(warned)) {
       warned = why;
       LOG.log(
-          System.Logger.Level.WARNING, "external checks not exchanged with the servers why=" + why);
+          System.Logger.Level.WARNING,
+          "cannot fetch external checks from the servers or report their results,"
+              + " and will retry why=" + why);
     }
     if (asked != null) {
       asked.cancel(false);

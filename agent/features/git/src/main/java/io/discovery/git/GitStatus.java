@@ -30,8 +30,9 @@ public record GitStatus(
               "",
               "",
               0,
-              "not every server has this entry of git_sync, and only the leader fetches;"
-                  + " add the entry on all servers. To remove the source but keep its keys,"
+              "the source is missing from git_sync on at least one server. To keep the source,"
+                  + " add it on all servers, because whichever server is the leader fetches it."
+                  + " To remove the source but keep its keys,"
                   + " run: "
                   + ShellWords.of("discovery", "git", "forget", name));
     } else if (state.featureLevel() > 0 && state.featureLevel() < FeatureLevel.GIT) {

@@ -156,8 +156,8 @@ final class Fetcher {
       if (each instanceof TooLargeObjectInPackException) {
         return new SyncFailure(
             SyncFailure.Kind.SIZE,
-            ("the history of %s contains a file of more than %d MiB, an eighth of the"
-                    + " leader's heap; use a branch without that file")
+            ("the history of %s contains a file larger than the limit of %d MiB"
+                    + " (an eighth of the leader's heap); use a branch without that file")
                 .formatted(remote, BoundedRepository.MAX_OBJECT_BYTES >> 20));
       }
       String message =

@@ -170,7 +170,8 @@ final class ConsulCatalog {
   private void requireAtMost(int count, int most, String what) throws ConsulFailure {
     if (count > most) {
       throw new ConsulFailure(
-          "Consul at %s has more than %d %s; give a token that may read only a part of the catalog"
+          ("Consul at %s has more than %d %s, too many to mirror; use a token"
+              + " that is restricted to a part of the catalog")
               .formatted(address(), most, what));
     }
   }

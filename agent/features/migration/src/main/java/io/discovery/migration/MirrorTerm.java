@@ -83,7 +83,8 @@ final class MirrorTerm {
     if (configured == null || agents == null) {
       // The key may be missing on this server only, and an election must not empty DNS.
       failed(
-          "the leader has no consul_mirror; add that key on all servers. To remove"
+          "the leader's configuration has no consul_mirror; to keep mirroring,"
+              + " add that key on all servers. To remove"
               + " the mirrored entries, set \"enabled\": false in consul_mirror");
     } else if (configured.enabled()) {
       follow(agents, configured.handover());
@@ -119,8 +120,9 @@ final class MirrorTerm {
     String names = String.join(", ", skipped.subList(0, Math.min(skipped.size(), NAMES_SHOWN)));
     log(
         Level.WARNING,
-        ("mirror follows Consul address=%s skipped=%d services=%s: Consul's API cannot"
-                + " look up these service names; rename or deregister the services in Consul")
+        ("mirror follows Consul address=%s skipped=%d services=%s: these services"
+            + " are not mirrored because Consul's API cannot"
+                + " look up their names; rename or deregister the services in Consul")
             .formatted(address, skipped.size(), LogText.value(names)));
   }
 

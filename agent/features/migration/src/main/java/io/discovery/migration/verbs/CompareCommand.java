@@ -113,7 +113,9 @@ public final class CompareCommand extends ApiVerb {
         lines.forEach(line -> println("  " + TerminalText.of(line)));
       }
     }
-    comparison.truncated().forEach(each -> println(each + " is too long to be compared."));
+    comparison
+        .truncated()
+        .forEach(each -> println("The answer for " + each + " is too long to be compared."));
     for (String name : comparison.refusedNames()) {
       show("Consul's API cannot look up the service " + name + "; it is not compared.");
     }
@@ -131,7 +133,9 @@ public final class CompareCommand extends ApiVerb {
     }
     if (httpAddress.startsWith("unix:")) {
       throw new ApiException(
-          "A Unix socket does not show the agent's DNS address; specify " + option + ".");
+          "The agent's DNS address cannot be derived from a Unix socket; specify "
+              + option
+              + ".");
     }
     String port = settings(api, option).dnsPort();
     if (!port.matches("[1-9][0-9]{0,4}")) {

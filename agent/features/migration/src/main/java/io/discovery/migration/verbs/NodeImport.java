@@ -60,8 +60,8 @@ final class NodeImport {
       String id = check.checkId();
       if (id.equals("_node_maintenance") || id.startsWith("_service_maintenance:")) {
         run.omitted(
-            "maintenances: they end when Consul's agent is replaced; enable them again"
-                + " with `discovery maint`",
+            "maintenance mode: it ends when you replace the node's Consul agent;"
+                + " afterwards, enable it again with `discovery maint`",
             (name + " " + check.serviceId()).strip());
       }
     }

@@ -95,7 +95,10 @@ class CompareCommandTest {
     List<String> many = IntStream.rangeClosed(1, 201).mapToObj(i -> "1 1 " + i + " a.").toList();
     theirNames.records.put("web.service.lan SRV", many.subList(0, 200));
     ourNames.records.put("web.service.lan SRV", many.subList(1, 201));
-    assertTrue(compare().succeeds().startsWith("web.service.lan SRV is too long to be compared."));
+    assertTrue(
+        compare()
+            .succeeds()
+            .startsWith("The answer for web.service.lan SRV is too long to be compared."));
     theirNames.truncates = true;
     ourNames.records.put("a.node.lan A", List.of("192.0.2.1"));
     assertTrue(compare().succeeds().contains("a.node.lan A is too long to be compared."));
