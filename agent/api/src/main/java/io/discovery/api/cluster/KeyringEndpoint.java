@@ -118,8 +118,9 @@ public record KeyringEndpoint(AgentParts agent) implements Endpoints {
   private GossipKeys managedKeys() {
     if (agent.gossip().encryption().management() != GossipAccess.KeyManagement.ON) {
       throw HttpProblem.bad(
-          "the servers manage the gossip key only if verify_incoming, verify_outgoing and"
-              + " server_certnames are set and \"encrypt\" is not; to replace a key of your own,"
+          "the servers do not manage the gossip key, so they cannot rotate it."
+              + " They manage it only if verify_incoming, verify_outgoing and"
+              + " server_certnames are set and \"encrypt\" is not. To replace a key of your own,"
               + " run `discovery keyring` with -install, -use and -remove");
     }
     return agent.state().gossipKeys();

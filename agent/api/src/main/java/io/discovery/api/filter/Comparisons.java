@@ -105,7 +105,7 @@ final class Comparisons {
     }
     if (path.isEmpty()) {
       return find(List.of(selector.text().split("\\.", -1))) != null
-          ? "%s is a value: write the selector without quotation marks"
+          ? "%s is quoted, so it is read as a value: write the selector without quotation marks"
               .formatted(selector.written())
           : "%s is a value, but a selector is expected there: write one of %s"
               .formatted(selector.written(), String.join(", ", elements.childNames()));

@@ -82,8 +82,8 @@ final class SyntaxErrors {
         UPPER_CASE,
         new Mistake(
             "[^\\s()]+",
-            "$0 follows a complete comparison: write \"and\" or \"or\" before it, or put a value"
-                + " with spaces between quotation marks"));
+            "$0 follows a complete comparison: write \"and\" or \"or\" before it; if it is part"
+                + " of the value, quote the whole value"));
 
     private final String words;
 

@@ -87,7 +87,8 @@ public final class BrowserGuard {
                 key);
     if (!access.tolerates(
         request.caller().toString(), "header:" + header.toLowerCase(Locale.ROOT), remedy)) {
-      throw HttpProblem.denied("the request may come from a web page of another site; " + remedy);
+      throw HttpProblem.denied(
+          "the request appears to come from a web page of another site; " + remedy);
     }
   }
 }

@@ -68,7 +68,8 @@ public final class HttpProblem extends RuntimeException {
             case NO_LEADER -> noLeader();
             case NO_SERVER -> new HttpProblem(500, message);
             case BUSY ->
-                new HttpProblem(429, "too many requests in progress, retry later: " + message);
+                new HttpProblem(
+                    429, "too many requests in progress (" + message + "); retry later");
             // RFC 4918, Insufficient Storage: clients of Consul do not retry after it.
             case STORAGE_FULL -> new HttpProblem(507, message);
             case TOO_LARGE -> new HttpProblem(413, message);
@@ -77,9 +78,9 @@ public final class HttpProblem extends RuntimeException {
             case INDETERMINATE ->
                 new HttpProblem(
                     500,
-                    "the write may or may not take effect; read the current state"
-                        + " before you retry: "
-                        + message);
+                    "the write may or may not take effect ("
+                        + message
+                        + "); read the current state before you retry");
           };
       case GossipFailure failed -> new HttpProblem(failed.busy() ? 429 : 500, message);
       case LocalAgent.NotPersisted notPersisted ->

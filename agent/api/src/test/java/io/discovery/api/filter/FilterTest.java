@@ -136,7 +136,7 @@ class FilterTest {
           Weights == x       | "Weights" does not support == or !=: compare one of its fields: Passing
           Port == x          | "Port" cannot be "x": write a whole number
           Down == yes        | "Down" cannot be "yes": write true or false
-          "Name" == x        | "Name" is a value: write the selector without quotation marks
+          "Name" == x        | "Name" is quoted, so it is read as a value: write the selector without quotation marks
           "x" == Name        | "x" is not a field; Name is a field, so swap the two operands
           Tags in a          | a is not a field; Tags is a field, so swap the two operands
           1 == 1             | 1 is a value, but a selector is expected there: write one of Name, Port
@@ -172,7 +172,7 @@ class FilterTest {
           Meta is nil        | filters cannot compare with nil: write `is empty` or `"KEY" not in MAP`
           Name not == x      | "not ==" is not an operator: write "!="
           Name not x         | "x" is unexpected: write "in", "contains" or "matches" before it
-          Name == x y        | y follows a complete comparison: write "and" or "or" before it, or put a value with spaces
+          Name == x y        | y follows a complete comparison: write "and" or "or" before it; if it is part of the value, quote
           Name == x or       | the expression ends too early: add a selector or a value
           Down               | the expression ends too early: add an operator (==, !=,
           (Name == x         | a parenthesis is not closed: add ")" at the end

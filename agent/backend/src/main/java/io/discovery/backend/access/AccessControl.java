@@ -154,12 +154,13 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     AccessSettings settings = settings();
     Identity client = Grants.identity(caller, settings);
     if (settings.acls()) {
-      return "use a token whose policies allow it";
+      return "use a token whose policies grant that permission";
     }
     if (caller instanceof Caller.Remote remote) {
       return "run the command as root on a server of "
           + remote.datacenter()
-          + "; for a write, that datacenter's entry in \"datacenters\" must not set read_only";
+          + "; writes are refused even then if the receiving servers set read_only for that"
+          + " datacenter in \"datacenters\"";
     }
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser

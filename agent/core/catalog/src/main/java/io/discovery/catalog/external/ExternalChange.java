@@ -231,7 +231,7 @@ public final class ExternalChange {
       return new Command.Result.Refused(
           "the check "
               + c.check().id()
-              + " already exists, but this maintenance or drain needs its id; deregister that"
+              + " has the id that this maintenance or drain needs; deregister that"
               + " check");
     }
     next = next.withInterventions(next.interventions().plus(c.key(), c));

@@ -235,7 +235,7 @@ public final class RestartBudget {
       return OUTDATED;
     }
     int more = unavailable.size() - NAMED;
-    return "%s may have %d of %d instances unavailable, and %s%s"
+    return "%s is allowed to have %d of %d instances unavailable, and %s%s"
         .formatted(
             service,
             limit,
