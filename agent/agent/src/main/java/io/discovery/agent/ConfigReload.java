@@ -91,8 +91,8 @@ final class ConfigReload {
     } else {
       messages.add(
           String.join(", ", pending)
-              + ": changed, in force after a restart (run \"discovery restart\"; on a server,"
-              + " add -safe)");
+              + ": the change takes effect after a restart (run \"discovery restart\"; on"
+              + " a server, add -safe)");
     }
     return new Reloaded(acceptNewServers(current, backend), messages);
   }

@@ -50,7 +50,7 @@ class ReloadTest {
             {"type": "services", "args": ["/bin/true"]}]}
           """);
       String messages = agent.put(RELOAD);
-      assertTrue(messages.contains("\ndatacenter: changed, in force after a restart"), messages);
+      assertTrue(messages.contains("\ndatacenter: the change takes effect after a restart"), messages);
       agent.awaitLog("[DEBUG] watches: watch handled watch=services /v1/catalog/services");
       Files.writeString(file, "{\"log_level\": \"loud\"}");
       assertTrue(agent.put(RELOAD).contains("keeps its current configuration: " + file + ":1:15: log_level \"loud\""));

@@ -11,10 +11,10 @@ final class UnsupportedCommands {
     String why =
         switch (name) {
           case "exec" ->
-              "an agent never runs a command that another machine sends, because one stolen"
-                  + " token would then open every machine. Use Bolt or SSH; or declare a watch of"
-                  + " type \"event\" with a fixed handler, and trigger it with \"discovery"
-                  + " event\".";
+              "an agent never runs a command that another machine sends, because one"
+                  + " stolen token would then give access to every machine. Use Bolt or SSH;"
+                  + " or declare a watch of type \"event\" with a fixed handler, and trigger"
+                  + " it with \"discovery event\".";
           case "connect", "intention", "config", "peering", "troubleshoot" ->
               "there is no service mesh.";
           case "login", "logout" ->

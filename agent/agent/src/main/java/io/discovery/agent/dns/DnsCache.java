@@ -92,7 +92,7 @@ public final class DnsCache implements AutoCloseable {
       } catch (IOException e) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "%s is ignored: %s; it is written again when a server answers"
+            "%s is ignored: %s; the agent rewrites this file when a server answers"
                 .formatted(file, FileFailure.why(e)));
       }
     }

@@ -90,9 +90,10 @@ final class DuplicateIds {
             .limit(NAMES_SHOWN)
             .collect(Collectors.joining(","));
     return ("duplicate node id=%s count=%d nodes=%s: a data directory or node_id was"
-            + " copied, so no alarm is raised if one of these nodes fails; on each machine"
-            + " with a copy, stop the agent, empty data_dir, remove node_id from the"
-            + " configuration, and start the agent")
+            + " copied; while these nodes share an id, the failure of one looks like a"
+            + " rename and raises no alarm; on each machine with a copy, stop the"
+            + " agent, empty data_dir, remove node_id from the configuration, and start"
+            + " the agent")
         .formatted(LogText.value(id), all.size(), LogText.value(names));
   }
 }

@@ -95,9 +95,9 @@ public final class ServerRisks {
   private static String duplicate(List<String> nodes) {
     return nodes.isEmpty()
         ? ""
-        : ("A second machine uses the node name of %s, so the second machine's services"
-                + " are not registered. The log of that node shows both addresses. Change"
-                + " node_name on one of the two machines.")
+        : ("A second machine uses the node name of %s, so the second machine's"
+                + " services are not registered. That node's log shows the addresses of"
+                + " both machines. Change node_name on one of the two machines.")
             .formatted(named(nodes));
   }
 

@@ -9,9 +9,9 @@ import picocli.CommandLine.Command;
     name = "reload",
     description = {
       "Makes the agent read its files again.",
-      "The agent applies log_level, gossip keys, names added to server_certnames,"
-          + " definitions and watches. Changed definitions and watches also take effect"
-          + " without this command.",
+      "The agent applies definitions, watches, log_level, gossip keys, and"
+          + " names added to server_certnames. Changed definitions and watches also"
+          + " take effect without this command.",
       "Prints the configuration changes that need a restart.",
       "If a file is refused, the command names it and exits with 1; the other"
           + " definition files still take effect."

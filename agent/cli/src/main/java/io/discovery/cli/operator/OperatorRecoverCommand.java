@@ -130,16 +130,16 @@ final class OperatorRecoverCommand extends Verb {
     int complete = voters - recovery.missing().size();
     if (recovery.lossless()) {
       out.println(
-          ("Nothing that was acknowledged is lost: the data of %d of %d servers, a"
-                  + " majority, is complete.")
+          ("Nothing that was acknowledged is lost: a majority of the servers (%d of"
+                  + " %d) has complete data.")
               .formatted(complete, voters));
       out.println("This is only true if the copies were made after the servers stopped.");
     } else {
       out.println(
-          ("The last acknowledged writes may be lost: only %d of %d servers %s"
-                  + " represented by a complete data directory, and the others may have had newer"
+          ("The last acknowledged writes may be lost: only %d of %d servers %s a"
+                  + " complete data directory here, and the others may have had newer"
                   + " entries. Usually only writes just before the failure are affected.")
-              .formatted(complete, voters, complete == 1 ? "is" : "are"));
+              .formatted(complete, voters, complete == 1 ? "has" : "have"));
       out.println(
           "If you can still read the data directory of one of these servers, copy it here and"
               + " pass it as a further argument:");

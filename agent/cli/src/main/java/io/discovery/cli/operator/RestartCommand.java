@@ -18,9 +18,10 @@ import picocli.CommandLine.Option;
     name = "restart",
     description = {
       "Restarts the agent. With -safe, servers restart one at a time.",
-      "Uses systemd if it manages the agent; otherwise asks the agent to restart"
-          + " itself. Does nothing if the agent would fail to start with its current"
-          + " configuration; this check is skipped after an upgrade.",
+      "Uses systemd if it manages the agent; otherwise asks the agent to"
+          + " restart itself. Does nothing if the agent would fail to start with its"
+          + " current configuration; this check is skipped if the running version"
+          + " differs from the installed one.",
       "With -safe, a server restarts only while enough other servers are healthy to"
           + " form a quorum. A leader first transfers leadership. So this command can be"
           + " run on all servers at once."
@@ -62,7 +63,7 @@ public final class RestartCommand extends ApiVerb {
     agent.requireAccess();
     if (!agent.answers()) {
       agent.start(safe);
-      println("The agent did not answer. It was started through systemd.");
+      println("The agent did not answer, so this command started it through systemd.");
       return;
     }
     agent.requireValidConfiguration();
@@ -120,8 +121,8 @@ public final class RestartCommand extends ApiVerb {
               .formatted(Durations.format(wait), lock.waitsFor()));
     }
     out.println(
-        ("Not restarted yet after %s: %s. The restart continues in the background; to"
-                + " follow it, run: %s")
+        ("Not restarted yet after %s: %s. A background job keeps waiting and then"
+                + " restarts the agent; to follow the job, run: %s")
             .formatted(
                 Durations.format(wait),
                 lock.waitsFor(),

@@ -30,8 +30,9 @@ import picocli.CommandLine.Parameters;
       "Checks definition and configuration files with the rules of the agent.",
       "Prints the errors and warnings that the agent would report at startup. Exits with 1 if a"
           + " file is invalid.",
-      "Without -strict, a problem is only a warning if it depends on this host, or"
-          + " if the agent's options or other files could resolve it."
+      "Without -strict, two kinds of problem count as warnings: those that"
+          + " depend on this host, and those that the agent's options or other files"
+          + " could resolve."
     })
 public final class ValidateCommand extends Verb {
 
