@@ -171,7 +171,7 @@ final class AcceptedConnection {
 
   /** Closes the connection in favor of a new one, because it has not sent its hello yet. */
   void evict() {
-    refusals.add(address(), "the peer sent no hello, and too many other connections were opened");
+    refusals.add(address(), "closed to make room for new connections; the peer sent no hello");
     closeNow();
   }
 

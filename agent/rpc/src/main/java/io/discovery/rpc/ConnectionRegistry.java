@@ -134,8 +134,8 @@ final class ConnectionRegistry implements MetricValues.Source {
       AcceptedConnection oldest = parts.keySet().iterator().next();
       forget(oldest);
       oldest.refuse(
-          "partly received messages use too much memory, and this connection has the oldest of"
-              + " them");
+          "partly received messages use too much memory, so the connection with the oldest such"
+              + " message is closed");
     }
   }
 

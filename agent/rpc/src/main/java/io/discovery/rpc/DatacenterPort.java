@@ -64,7 +64,7 @@ public final class DatacenterPort {
   /** Takes an accepted connection after its first byte. Called on the event loop. */
   public void accept(NetSocket socket, Supplier<Caller> caller) {
     if (accepting.size() >= MAX_HANDSHAKES) {
-      accepting.iterator().next().fail("too many other connections were opened");
+      accepting.iterator().next().fail("too many handshakes are in progress");
     }
     String from = socket.remoteAddress().hostAddress();
     CompletableFuture<DatacenterConnection> result = new CompletableFuture<>();

@@ -129,7 +129,8 @@ class ServerPortLimitsTest {
     }
     String why = next(open.getFirst()).getRefusal().getWhy();
     assertEquals(
-        "partly received messages use too much memory, and this connection has the oldest of them",
+        "partly received messages use too much memory, so the connection with the oldest such"
+            + " message is closed",
         why);
   }
 }

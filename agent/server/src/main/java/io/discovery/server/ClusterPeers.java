@@ -65,7 +65,7 @@ final class ClusterPeers implements LeaderProxy.Peers {
           "this server was removed from its cluster, so it answers with outdated data; to have it"
               + " join again, stop it, empty "
               + directory
-              + " and start it");
+              + " and start the agent");
     }
     removed = !belongs;
     UUID next = status.leader();

@@ -9,8 +9,8 @@ public final class UnsupportedFeatureLevel extends IllegalStateException {
 
   UnsupportedFeatureLevel(int level, int supported) {
     super(
-        "the cluster is at feature level %d, but this program supports levels up to %d; no entry of"
+        "the cluster is at feature level %d, but this program supports levels up to %d,"
                 .formatted(level, supported)
-            + " the higher level was applied; upgrade discovery on this server");
+            + " so this server stops; its data is undamaged; upgrade discovery on this server");
   }
 }

@@ -118,6 +118,7 @@ final class NameConflicts {
             + other.endpoint()
             + ": only the machine that joined first is a member; set another node_name on one of"
             + " them"
-            + (id.equals(otherId) ? ", and empty its data directory, which is a copy" : ""));
+            + (id.equals(otherId) ? ", and empty that machine's data directory (the equal ids show"
+            + " that a data directory was copied)" : ""));
   }
 }

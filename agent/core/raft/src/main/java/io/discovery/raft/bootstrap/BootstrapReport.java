@@ -57,8 +57,8 @@ final class BootstrapReport {
       promised(promise, accepted, clusters, parts);
     } else if (clusters.isEmpty() && settings.expect() == 0) {
       parts.add(
-          "this server has no bootstrap_expect, so it waits for a cluster to join; run \"discovery"
-              + " join ADDRESS\", or set bootstrap_expect to form a new cluster");
+          "this server has no bootstrap_expect, so it waits to join an existing cluster; run"
+              + " \"discovery join ADDRESS\", or set bootstrap_expect to form a new cluster");
     } else if (clusters.isEmpty()) {
       alone(now, parts);
     } else {

@@ -14,9 +14,10 @@ public final class LogCorruption extends IOException {
   /** The remedy if the cause is unknown. */
   static final String RESTORE =
       "Check the disk (its kernel messages, SMART). Then move this data directory away and start"
-          + " with an empty one. If the other servers have a leader, it sends the data. If this is"
-          + " the only server, restore a backup with \"discovery snapshot restore\" to get keys and"
-          + " tokens back; services and checks register themselves again.";
+          + " with an empty one. If the other servers have a leader, this server gets the data"
+          + " back from that leader. If this is the only server, restore a backup with \"discovery"
+          + " snapshot restore\" to get keys and tokens back; services and checks register"
+          + " themselves again.";
 
   /**
    * @param file name in the log's directory

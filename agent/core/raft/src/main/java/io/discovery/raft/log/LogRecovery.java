@@ -58,7 +58,7 @@ final class LogRecovery {
     disk.syncNames();
     names = found;
     identity = LogFilesCreator.identity(disk);
-    mustExist(FileNames.HARD_STATE, "Without it the server may vote twice in one term.");
+    mustExist(FileNames.HARD_STATE, "Without it the server could vote twice in one term.");
     hardState = LogFilesCreator.hardState(disk, identity.cluster());
     mark = openMark();
     snapshot = newestValidSnapshot();
@@ -185,7 +185,8 @@ final class LogRecovery {
     throw new LogCorruption(
         segments.get(needed),
         0,
-        "the log begins here, but the newest snapshot ends with index " + base,
+        "entries are missing between this file and the newest snapshot, which ends with index "
+            + base,
         "Files of the log or a snapshot have been removed.",
         LogCorruption.RESTORE);
   }
@@ -246,8 +247,8 @@ final class LogRecovery {
       notices.add(
           "torn tail cut "
               + where(tail)
-              + "; these entries were being written when the machine stopped; a single server has"
-              + " lost nothing, and a server with peers votes again once it has caught up with a"
+              + "; these entries were being written when the machine stopped; if this is the only"
+              + " server, nothing is lost; otherwise it votes again once it has caught up with a"
               + " leader; nothing to do");
     }
     tail.makeDurable();
