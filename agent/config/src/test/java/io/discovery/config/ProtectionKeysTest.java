@@ -83,7 +83,7 @@ class ProtectionKeysTest {
           http_config { max_header_bytes = 10 }                    | max_header_bytes: has no effect
           serf_lan_allowed_cidrs = ['lan']                         | is not a network
           unix_sockets { mode = 'rw' }                             | is not an octal mode
-          enable_local_script_checks = false                       | a definition file always run if
+          enable_local_script_checks = false | a definition file always run, unless
           tls { defaults { tls_min_version = 'TLSv1_1' } }         | but the agent always refuses those versions
           advertise_addr_ipv6 = '192.0.2.7'                        | is not an IPv6 address
           """)

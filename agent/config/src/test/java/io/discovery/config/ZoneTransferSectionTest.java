@@ -70,7 +70,7 @@ class ZoneTransferSectionTest {
       value = {
         "'secondaries': [{}] | has neither \"address\" nor \"key_name\"",
         "'secondaries': [{'address': 'ns.lan'}] | address: is not an IP address or a network",
-        "'secondaries': [{'address': '10.0.0.0/8', 'notify': true}] | needs the address of one",
+        "'secondaries': [{'address': '10.0.0.0/8', 'notify': true}] | only for a single host",
         "'secondaries': [{'address': '10.0.0.1', 'key': 'k'}] | secondaries[0].key",
         "'secondaries': [{'address': '10.0.0.1', 'key_name': 'k'}] | key_secret: is missing",
         "'secondaries': [{'key_secret': 'SECRET'}] | key_name: is missing",

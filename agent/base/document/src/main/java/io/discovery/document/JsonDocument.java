@@ -97,7 +97,7 @@ public final class JsonDocument {
         value.at(),
         DisplayText.withoutContent(value),
         "the top level is " + DisplayText.sort(value) + ", not an object",
-        "put it between { and } under a key");
+        "wrap it in {\"KEY\": ...}");
   }
 
   static DocumentException refuse(

@@ -55,7 +55,7 @@ class JsonDocumentTest {
           new Refused("{\"a\": NaN}", "f:1:10: not a JSON value; put text in double quotes"),
           new Refused(
               "{\"a\": [1}",
-              "f:1:9: this bracket does not match: a list is open here ('}'); check the brackets"),
+              "f:1:9: unexpected closing bracket: a list is open here ('}'); check the brackets"),
           new Refused(
               "{\"a\": 1",
               "f:1:8: the text ends in the middle of an object; complete the file; a tool that"
@@ -89,16 +89,13 @@ class JsonDocumentTest {
                   + " the two"),
           new Refused(
               "[1, 2]",
-              "f:1:1: the top level is a list, not an object ([…]); put it between { and } under a"
-                  + " key"),
+              "f:1:1: the top level is a list, not an object ([…]); wrap it in {\"KEY\": ...}"),
           new Refused(
               "\"x\"",
-              "f:1:1: the top level is a string, not an object; put it between { and }"
-                  + " under a key"),
+              "f:1:1: the top level is a string, not an object; wrap it in {\"KEY\": ...}"),
           new Refused(
               "null",
-              "f:1:1: the top level is null, not an object (null); put it between { and } under a"
-                  + " key"));
+              "f:1:1: the top level is null, not an object (null); wrap it in {\"KEY\": ...}"));
 
   @TestFactory
   List<DynamicTest> whatIsNoDocumentIsRefusedInPlainWords() {

@@ -24,8 +24,8 @@ class YamlDocumentTest {
               "# a remark\n", "f.yaml:1:1: it is empty; write an object, or remove the file"),
           new Refused(
               "- a\n",
-              "f.yaml:1:1: the top level is a list, not an object ([…]); put it between { and }"
-                  + " under a key"),
+              "f.yaml:1:1: the top level is a list, not an object ([…]);"
+                  + " wrap it in {\"KEY\": ...}"),
           new Refused(
               "a: 1\na: 2\n",
               "f.yaml:2:1: a: the key is repeated in this object; it is first set in line 1; keep"

@@ -22,7 +22,7 @@ public final class FileFailure {
       case AccessDeniedException denied -> denied.getFile() + ": permission denied";
       case NotDirectoryException other -> other.getFile() + ": not a directory";
       case FileAlreadyExistsException existing ->
-          existing.getFile() + ": a file is where a directory should be";
+          existing.getFile() + ": exists, but is not a directory";
       default -> String.valueOf(e.getMessage());
     };
   }

@@ -119,7 +119,7 @@ public final class FileTrust {
     }
     String writers = (stat.mode() & OTHERS_WRITE) != 0 ? "everybody" : "its group";
     return new Violation(
-        path + " may be written by " + writers, ShellWords.of("chmod", "go-w", path.toString()));
+        path + " is writable by " + writers, ShellWords.of("chmod", "go-w", path.toString()));
   }
 
   /**

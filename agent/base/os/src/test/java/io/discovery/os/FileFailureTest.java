@@ -40,7 +40,7 @@ class FileFailureTest {
     try {
       Files.createDirectories(file);
     } catch (IOException e) {
-      assertEquals(file + ": a file is where a directory should be", FileFailure.why(e, file));
+      assertEquals(file + ": exists, but is not a directory", FileFailure.why(e, file));
       return;
     }
     throw new AssertionError("a file became a directory");

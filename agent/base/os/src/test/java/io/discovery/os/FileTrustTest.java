@@ -40,7 +40,7 @@ class FileTrustTest {
   void aFileThatItsGroupMayWriteIsNamed() throws IOException {
     mode(file, "rwxrwxr-x");
     assertEquals(
-        new FileTrust.Violation(file + " may be written by its group", "chmod go-w " + file),
+        new FileTrust.Violation(file + " is writable by its group", "chmod go-w " + file),
         FileTrust.of(file));
   }
 
@@ -48,7 +48,7 @@ class FileTrustTest {
   void aWorldWritableParentDirectoryIsNamedUnlessItIsSticky() throws IOException {
     mode(inner, "rwxrwxrwx");
     assertEquals(
-        new FileTrust.Violation(inner + " may be written by everybody", "chmod go-w " + inner),
+        new FileTrust.Violation(inner + " is writable by everybody", "chmod go-w " + inner),
         FileTrust.of(file));
     Files.setAttribute(inner, "unix:mode", 01777);
     assertNull(FileTrust.of(file));
@@ -62,12 +62,12 @@ class FileTrustTest {
     assertNull(FileTrust.of(link));
     mode(open, "rwxrwxrwx");
     assertEquals(
-        new FileTrust.Violation(open + " may be written by everybody", "chmod go-w " + open),
+        new FileTrust.Violation(open + " is writable by everybody", "chmod go-w " + open),
         FileTrust.of(link));
     mode(open, "rwxr-xr-x");
     mode(inner, "rwxrwxrwx");
     assertEquals(
-        new FileTrust.Violation(inner + " may be written by everybody", "chmod go-w " + inner),
+        new FileTrust.Violation(inner + " is writable by everybody", "chmod go-w " + inner),
         FileTrust.of(link));
   }
 

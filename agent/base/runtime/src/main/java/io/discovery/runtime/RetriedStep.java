@@ -28,7 +28,7 @@ final class RetriedStep implements Loop.Step {
       if (!e.toString().equals(lastFailure)) {
         LOG.log(
             System.Logger.Level.ERROR,
-            "task failed and is repeated name=" + name + "; report this bug",
+            "task failed and will be retried name=" + name + "; report this bug",
             e);
       }
       lastFailure = e.toString();

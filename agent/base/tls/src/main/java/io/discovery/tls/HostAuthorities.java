@@ -110,7 +110,7 @@ public final class HostAuthorities extends X509ExtendedTrustManager {
         }
         LOG.log(
             System.Logger.Level.WARNING,
-            "no certificate authority in file=%s; TLS checks trust %s"
+            "no certificate authority in file=%s; TLS checks trust %s instead"
                 .formatted(
                     found.file(),
                     before == null

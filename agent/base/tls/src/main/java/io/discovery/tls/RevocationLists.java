@@ -56,7 +56,8 @@ record RevocationLists(List<X509CRL> lists) {
       X509CRL before = newest.put(each.getIssuerX500Principal(), each);
       if (before != null && OLDEST_FIRST.compare(each, before) < 0) {
         throw new IOException(
-            ("list number %d of %s is older than number %d, which is in effect; the download may be"
+            ("the downloaded list (number %d, issued by %s) is older than the list in effect"
+                + " (number %d); perhaps the download is"
                     + " a stale copy, or enable-infra-crl was turned on in Puppet's CA")
                 .formatted(number(each), each.getIssuerX500Principal(), number(before)));
       }

@@ -117,7 +117,7 @@ public final class DeclarationSync {
       lastWarning = "";
     } else if (state.featureLevel() < FeatureLevel.since(command)) {
       retry(
-          "not all servers are known to support " + kind + "; upgrade those with an older version");
+          "not all servers are known to support " + kind + "; upgrade the older servers");
     } else if (!command.equals(applied) || state.indexOf(topic) > appliedAt) {
       pending = true;
       var _ =

@@ -35,7 +35,7 @@ public record HttpConfig(
   static HttpConfig read(Fields fields, HttpConfig before) {
     for (String key : List.of("use_cache", "max_header_bytes")) {
       if (fields.has(key)) {
-        fields.notice(key, "has no effect: the value cannot be changed", "no change is needed");
+        fields.notice(key, "has no effect: this setting is fixed", "no change is needed");
       }
     }
     List<String> blocked = new ArrayList<>(before.blockedEndpoints);

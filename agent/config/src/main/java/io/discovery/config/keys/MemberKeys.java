@@ -37,7 +37,7 @@ public final class MemberKeys {
               "Number of members that receive gossip messages in each round. Default: 3.")
           .describe(
               "gossip_lan.suspicion_mult",
-              "Factor for how long a suspected member has to prove that it is alive. A higher"
+              "Factor for the time a suspected member gets to prove that it is alive. A higher"
                   + " factor tolerates longer pauses, and finds failures later. Default: 4.")
           .describe(
               "gossip_lan.retransmit_mult",

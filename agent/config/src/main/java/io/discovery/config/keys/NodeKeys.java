@@ -122,8 +122,8 @@ public final class NodeKeys {
     SECTION
         .key("enable_local_script_checks", true, NodeKeys::localScripts)
         .doc(
-            "No effect: commands in a definition file always run if only root and the"
-                + " agent's user can write the file.");
+            "No effect: commands in a definition file always run, unless someone other"
+                + " than root and the agent's user can write the file.");
   }
 
   private NodeKeys() {}
@@ -132,8 +132,8 @@ public final class NodeKeys {
     if (!fields.bool(key, true)) {
       fields.notice(
           key,
-          "has no effect: commands in a definition file always run if only root and the agent's"
-              + " user can write the file",
+          "has no effect: commands in a definition file always run, unless someone other"
+              + " than root and the agent's user can write the file",
           "remove the checks that must not run");
     }
     return before;

@@ -89,7 +89,7 @@ final class ZoneTransferSection {
     TsigKey key = key(fields);
     if (notifies && !single) {
       fields.refuse(
-          "notify", "needs the address of one host", "set \"address\" to a single IP address");
+          "notify", "works only for a single host", "set \"address\" to a single IP address");
     }
     if (address.isEmpty()) {
       if (!fields.has("key_name") && !fields.has("key_secret")) {

@@ -38,7 +38,7 @@ public final class IgnoredKeys {
                   + " performance.grpc_keepalive_interval performance.grpc_keepalive_timeout"
                   + " performance.enable_xds_load_balancing",
               "there is no service mesh, no peering and no gRPC port",
-              "no change is needed unless services depend on mesh proxies or cluster peering"),
+              "check that no service depends on mesh proxies or cluster peering"),
           // Enterprise
           new Row(
               "license_path license_poll_base_time license_poll_max_time license_update_base_time"
@@ -50,12 +50,14 @@ public final class IgnoredKeys {
           new Row(
               "non_voting_server read_replica",
               "every server becomes a voter",
-              "run this machine as a client agent, which answers reads from memory"),
+              "if this machine must not vote, run it as a client agent, which answers reads"
+                  + " from memory"),
           new Row(
               "segment segments segment_limit segment_name_limit partition"
                   + " dns_config.prefer_namespace",
               "there are no segments, partitions or namespaces",
-              "all agents of a datacenter must reach each other, and all see the same catalog"),
+              "make sure that all agents of a datacenter can reach each other; they share one"
+                  + " catalog"),
           new Row(
               "locality",
               "answers do not prefer a region or zone",
@@ -68,7 +70,7 @@ public final class IgnoredKeys {
           new Row(
               "snapshot_agent",
               "servers make snapshots by themselves",
-              "configure them with the key \"snapshots\""),
+              "configure the snapshots with the key \"snapshots\""),
           new Row(
               "audit.sink audit.rpc_enabled",
               "the audit log is one file",
