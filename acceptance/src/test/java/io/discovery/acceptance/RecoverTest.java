@@ -32,7 +32,7 @@ class RecoverTest {
       assertTrue(shown.contains("Nothing was changed"), shown);
       assertTrue(
           shown.contains("50 keys")
-              && shown.contains("1 of 3 servers is represented by a complete"),
+              && shown.contains("1 of 3 servers has a complete"),
           shown);
       String both = recover(left, servers.data(0), servers.data(1)).requireSuccess().out();
       assertTrue(both.contains("Nothing that was acknowledged is lost"), both);

@@ -284,7 +284,7 @@ class WhyTest extends Scenario {
   void everyAgentExplainsServicesOfOtherNodes() {
     for (Agent server : List.of(first, second)) {
       awaitOutput(server, "far.json:1:", "why", "far", "--node", "client");
-      awaitOutput(server, "run /bin/sh yourself, as ", "why", "sick");
+      awaitOutput(server, "run /bin/sh yourself (the check is declared in ", "why", "sick");
       awaitOutput(server, "sick.json:1 declares it", "why", "sick");
       awaitOutput(server, "critical  fever", "history", "service:sick", "-node=client");
     }

@@ -153,7 +153,7 @@ class ScriptChecksTest {
             plugin
                 + " is not run, because "
                 + plugin
-                + " may be written by everybody; chmod go-w "
+                + " is writable by everybody; chmod go-w "
                 + plugin),
         start(LONG, plugin.toString()).get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
   }

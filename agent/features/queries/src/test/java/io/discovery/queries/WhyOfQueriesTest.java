@@ -148,7 +148,7 @@ class WhyOfQueriesTest {
     assertSays("the template \"site\" selects the service \"web\"", why("site-web-old"));
     assertSays("no node has registered a service \"wb\"; did you mean web?", why("site-wb-old"));
     assertSays("yields no service name for \"site-web\"", why("site-web"));
-    assertSays("a template is looked up by name, not by its ID", why(ID));
+    assertSays("a query template is looked up by name, not by its ID", why(ID));
   }
 
   @Test

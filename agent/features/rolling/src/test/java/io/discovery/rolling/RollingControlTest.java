@@ -58,7 +58,7 @@ class RollingControlTest {
     others.declare("web4", PENDING);
     others.declare("web3", WAITING);
     others.declare("web2", WAITING);
-    String obstacle = "    web may have 1 of 4 instances unavailable, and web3 restarts";
+    String obstacle = "    web is allowed to have 1 of 4 instances unavailable, and web3 restarts";
     assertEquals(
         List.of(
             "web: 1 of 4 restarted, waiting for web3, 2 pending",
