@@ -34,7 +34,7 @@ class BridgesTest {
   private Command.Finished puppet(Path modules, String... words) {
     String[] slots = {
       "--confdir=" + home.resolve("conf"),
-      "--vardir=" + home.resolve("var"),
+      "--vardir=" + home.resolve("var"), "--publicdir=" + home.resolve("var/public"),
       "--modulepath=" + modules,
       "--color=false"
     };

@@ -166,7 +166,7 @@ class ModulesTest {
                   echo "include discovery discovery::service { 'web': port => lookup('port') }" >site.pp
                   mkdir facts
                   echo '{"name": "node", "values": {"kernel": "Linux"}}' >facts/node.json
-                  puppet catalog compile node --confdir=. --vardir=var --modulepath="$PWD/modules" \\
+                  puppet catalog compile node --confdir=. --vardir=var --publicdir=var/public --modulepath="$PWD/modules" \\
                     --manifest="$PWD/site.pp" --hiera_config="$PWD/hiera.yaml" --render-as=json \\
                     --facts_terminus=json --server_datadir="$PWD" --client_datadir="$PWD"
                   """,

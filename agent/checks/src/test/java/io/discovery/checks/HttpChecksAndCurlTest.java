@@ -152,7 +152,7 @@ class HttpChecksAndCurlTest {
     String here = "::127.0.0.1:" + server.getLocalPort();
     Process curl =
         new ProcessBuilder(
-                "curl",
+                "xargs", "-0", "env", "LC_ALL=C.UTF-8", "curl",
                 "-q",
                 "-gsL",
                 "-m",
@@ -162,10 +162,11 @@ class HttpChecksAndCurlTest {
                 "-H",
                 CheckRunners.CHECK_HEADER + ": 1",
                 "--connect-to",
-                here,
-                url)
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+                here).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    // The JVM would encode an argument in the user's locale, which may be ASCII.
+    try (var input = curl.getOutputStream()) {
+      input.write(url.getBytes(StandardCharsets.UTF_8));
+    }
     String output = new String(curl.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
     return curl.waitFor() == 0 ? output : "refused";
   }
