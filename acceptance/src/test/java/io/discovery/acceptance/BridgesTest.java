@@ -34,7 +34,8 @@ class BridgesTest {
   private Command.Finished puppet(Path modules, String... words) {
     String[] slots = {
       "--confdir=" + home.resolve("conf"),
-      "--vardir=" + home.resolve("var"), "--publicdir=" + home.resolve("var/public"),
+      "--vardir=" + home.resolve("var"),
+      "--publicdir=" + home.resolve("var/public"),
       "--modulepath=" + modules,
       "--color=false"
     };

@@ -284,7 +284,8 @@ class DatacenterTrustTest {
 
     paris.http().put("/v1/kv/x?dc=rome", "1").requireSuccess();
     Http.Reply denied = rome.http().put("/v1/kv/x?dc=paris", "1");
-    assertTrue(denied.status() == 403 && denied.body().contains("has read-only access"), denied.body());
+    assertTrue(
+        denied.status() == 403 && denied.body().contains("has read-only access"), denied.body());
     assertEquals(404, rome.http().get("/v1/kv/x?dc=paris").status());
     assertEquals(403, rome.http().get("/v1/snapshot?dc=paris").status());
 

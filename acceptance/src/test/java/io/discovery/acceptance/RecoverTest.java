@@ -31,9 +31,7 @@ class RecoverTest {
       String shown = recover(left, servers.data(0)).requireSuccess().out();
       assertTrue(shown.contains("Nothing was changed"), shown);
       assertTrue(
-          shown.contains("50 keys")
-              && shown.contains("1 of 3 servers has a complete"),
-          shown);
+          shown.contains("50 keys") && shown.contains("1 of 3 servers has a complete"), shown);
       String both = recover(left, servers.data(0), servers.data(1)).requireSuccess().out();
       assertTrue(both.contains("Nothing that was acknowledged is lost"), both);
 

@@ -37,7 +37,8 @@ class CleanTest {
             NODE,
             "--modulepath=" + SpecPaths.modulePath(),
             "--confdir=" + configuration,
-            "--vardir=" + home.resolve("var"), "--publicdir=" + home.resolve("var/public"))
+            "--vardir=" + home.resolve("var"),
+            "--publicdir=" + home.resolve("var/public"))
         .with("DISCOVERY_HTTP_ADDR", address)
         .run()
         .expectSuccess()

@@ -93,7 +93,8 @@ class ExpectedServicesTest {
                   "--reports=discovery_expected",
                   "--modulepath=" + SpecPaths.modulePath(),
                   "--confdir=" + home.resolve("conf"),
-                  "--vardir=" + home.resolve("var"), "--publicdir=" + home.resolve("var/public"),
+                  "--vardir=" + home.resolve("var"),
+                  "--publicdir=" + home.resolve("var/public"),
                   "--execute",
                   """
                   class { 'discovery': install_method => none, config_dir => '%s/etc', validate => false }

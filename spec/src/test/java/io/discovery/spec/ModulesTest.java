@@ -134,7 +134,10 @@ class ModulesTest {
       throws IOException, InterruptedException {
     Path built = build("built");
     String[] places = {
-      "--confdir=" + home.resolve("conf"), "--vardir=" + home.resolve("var"), "--publicdir=" + home.resolve("var/public"), "--color=false"
+      "--confdir=" + home.resolve("conf"),
+      "--vardir=" + home.resolve("var"),
+      "--publicdir=" + home.resolve("var/public"),
+      "--color=false"
     };
     for (String module : MODULES) {
       module(

@@ -87,7 +87,8 @@ class RollingFleetTest extends Scenario {
     assertEquals(1, failed.size(), runs::toString);
     Node down = nodes.get(runs.indexOf(failed.getFirst()));
     for (PuppetRun run : runs) {
-      String holder = "Postponed: web is allowed to have 1 of 5 instances unavailable, and " + down.fqdn();
+      String holder =
+          "Postponed: web is allowed to have 1 of 5 instances unavailable, and " + down.fqdn();
       assertTrue(failed.contains(run) || run.output().contains(holder), run::output);
     }
     awaitPool("second", MACHINES - 1);

@@ -232,7 +232,8 @@ class GitOverSshTest extends Scenario {
             "--facts=" + facts,
             "--hiera_config=" + hiera,
             "--confdir=" + home.resolve("conf"),
-            "--vardir=" + home.resolve("var"), "--publicdir=" + home.resolve("var/public"),
+            "--vardir=" + home.resolve("var"),
+            "--publicdir=" + home.resolve("var/public"),
             "--modulepath=" + module.getParent())
         .with("LC_ALL", "C.UTF-8")
         .run()

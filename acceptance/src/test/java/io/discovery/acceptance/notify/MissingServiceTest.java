@@ -38,7 +38,8 @@ class MissingServiceTest {
               "--certname=web1.example.lan",
               "--reports=discovery_expected",
               "--confdir=" + home.resolve("conf"),
-              "--vardir=" + home.resolve("var"), "--publicdir=" + home.resolve("var/public"),
+              "--vardir=" + home.resolve("var"),
+              "--publicdir=" + home.resolve("var/public"),
               "--modulepath=" + home.resolve("modules"),
               "--execute",
               """

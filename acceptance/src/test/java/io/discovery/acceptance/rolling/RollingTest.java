@@ -261,7 +261,9 @@ class RollingTest {
                   && last.dig().brief("consul.service.consul", "SRV").size() == 3);
       assertSays(0, "The machine is rebooting", rolling(all.getFirst(), "-reboot", "true"));
       assertSays(
-          POSTPONED, "consul is allowed to have 1 of 3", rolling(all.get(1), "-reboot -wait=1s", "true"));
+          POSTPONED,
+          "consul is allowed to have 1 of 3",
+          rolling(all.get(1), "-reboot -wait=1s", "true"));
 
       all.getFirst().kill();
       all.get(1).kill();

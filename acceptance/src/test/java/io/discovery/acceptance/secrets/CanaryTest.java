@@ -101,7 +101,9 @@ class CanaryTest extends Scenario {
     assertTrue(ofRoot.contains("/bin/sh -c 'exit 2' -p " + Canary.MARKER), ofRoot);
     String ofNobody = asNobody(List.of("http://127.0.0.1:" + client.httpPort() + why));
     String place = client.definitions().resolve("0.json") + ":1";
-    assertTrue(ofNobody.contains("run /bin/sh yourself (the check is declared in " + place + ")"), ofNobody);
+    assertTrue(
+        ofNobody.contains("run /bin/sh yourself (the check is declared in " + place + ")"),
+        ofNobody);
   }
 
   /** A monitor writes back what it has read, so it must never get the answer of another client. */

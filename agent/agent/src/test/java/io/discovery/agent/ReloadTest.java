@@ -50,10 +50,14 @@ class ReloadTest {
             {"type": "services", "args": ["/bin/true"]}]}
           """);
       String messages = agent.put(RELOAD);
-      assertTrue(messages.contains("\ndatacenter: the change takes effect after a restart"), messages);
+      assertTrue(
+          messages.contains("\ndatacenter: the change takes effect after a restart"), messages);
       agent.awaitLog("[DEBUG] watches: watch handled watch=services /v1/catalog/services");
       Files.writeString(file, "{\"log_level\": \"loud\"}");
-      assertTrue(agent.put(RELOAD).contains("keeps its current configuration: " + file + ":1:15: log_level \"loud\""));
+      assertTrue(
+          agent
+              .put(RELOAD)
+              .contains("keeps its current configuration: " + file + ":1:15: log_level \"loud\""));
       String refused = agent.put("/v1/agent/restart");
       assertTrue(
           refused.startsWith(

@@ -152,7 +152,11 @@ class HttpChecksAndCurlTest {
     String here = "::127.0.0.1:" + server.getLocalPort();
     Process curl =
         new ProcessBuilder(
-                "xargs", "-0", "env", "LC_ALL=C.UTF-8", "curl",
+                "xargs",
+                "-0",
+                "env",
+                "LC_ALL=C.UTF-8",
+                "curl",
                 "-q",
                 "-gsL",
                 "-m",
@@ -162,7 +166,9 @@ class HttpChecksAndCurlTest {
                 "-H",
                 CheckRunners.CHECK_HEADER + ": 1",
                 "--connect-to",
-                here).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+                here)
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
     // The JVM would encode an argument in the user's locale, which may be ASCII.
     try (var input = curl.getOutputStream()) {
       input.write(url.getBytes(StandardCharsets.UTF_8));

@@ -93,7 +93,10 @@ public record Connection(
         throw new ApiException(
             ("The server at %s redirects to %s, but this command does not follow that"
                     + " redirect%s; if the agent is at that address, specify it with -http-addr.")
-                .formatted(url.shown(), next.origin(), anonymous ? "" : ", because the request carries credentials"));
+                .formatted(
+                    url.shown(),
+                    next.origin(),
+                    anonymous ? "" : ", because the request carries credentials"));
       }
       return new URI(next.origin() + next.target().reveal());
     } catch (URISyntaxException e) {

@@ -161,7 +161,7 @@ final class LeaderOperations {
     if (alive <= others.size() / 2) {
       return Reply.refused(
               ("leaving would stop the cluster: of the %d other voters, %d can be reached, but a"
-                  + " quorum needs %d; start")
+                          + " quorum needs %d; start")
                       .formatted(others.size(), alive, others.size() / 2 + 1)
                   + " more servers first, or leave anyway with \"discovery leave -force\"")
           .now();

@@ -118,7 +118,10 @@ public final class ZoneTransfers implements AutoCloseable {
     try {
       threads.execute(() -> transfer(request, client, send));
     } catch (RejectedExecutionException e) {
-      refused(client, MAX_WAITING + " transfers are already waiting; check for a secondary that is slow or"
+      refused(
+          client,
+          MAX_WAITING
+              + " transfers are already waiting; check for a secondary that is slow or"
               + " requests too many");
       var _ = send.apply(request.failure());
     }

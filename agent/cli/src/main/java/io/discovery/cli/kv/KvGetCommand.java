@@ -38,7 +38,8 @@ final class KvGetCommand extends ApiVerb {
 
   @Option(
       names = "-separator",
-      description = "With -keys: lists one level, like a directory. This text separates the"
+      description =
+          "With -keys: lists one level, like a directory. This text separates the"
               + " levels; default \"/\".")
   private String separator = "/";
 

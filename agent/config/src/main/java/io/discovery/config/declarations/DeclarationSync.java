@@ -116,8 +116,7 @@ public final class DeclarationSync {
     if (declaration.stored()) {
       lastWarning = "";
     } else if (state.featureLevel() < FeatureLevel.since(command)) {
-      retry(
-          "not all servers are known to support " + kind + "; upgrade the older servers");
+      retry("not all servers are known to support " + kind + "; upgrade the older servers");
     } else if (!command.equals(applied) || state.indexOf(topic) > appliedAt) {
       pending = true;
       var _ =

@@ -174,7 +174,8 @@ final class RunnerLoop {
       LOG.log(
           System.Logger.Level.WARNING,
           "cannot fetch external checks from the servers or report their results,"
-              + " and will retry why=" + why);
+              + " and will retry why="
+              + why);
     }
     if (asked != null) {
       asked.cancel(false);

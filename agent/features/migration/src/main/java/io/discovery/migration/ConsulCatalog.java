@@ -171,7 +171,7 @@ final class ConsulCatalog {
     if (count > most) {
       throw new ConsulFailure(
           ("Consul at %s has more than %d %s, too many to mirror; use a token"
-              + " that is restricted to a part of the catalog")
+                  + " that is restricted to a part of the catalog")
               .formatted(address(), most, what));
     }
   }

@@ -121,7 +121,7 @@ final class MirrorTerm {
     log(
         Level.WARNING,
         ("mirror follows Consul address=%s skipped=%d services=%s: these services"
-            + " are not mirrored because Consul's API cannot"
+                + " are not mirrored because Consul's API cannot"
                 + " look up their names; rename or deregister the services in Consul")
             .formatted(address, skipped.size(), LogText.value(names)));
   }

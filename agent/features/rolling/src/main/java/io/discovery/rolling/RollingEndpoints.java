@@ -89,7 +89,10 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
 
   private void allow(HttpExchange exchange) {
     long millis = TurnEndpoints.millis(exchange.query(), "for");
-    write(exchange, new RollingCommands.Allow(ofKnownService(exchange, "allow an outage of"), millis), "");
+    write(
+        exchange,
+        new RollingCommands.Allow(ofKnownService(exchange, "allow an outage of"), millis),
+        "");
   }
 
   /** A misspelt name would have no effect on the rollout. */

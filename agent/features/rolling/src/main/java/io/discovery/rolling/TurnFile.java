@@ -54,7 +54,7 @@ final class TurnFile {
           System.Logger.Level.ERROR,
           ("cannot read the saved restart turns file=%s why=%s;"
                   + " to free their slots,"
-                + " run \"discovery rolling release NODE\" with the name of this node")
+                  + " run \"discovery rolling release NODE\" with the name of this node")
               .formatted(file, e.getMessage()));
     }
     return new Content(boot(), List.of(), List.of());

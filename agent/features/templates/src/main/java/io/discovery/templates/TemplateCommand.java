@@ -61,8 +61,9 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
     // Policies count a file as broken if it has any unknown key.
     if (templates.isEmpty() && !values.get(AccessKeys.POLICIES).brokenPaths().isEmpty()) {
       throw new ApiException(
-          file + " defines no templates, but has an unknown key;"
-                + " check the spelling of \"templates\"");
+          file
+              + " defines no templates, but has an unknown key;"
+              + " check the spelling of \"templates\"");
     }
     return templates;
   }

@@ -118,7 +118,9 @@ final class NameConflicts {
             + other.endpoint()
             + ": only the machine that joined first is a member; set another node_name on one of"
             + " them"
-            + (id.equals(otherId) ? ", and empty that machine's data directory (the equal ids show"
-            + " that a data directory was copied)" : ""));
+            + (id.equals(otherId)
+                ? ", and empty that machine's data directory (the equal ids show"
+                    + " that a data directory was copied)"
+                : ""));
   }
 }

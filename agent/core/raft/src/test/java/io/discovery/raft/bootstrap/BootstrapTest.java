@@ -199,8 +199,8 @@ class BootstrapTest {
     for (int second = 0; second < 60; second++) {
       assertNull(server.step(second * SECOND, new Input.Queried(same)).persist());
     }
-    assertTrue(server.statusText().contains("waits to join an existing cluster"),
-        server.statusText());
+    assertTrue(
+        server.statusText().contains("waits to join an existing cluster"), server.statusText());
     PeerStatus proposer = peerStatus(A, null, plan(A, 1, "self:1"));
     assertNull(stored(server.step(60 * SECOND, new Input.Queried(proposer))).promise());
     var _ = server.step(61 * SECOND, new Input.Persisted());

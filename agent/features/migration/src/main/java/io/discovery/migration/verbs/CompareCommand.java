@@ -133,9 +133,7 @@ public final class CompareCommand extends ApiVerb {
     }
     if (httpAddress.startsWith("unix:")) {
       throw new ApiException(
-          "The agent's DNS address cannot be derived from a Unix socket; specify "
-              + option
-              + ".");
+          "The agent's DNS address cannot be derived from a Unix socket; specify " + option + ".");
     }
     String port = settings(api, option).dnsPort();
     if (!port.matches("[1-9][0-9]{0,4}")) {
