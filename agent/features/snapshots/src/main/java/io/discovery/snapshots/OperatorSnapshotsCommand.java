@@ -3,6 +3,7 @@ package io.discovery.snapshots;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
 import io.discovery.snapshots.ServerSnapshotsJson.Stored;
+import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -24,12 +25,13 @@ public final class OperatorSnapshotsCommand extends ApiVerb {
       Stored last = each.snapshots().stream().filter(Stored::verified).findFirst().orElse(null);
       boolean overdue = each.overdue().orElse(false);
       failIf(overdue);
+      String due = each.due().equals(Instant.EPOCH.toString()) ? "now" : each.due();
       table.row(
           each.server(),
           last == null ? "none" : last.time(),
           last == null ? "" : last.size(),
           each.snapshots().size(),
-          overdue ? "overdue" : each.due(),
+          overdue ? "overdue" : due,
           each.directory());
     }
     table.print(out());

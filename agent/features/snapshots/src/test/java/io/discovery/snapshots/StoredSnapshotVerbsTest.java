@@ -94,6 +94,13 @@ class StoredSnapshotVerbsTest extends FakeAgent {
   }
 
   @Test
+  void theFirstSnapshotIsDueNow() {
+    answer = LIST.replace("2026-12-23T03:15:00Z", "1970-01-01T00:00:00Z");
+    assertEquals(1, run("operator", "snapshots"));
+    assertEquals("now", out.toString().lines().toList().get(1).split(" +", -1)[4]);
+  }
+
+  @Test
   void aSnapshotIsRestoredByItsNameOnTheServer() {
     answer = "";
     assertEquals(0, run("snapshot", "restore", "20261222T031500Z-52.snap"));
