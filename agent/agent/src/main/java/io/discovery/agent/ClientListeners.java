@@ -67,6 +67,8 @@ final class ClientListeners {
   private static final long BIND_TIMEOUT_S = 60;
 
   static final String UNIX = "unix://";
+  static final String NO_SERVER_PORT =
+      "ports.server is -1, but a server of a cluster needs this port; remove the key";
 
   /** Most queries that wait for stored data. Further ones fail at their timeout. */
   private static final int MAX_FALLBACKS = 2_048;
@@ -260,6 +262,9 @@ final class ClientListeners {
   static void servers(ServerCluster cluster, ClientRpcHandler clients, AgentConfig config)
       throws IOException {
     int port = config.get(NetworkKeys.SERVER_PORT);
+    if (port < 0 && config.get(ServerKeys.EXPECT) != 1) {
+      throw new IOException(NO_SERVER_PORT);
+    }
     try {
       Object _ = cluster.listen(port, clients).await(BIND_TIMEOUT_S, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
@@ -269,7 +274,9 @@ final class ClientListeners {
       IOException why =
           withPortHolder(
               new IOException(
-                  e.getMessage() + "; choose another port with -server-port or ports.server", e),
+                  (port < 0 ? "the server port is turned off" : e.getMessage())
+                      + "; choose another port with -server-port or ports.server",
+                  e),
               port);
       if (config.get(ServerKeys.EXPECT) != 1) {
         throw why;

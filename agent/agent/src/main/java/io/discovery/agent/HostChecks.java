@@ -6,6 +6,7 @@ import io.discovery.config.keys.ListenerKeys;
 import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.NodeKeys;
+import io.discovery.config.keys.ServerKeys;
 import io.discovery.config.keys.TlsKeys;
 import io.discovery.os.FileFailure;
 import io.discovery.os.HostPort;
@@ -110,6 +111,9 @@ public final class HostChecks {
     add("serf_lan", config.get(MemberKeys.BIND), config.get(NetworkKeys.GOSSIP_PORT));
     if (config.server()) {
       add("server", config.bindAddress(), config.get(NetworkKeys.SERVER_PORT));
+      if (config.get(NetworkKeys.SERVER_PORT) < 0 && config.get(ServerKeys.EXPECT) != 1) {
+        failures.add(ClientListeners.NO_SERVER_PORT);
+      }
     }
   }
 

@@ -47,6 +47,8 @@ class ValidateLikeAStartTest {
           WHOLE server = true ports { serf_lan = -1 }   | 0 | 1 | a server needs bootstrap_expect
           WHOLE server = true                           | 0 | 0 | this server knows no cluster and is not configured to form a new one
           WHOLE cert_file = '/none/c' key_file = '/none/k' | 0 | 1 | cert_file /none/c does not exist
+          WHOLE server = true ports { server = -1 }     | 0 | 1 | a server of a cluster needs this port
+          'ports.dns' = 53                              | 1 | 1 | write "dns" inside an object "ports"
           WHOLE pid_file = '/none/pid'                  | 0 | 1 | pid_file /none/pid is in a directory that
           WHOLE ports { dns = 8500 }                    | 0 | 1 | ports.http and ports.dns are both 8500
           WHOLE client_addr = '192.0.2.77'              | 0 | 1 | nothing can listen on 192.0.2.77

@@ -199,6 +199,15 @@ final class ObjectMembers {
         nearest == null
             ? "remove it; the valid keys here are " + abbreviate(known.values())
             : "did you mean " + nearest + "?";
+    int dot = name.indexOf('.');
+    if (!member.suspectKey() && dot > 0 && known.containsKey(Keys.fold(name.substring(0, dot)))) {
+      // The manual and the messages show nested keys with dots.
+      remedy =
+          "write \"%s\" inside an object \"%s\""
+              .formatted(
+                  DisplayText.printable(name.substring(dot + 1)),
+                  DisplayText.printable(name.substring(0, dot)));
+    }
     if (member.suspectKey()) {
       remedy =
           "write a space after the colon of a key, and quote a value that contains a comma;"

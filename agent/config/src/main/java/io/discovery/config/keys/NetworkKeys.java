@@ -24,7 +24,9 @@ public final class NetworkKeys {
   public static final ConfigKey<Integer> SERVER_PORT =
       SECTION
           .port("ports.server", DEFAULT_SERVER_PORT)
-          .doc("Port on which servers accept other servers and client agents. Default: 8300.");
+          .doc(
+              "Port on which servers accept other servers and client agents. Only a single server"
+                  + " without client agents can turn it off. Default: 8300.");
   public static final ConfigKey<Integer> GOSSIP_PORT =
       SECTION.port("ports.serf_lan", 8301).doc("Port of gossip, for UDP and TCP. Default: 8301.");
 
