@@ -94,7 +94,11 @@ final class ConfigReload {
               + ": the change takes effect after a restart (run \"discovery restart\"; on"
               + " a server, add -safe)");
     }
-    return new Reloaded(acceptNewServers(current, backend), messages);
+    List<String> failures = acceptNewServers(current, backend);
+    if (started.server() && failures.isEmpty() && !addedServers.isEmpty()) {
+      messages.add("this server already accepts the names that were added to server_certnames");
+    }
+    return new Reloaded(failures, messages);
   }
 
   /**
