@@ -6,7 +6,8 @@ Puppet::Type.type(:discovery_key_value).provide(:agent) do
   desc 'Uses the HTTP API of an agent.'
 
   def self.instances
-    raise Puppet::Error, "discovery_key_value cannot list the whole store: use 'discovery kv get', or purge => true for a folder"
+    raise Puppet::Error, "discovery_key_value cannot list the whole store: to read keys, run 'discovery kv get'; " \
+                         'to delete undeclared keys, set purge => true on their folder'
   end
 
   def exists?

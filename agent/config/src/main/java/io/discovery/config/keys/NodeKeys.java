@@ -122,8 +122,8 @@ public final class NodeKeys {
     SECTION
         .key("enable_local_script_checks", true, NodeKeys::localScripts)
         .doc(
-            "No effect: commands in a definition file always run, unless someone other"
-                + " than root and the agent's user can write the file.");
+            "Always on: commands in a definition file run, unless someone other than root and"
+                + " the agent's user can write the file. `false` is ignored with a warning.");
   }
 
   private NodeKeys() {}

@@ -91,8 +91,8 @@ public record StateSizeLimit(long bytes, long heapBytes) {
     if (restoring == null || StateSize.bytes(restoring) <= room) {
       return null;
     }
-    return ("restore refused: the state in this snapshot takes more than %d MiB, the most that fits"
-            + " into the leader's heap (%d MiB) beside the current state (%d MiB); raise -Xmx"
+    return ("restore refused: the snapshot needs more than the %d MiB that the leader has room for"
+            + " (its heap is %d MiB, and the current data takes %d MiB); raise -Xmx"
             + " in DISCOVERY_JAVA_OPTS on all servers")
         .formatted(room / MIB, heapBytes / MIB, size.total() / MIB);
   }
