@@ -62,8 +62,8 @@ final class DialFailure {
     }
     String message = String.valueOf(why.getMessage());
     // Netty appends the address to the system's message: "Connection refused: /127.0.0.1:80".
-    int address = message.indexOf(": ");
-    String system = address < 0 ? message : message.substring(0, address);
+    // Some builds of the JDK, such as that of Debian 13, append " (connect failed)".
+    String system = message.replaceFirst("(?s)(: | \\(connect failed\\)).*", "");
     return "connect: " + system.toLowerCase(Locale.ROOT);
   }
 }
