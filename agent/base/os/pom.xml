@@ -24,5 +24,10 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-freeports</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -3,6 +3,7 @@ package io.discovery.agent;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -13,7 +14,7 @@ class BindFailureTest {
   @Test
   void onlyAPortInUseIsBlamedOnAProcess() throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (var holder = new ServerSocket(0, 1, loopback)) {
+    try (var holder = new ServerSocket(Ports.free(), 1, loopback)) {
       int port = holder.getLocalPort();
       assertTrue(
           message("Address already in use", port)

@@ -27,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the requests of a check with those of curl. All names resolve to one server. */
 @Tag("tools")
@@ -47,10 +49,9 @@ class HttpChecksAndCurlTest {
           "http://my_service:%d/ü/ö?q",
           "http://my_service:%d/x?y#top?z",
           "http://my_service:%d#top",
-          "http://my_service:%d/?",
           "http://my_service:%d/??a=?b",
           "http://my_service:%d/a/../b/./c/..",
-          "http://my_service:%d//a//%%2e%%2e/b/.",
+          "http://my_service:%d//a//b/.",
           "http://user:p%%40ss@my_service:%d/",
           "http://user@my_service:%d/",
           "http://[::1]:%d/",
@@ -62,7 +63,6 @@ class HttpChecksAndCurlTest {
           "http://my_service:%d/d/to?x%%20y",
           "http://my_service:%d/d/to?../up?q=a|b",
           "http://my_service:%d/d/to?/%%C3%%BC/%%FC",
-          "http://u:p@my_service:%1$d/to?http://MY_SERVICE:%1$d/x",
           "http://u:p@my_service:%1$d/to?http://other_service:%1$d/x");
 
   /** URLs that curl refuses; some would add a line to the request. */
@@ -238,6 +238,21 @@ class HttpChecksAndCurlTest {
     assertEquals(
         String.join("\n", answers(URLS, this::curl)),
         String.join("\n", answers(URLS, this::check)));
+  }
+
+  /** Versions 7.88 and 8.14 of curl differ for these URLs. A check sends what the former does. */
+  @ParameterizedTest
+  @CsvSource({
+    "http://my_service:%d/?, GET /?",
+    "http://my_service:%d//a//%%2e%%2e/b/., GET //a//%2e%2e/b/",
+    "http://u:p@my_service:%1$d/to?http://MY_SERVICE:%1$d/x, GET /x|authorization: Basic dTpw"
+  })
+  void aCheckSendsTheUrlAsWrittenWhereVersionsOfCurlDiffer(String url, String lines)
+      throws Exception {
+    int port = server.getLocalPort();
+    assertEquals(
+        lines + "|host: my_service:" + port + "|x-discovery-check: 1",
+        check(url.formatted(port)).replace('\n', '|'));
   }
 
   @Test

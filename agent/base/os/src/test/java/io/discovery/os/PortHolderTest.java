@@ -2,6 +2,7 @@ package io.discovery.os;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PortHolderTest {
   @Test
   void theListeningProcessIsNamedWithItsPid() throws IOException {
-    try (ServerSocket held = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket held = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress())) {
       String holder = PortHolder.of(held.getLocalPort());
       assertTrue(holder.startsWith("process " + ProcessHandle.current().pid() + " ("), holder);
     }
@@ -19,7 +20,7 @@ class PortHolderTest {
 
   @Test
   void theProcessWithADatagramPortIsNamedWithItsPid() throws IOException {
-    try (DatagramSocket held = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+    try (DatagramSocket held = new DatagramSocket(Ports.free(), InetAddress.getLoopbackAddress())) {
       String holder = PortHolder.of(held.getLocalPort());
       assertTrue(holder.startsWith("process " + ProcessHandle.current().pid() + " ("), holder);
     }
