@@ -98,7 +98,8 @@ class WhyOfAddressesTest {
     ExplanationJson onlyIpv6 =
         why("n", "web", "https://host", tagged.formatted("lan_ipv6", "fd00::1"));
     assertTrue(onlyIpv6.answered());
-    assertTrue(findings(onlyIpv6).endsWith("clients can use only its tagged IPv6 address"));
+    assertTrue(
+        findings(onlyIpv6).endsWith("clients can use only the IPv6 address in tagged_addresses"));
     assertFalse(why("n", "web", "https://host", tagged.formatted("wan", "10.0.0.1")).answered());
   }
 

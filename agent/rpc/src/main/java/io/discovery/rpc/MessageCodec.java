@@ -191,7 +191,9 @@ public final class MessageCodec {
   private static Entry entry(LogEntry e) {
     int kind = e.getKind();
     if (kind < 0 || kind >= KINDS.size() || e.getPayload().size() > RaftCore.MAX_PAYLOAD_BYTES) {
-      throw new IllegalArgumentException("invalid log entry of kind " + kind);
+      throw new IllegalArgumentException(
+          "a Raft log entry is too large (%d bytes) or has an unknown kind (%d)"
+              .formatted(e.getPayload().size(), kind));
     }
     byte[] payload = e.getPayload().toByteArray();
     if (KINDS.get(kind) == Entry.Kind.CONFIGURATION) {

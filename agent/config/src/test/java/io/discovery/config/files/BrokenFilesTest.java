@@ -150,7 +150,7 @@ class BrokenFilesTest {
             "1:5022: a number"),
         text("merge conflict", "<<<<<<< HEAD\n" + whole, "1:1: this is not JSON"),
         text("top level is a list", "[" + whole + "]", "1:1: the top level is a list, not an obje"),
-        text("top level is null", "null", "1:1: the top level is null, not an object (null); put"),
+        text("top level is null", "null", "1:1: the top level is null, not an object (null); wrap"),
         bytes("UTF-16", StandardCharsets.UTF_16, whole, "1:1: the text is in UTF-16 or UTF-32, n"),
         bytes("Latin-1", StandardCharsets.ISO_8859_1, "{\"größe\": 1}", "1:5: not valid UTF-8 (by"),
         bytes("NUL bytes", StandardCharsets.UTF_8, whole + "\0\0", "1:44: contains a NUL byte"),
@@ -209,7 +209,7 @@ class BrokenFilesTest {
             "\"http\": \"http://a/\", \"ttl\": 5",
             "1:58: check.ttl: a check can have only one kind, but this one has http and ttl"),
         inCheck(
-            "no interval", "\"args\": [\"x\"]", "1:11: check.interval: a script check needs an"),
+            "no interval", "\"args\": [\"x\"]", "1:11: check.interval: the script check needs an"),
         inCheck(
             "interval zero",
             "\"args\": [\"x\"], \"interval\": 0",

@@ -165,7 +165,8 @@ final class FollowedCatalog implements CatalogAccess {
   private static <T extends @Nullable Object> CompletionStage<T> refused() {
     return CompletableFuture.failedStage(
         new CommandFailure(
-            CommandFailure.Kind.REFUSED, "this is a copy of another datacenter's catalog"));
+            CommandFailure.Kind.REFUSED,
+            "this server has only a read-only copy of the other datacenter's catalog"));
   }
 
   @Override

@@ -102,8 +102,8 @@ class WatchFilesTest {
         "'\"type\": \"nodes\", \"args\": [\"x\"], \"argz\": 1' | watches[0].argz: unknown key; did"
             + " you mean args?",
         "'\"type\": \"nodes\", \"handler_type\": \"http\"' | watches[0].handler_type: needs http_",
-        "'\"type\": \"nodes\", \"args\": [\"x\"], \"timeout\": \"2h\"' | watches[0].timeout: is"
-            + " not",
+        "'\"type\": \"nodes\", \"args\": [\"x\"], \"timeout\": \"2h\"' | watches[0].timeout: must"
+            + " be more than 0 and at most 1h",
         "'\"type\": \"nodes\", \"handler_type\": \"http\", \"http_handler_config\": {\"path\":"
             + " \"http://a\", \"header\": {\"X\": [\"a\\n"
             + "Y: b\"]}}' | header: is not an HTTP header",

@@ -187,7 +187,8 @@ final class AnswerSteps {
               + " port in the key \"port\"";
       return Optional.of(
           target.ipv6()
-              ? Link.ADDRESS.note(text + "clients can use only its tagged IPv6 address", remedy)
+              ? Link.ADDRESS.note(
+                  text + "clients can use only the IPv6 address in tagged_addresses", remedy)
               : Link.ADDRESS.stops(
                   text
                       + (alias == null

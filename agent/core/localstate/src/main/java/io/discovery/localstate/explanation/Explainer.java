@@ -190,8 +190,7 @@ public final class Explainer {
               "",
               Link.DEFINITION.stops(
                   "nothing on " + node + " declares a service \"" + question.service() + '"',
-                  "write a definition file, and check it with \"discovery validate\"; "
-                      + refusedFiles())));
+                  remedyWithoutDefinition())));
       return;
     }
     for (Map.Entry<String, String> known : evidence.catalog().nodes().entrySet()) {
@@ -222,10 +221,13 @@ public final class Explainer {
                 : "did you mean " + String.join(" or ", near) + "?"));
   }
 
-  private String refusedFiles() {
+  private String remedyWithoutDefinition() {
     long refused = evidence.files().stream().filter(file -> !file.problems().isEmpty()).count();
     return refused == 0
-        ? "the agent has accepted all existing definition files"
-        : "the agent currently refuses " + refused + " of its definition files";
+        ? "write a definition file, and check it with \"discovery validate\""
+        : "the agent refuses "
+            + refused
+            + " of its files, where the service might be declared; check the files with"
+            + " \"discovery validate\"";
   }
 }
