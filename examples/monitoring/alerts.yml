@@ -16,7 +16,7 @@ groups:
         expr: discovery_risk == 1
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "A fault of discovery may make DNS wrong; discovery why discovery-risks shows it."}
+        annotations: {summary: "A fault of discovery may make DNS wrong; to see it, run: discovery doctor"}
       - alert: DiscoverySnapshotOverdue
         expr: discovery_snapshot_overdue == 1
         for: 15m

@@ -31,7 +31,7 @@ tests:
         alertname: DiscoveryRisk
         exp_alerts:
           - exp_labels: {severity: warning, instance: bad}
-            exp_annotations: {summary: "A fault of discovery may make DNS wrong; discovery why discovery-risks shows it."}
+            exp_annotations: {summary: "A fault of discovery may make DNS wrong; to see it, run: discovery doctor"}
   - interval: 1m
     input_series:
       - {series: 'discovery_snapshot_overdue{instance="bad"}', values: 1x90}

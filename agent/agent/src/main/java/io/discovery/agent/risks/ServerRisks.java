@@ -6,10 +6,12 @@ import io.discovery.catalog.StateSize;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.leader.GossipOutage;
+import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.ServerKeys;
+import io.discovery.os.HostPort;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.ServerCluster;
 import io.discovery.server.replica.ReplicatedCatalog;
@@ -51,7 +53,13 @@ public final class ServerRisks {
     Lasting unhealthy = new Lasting();
     return Map.of(
         Risk.LAG,
-        () -> replication(cluster, unhealthy, data, port),
+        () ->
+            replication(
+                cluster,
+                state.get().registry().instances(config.get(ServerKeys.SERVICE)),
+                unhealthy,
+                data,
+                port),
         Risk.GOSSIP,
         () -> gossip(state.get().registry(), config.get(NetworkKeys.GOSSIP_PORT)),
         Risk.QUOTA,
@@ -70,7 +78,8 @@ public final class ServerRisks {
   }
 
   /** The leader speaks for a server that cannot get its own report through. */
-  private static String replication(ServerCluster cluster, Lasting unhealthy, Path data, int port) {
+  private static String replication(
+      ServerCluster cluster, List<Instance> servers, Lasting unhealthy, Path data, int port) {
     List<String> others =
         unhealthy.step(Scheduler.SYSTEM.nanos(), cluster.unhealthy(), MAX_UNHEALTHY.toNanos());
     String own =
@@ -82,7 +91,19 @@ public final class ServerRisks {
         : ("These servers are running, but do not keep up with the leader: %s. Check"
                 + " their disks, and check that packets, including large ones, pass between"
                 + " them and the leader.")
-            .formatted(named(others));
+            .formatted(named(others.stream().map(each -> nodeAt(each, servers)).toList()));
+  }
+
+  /** Raft knows servers only by their addresses. */
+  private static String nodeAt(String address, List<Instance> servers) {
+    HostPort at = HostPort.of(address);
+    return servers.stream()
+        .filter(each -> each.service().value().port() == at.port())
+        .map(each -> each.node().value())
+        .filter(node -> node.address().equals(at.host()))
+        .map(node -> node.name() + " (" + address + ")")
+        .findFirst()
+        .orElse(address);
   }
 
   private static String cutOff(Path data, int port) {
@@ -136,7 +157,7 @@ public final class ServerRisks {
     long kept = registry.nodes().values().stream().filter(GossipOutage::isKept).count();
     return kept == 0
         ? ""
-        : ("Gossip does not reach %d of the machines. They still reach the servers, so"
+        : ("Gossip does not reach at least %d of the machines. They still reach the servers, so"
                 + " they stay in DNS. Open port %d for UDP and TCP between all machines;"
                 + " \"discovery members\" on the leader shows the affected machines as failed.")
             .formatted(kept, port);

@@ -3,6 +3,7 @@ package io.discovery.cli.services;
 import io.discovery.api.model.ExplanationJson;
 import io.discovery.api.model.ExplanationJson.Instance;
 import io.discovery.api.model.ExplanationJson.Step;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
@@ -63,6 +64,11 @@ public final class WhyCommand extends ApiVerb {
             + (answered == 0
                 ? " is NOT answered."
                 : " is answered: " + answered + " of " + instances.size() + " instances."));
+    if (explanation.service().equals(Risk.SERVICE)) {
+      println(
+          "This service exists only while an agent reports a fault of discovery, so it is normally"
+              + " absent. To list the faults, run: discovery doctor");
+    }
     // These steps concern all instances.
     explanation.steps().forEach(this::printCause);
     if (!explanation.service().isEmpty()) {

@@ -54,7 +54,11 @@ final class AgentProbe {
               "version " + running + " runs, but " + version + " is installed",
               "run discovery restart -safe"));
     }
-    return found.isEmpty() ? List.of(Finding.ok(name + " runs and has a leader")) : found;
+    if (found.isEmpty()) {
+      found.add(Finding.ok(name + " runs and has a leader"));
+    }
+    found.addAll(ReportedRisks.examine(client, lack.isEmpty()));
+    return found;
   }
 
   /** Empty if there is a leader. */

@@ -68,9 +68,8 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
             Finding.problem(
                 "%s does not reach %s on %s"
                     .formatted(server.server(), node.address(), String.join(", ", closed)),
-                "allow this traffic in the firewalls on this host and on the network"
-                    + " path, or correct"
-                    + " advertise_addr"));
+                "allow this traffic in the firewalls of both machines and on the network"
+                    + " path, or correct advertise_addr"));
       } else {
         reaching.add(server.server());
       }

@@ -140,6 +140,23 @@ class AgentAnswersTest {
   }
 
   @Test
+  void theRisksOfThisAgentAndOfOthersAreWarnings() throws IOException {
+    String check = "{\"Node\": \"%s\", \"CheckID\": \"discovery-risks:%s\", \"Output\": \"Why.\"}";
+    answers.put(SELF, OLDER.replace("0.2.0", "0.3.0"));
+    answers.put("/v1/status/leader", "\"10.0.0.1:8300\"");
+    String own = check.formatted("web", "lag");
+    answers.put("/v1/agent/checks", "{\"own\": " + own + "}");
+    assertFinding(
+        agent().subList(1, 2), WARNING, "web reports that a server does not keep up", "Why.");
+
+    answers.put(
+        "/v1/health/checks/discovery-risks",
+        "[" + own + "," + check.formatted("a", "gossip") + "]");
+    assertEquals(3, agent().size());
+    assertFinding(agent().subList(1, 2), WARNING, "a reports that gossip is blocked", "faults.md");
+  }
+
+  @Test
   void withoutASelfTestTheForwardingIsOptional() {
     assertFinding(
         List.of(ResolverProbe.undeclared("the resolver does not forward the domain; configure it")),

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Explains how the checks of an instance affect it, and how to repair them. */
 final class CheckSteps {
   /** How much of a check's output is shown, in characters: the first line usually suffices. */
-  private static final int SHOWN = 200;
+  private static final int SHOWN = 400;
 
   private static final String CONNECTION_REFUSED = "connection refused";
 
