@@ -74,7 +74,8 @@ module PuppetX
             return super if @discovery_guard.change?(param)
 
             noop(event, param, current_value, audit_message)
-            event.message = event.message.sub('(noop)', "(held until this machine's turn)")
+            # Puppet 8 describes a change that it has not made in the past tense.
+            event.message = event.message.sub('(noop)', "(not applied: held until this machine's turn)")
           end
         end
 

@@ -231,7 +231,7 @@ public final class LocalState {
   private void endIntervention(Intervention.Key key, StepContext step) {
     String id = key.serviceId();
     if (id.isEmpty() || ownership.service(id) != null || !interventions.checksOf(id).isEmpty()) {
-      interventions.end(key, "an operator ended it", step);
+      interventions.end(key, "an operator or a turn ended it", step);
     } else {
       step.refuse(true, Ownership.unknownService(id));
     }

@@ -84,7 +84,7 @@ final class RollingControl {
         show(each.service() + ": " + each.summary());
         each.turns().forEach(this::print);
       }
-      if (status.rollouts().isEmpty()) {
+      if (status.rollouts().stream().allMatch(each -> each.turns().isEmpty())) {
         println("No restart is in progress or pending.");
       }
     }
