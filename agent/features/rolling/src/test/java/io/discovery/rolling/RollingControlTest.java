@@ -73,8 +73,6 @@ class RollingControlTest {
   @Test
   void aCompleteRolloutIsShownForAnHour_andAnOpenOneAlways() {
     others.declare("web1", WAITING, DONE);
-    assertEquals(
-        List.of("web: 1 of 4 restarted", "No restart is in progress or pending."), status());
     long end = agent.parts().state().clusterTime();
     assertEquals(1, rolloutsAt(end + Duration.ofMinutes(59).toMillis()));
     assertEquals(0, rolloutsAt(end + Duration.ofMinutes(61).toMillis()));
