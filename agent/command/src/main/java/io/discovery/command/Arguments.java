@@ -33,10 +33,18 @@ public final class Arguments {
   static String[] normalized(CommandLine line, String[] args) {
     List<String> words = new ArrayList<>(List.of(args));
     CommandLine command = line;
+    int firstOption = 0;
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
       CommandLine subcommand = command.getSubcommands().get(word);
       if (subcommand != null) {
+        // Options in front of a subcommand belong to it. Otherwise "rolling -service web allow"
+        // would ignore -service, and allow an outage of all services.
+        if (command.getParent() != null) {
+          words.add(firstOption, words.remove(i));
+          i = firstOption;
+        }
+        firstOption = i + 1;
         command = subcommand;
       } else if (word.startsWith("-") && !word.equals("-") && !word.equals("--")) {
         words.set(i, oneDash(word));
