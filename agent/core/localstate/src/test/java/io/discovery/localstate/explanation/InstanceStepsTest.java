@@ -148,7 +148,7 @@ class InstanceStepsTest {
     "10.0.0.256, 10.0.0.256, false, STOPS, its address",
     "https://host, , false, STOPS, no record",
     "'', , false, STOPS, address of its node",
-    "host:80, host:80, true, NOTE, tagged IPv6",
+    "host:80, host:80, true, NOTE, IPv6 address in tagged_addresses",
     "db.example, db.example, false, NOTE, CNAME"
   })
   void anAddressThatClientsMayNotResolveIsReported(
