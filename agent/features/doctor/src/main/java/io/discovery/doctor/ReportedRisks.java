@@ -5,8 +5,10 @@ import io.discovery.catalog.alerts.Risk;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Turns each {@link Risk} that an agent of the datacenter reports into a warning. */
 final class ReportedRisks {
@@ -32,9 +34,11 @@ final class ReportedRisks {
     }
     List<Finding> found = new ArrayList<>();
     for (Risk risk : Risk.values()) {
+      // The catalog may have an older output of this agent's own check.
+      Set<String> nodes = new HashSet<>();
       checks.stream()
           .filter(each -> each.checkId().equals(risk.checkId()))
-          .distinct()
+          .filter(each -> nodes.add(each.node()))
           .limit(MAX_PER_KIND)
           .map(
               each ->

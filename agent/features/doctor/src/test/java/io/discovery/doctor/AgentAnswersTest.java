@@ -151,7 +151,7 @@ class AgentAnswersTest {
 
     answers.put(
         "/v1/health/checks/discovery-risks",
-        "[" + own + "," + check.formatted("a", "gossip") + "]");
+        "[" + own.replace("Why", "Older") + "," + check.formatted("a", "gossip") + "]");
     assertEquals(3, agent().size());
     assertFinding(agent().subList(1, 2), WARNING, "a reports that gossip is blocked", "faults.md");
   }
