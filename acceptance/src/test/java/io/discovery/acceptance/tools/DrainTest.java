@@ -120,7 +120,7 @@ class DrainTest {
     assertEquals(List.of("passing", "critical", "passing"), statuses(checks));
     assertEquals("maintenance", checks.get(1).get("Type").text());
     String left = run("maint -disable -service=db").requireSuccess().err();
-    assertTrue(left.contains("drained by al") && left.contains("drain -disable"), left);
+    assertTrue(left.contains("drained by al") && left.contains("drain\" with -disable"), left);
 
     run("drain -service=db -weight=1").requireSuccess();
     assertEquals(200, http.get("/v1/agent/health/service/id/db").status());
