@@ -95,9 +95,9 @@ class ReservationsTest extends Scenario {
   @Order(5)
   void theRightRoleGetsNoForeignAddressIn() throws IOException {
     web.drop("foreign.yaml", "service: {id: foreign, name: web, address: 192.0.2.7}");
-    awaitRefusal(web, "foreign", "and not 192.0.2.7");
+    awaitRefusal(web, "foreign", "), not 192.0.2.7");
     assertDenied(
-        web, "catalog/register", "{'Node': 'web1', 'Address': '192.0.2.7'}", "and not 192.0.2.7");
+        web, "catalog/register", "{'Node': 'web1', 'Address': '192.0.2.7'}", "), not 192.0.2.7");
     web.drop("second.yaml", "service: {id: second, name: web}");
     awaitNodes("web", "web1", "web1");
   }
@@ -109,7 +109,7 @@ class ReservationsTest extends Scenario {
     web.drop("third.yaml", service + "}");
     awaitNodes("web", "web1", "web1", "web1");
     web.drop("third.yaml", service + ", address: 192.0.2.8}");
-    awaitRefusal(web, "third", "and not 192.0.2.8");
+    awaitRefusal(web, "third", "), not 192.0.2.8");
     web.http().put("/v1/agent/check/fail/service:third?note=stopped", "").requireSuccess();
     Eventually.await(
         "the result arrives",
