@@ -48,6 +48,12 @@ class BlockedGossipTest extends Scenario {
     one = servers.client("one", WEB);
     other = servers.client("other", WEB);
     awaitChecks("Agent alive and reachable", MACHINES);
+    for (Agent server : servers.all()) {
+      Eventually.await(
+          "each server knows all members",
+          () -> server.http().get("/v1/agent/members").json().elements(),
+          all -> all.size() == MACHINES);
+    }
   }
 
   private void awaitChecks(String output, int count) {
@@ -88,6 +94,7 @@ class BlockedGossipTest extends Scenario {
 
   @Test
   @Order(2)
+  @Prerequisite
   void aMachineThatDiesStillLeaves() {
     other.kill();
     awaitInstances(1);
@@ -95,6 +102,13 @@ class BlockedGossipTest extends Scenario {
 
   @Test
   @Order(3)
+  void aMachineThatBootsReturnsWithoutGossip() {
+    other.start();
+    awaitInstances(2);
+  }
+
+  @Test
+  @Order(4)
   void theRiskEndsWithTheRule() {
     firewall("delete table inet site");
     Eventually.await(

@@ -6,10 +6,12 @@ import io.discovery.backend.access.LocalUsers;
 import io.discovery.backend.clientrpc.ClientAuthorization;
 import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.backend.clientrpc.LeaderCalls;
+import io.discovery.catalog.Addresses;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.leader.GossipOutage;
 import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.os.SocketOwners;
 import io.discovery.raft.Message;
@@ -71,16 +73,24 @@ final class ServerRpcHandler implements RpcHandler {
 
   /** A member that stays during a fault of gossip must be able to move to another server. */
   private boolean isKept(InetAddress address) {
-    ReplicatedCatalog catalog = cluster.catalog();
-    Registry registry =
-        catalog == null ? Registry.EMPTY : catalog.published().snapshot().registry();
+    Registry registry = registry();
     Versioned<Node> node = registry.nodeAt(address.getHostAddress());
+    return node != null
+        && GossipOutage.isKept(registry.findNode(node.value().name()))
+        && isKnownToGossip(address);
+  }
+
+  /**
+   * The catalog alone proves nothing: whoever may write a node can write its address and its check.
+   */
+  private boolean isKnownToGossip(InetAddress address) {
     GossipAdmission admission = cluster.admission();
-    // Whoever may write a node can write its address and its check.
-    return admission != null
-        && admission.knows(address)
-        && node != null
-        && GossipOutage.isKept(registry.findNode(node.value().name()));
+    return admission != null && admission.knows(address);
+  }
+
+  private Registry registry() {
+    ReplicatedCatalog catalog = cluster.catalog();
+    return catalog == null ? Registry.EMPTY : catalog.published().snapshot().registry();
   }
 
   @Override
@@ -123,13 +133,26 @@ final class ServerRpcHandler implements RpcHandler {
     return authorization.mayAnswerFor(withCurrentTrust(peer), node);
   }
 
-  /** An agent may become a member after it has connected. */
+  /** An agent may become a member after it has connected, and may outlive its failure in gossip. */
   private PeerIdentity withCurrentTrust(PeerIdentity peer) {
     return peer.caller() instanceof Caller.Host(String address, boolean trusted)
             && !trusted
-            && isProof(InetAddress.ofLiteral(address))
+            && (isProof(InetAddress.ofLiteral(address)) || isRegisteredMember(peer, address))
         ? peer.withCaller(new Caller.Host(address, true))
         : peer;
+  }
+
+  /**
+   * Whether a client agent has the name and the address of a member, also of a failed one. Its
+   * calls are what keeps it in DNS while gossip is blocked, so they must not depend on gossip.
+   */
+  private boolean isRegisteredMember(PeerIdentity peer, String address) {
+    NodeEntry node = registry().findNode(peer.principal());
+    return peer.client()
+        && !cluster.negotiatesTls()
+        && node != null
+        && Addresses.fold(node.node().value().address()).equals(Addresses.fold(address))
+        && isKnownToGossip(InetAddress.ofLiteral(address));
   }
 
   @Override
