@@ -5,12 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the next server when one fails or is late, and takes the first answer. A late server is not
- * given up before another one has answered: if all are slow, agents that left them would only add
- * handshakes to their load. Any thread.
+ * Calls the next server when one fails, refuses or is late, and takes the first answer. A late
+ * server is not given up before another one has answered: if all are slow, agents that left them
+ * would only add handshakes to their load. Any thread.
  */
 final class HedgedCall {
   /** Makes one call, which goes on after {@code onLate} has run. */
@@ -23,12 +24,16 @@ final class HedgedCall {
   private final CompletableFuture<ServerClient.Answer> first = new CompletableFuture<>();
   private final List<CompletableFuture<Reply>> calls = new ArrayList<>();
 
+  private final AtomicReference<ServerClient.@Nullable Answer> refusal = new AtomicReference<>();
+
   private HedgedCall(List<String> servers, Sender sender) {
     this.servers = servers;
     this.sender = sender;
   }
 
-  /** Fails once the last server has failed or is late. */
+  /**
+   * Once the last server has failed or is late, the result is the first refusal, or else a failure.
+   */
   static CompletableFuture<ServerClient.Answer> start(List<String> servers, Sender sender) {
     HedgedCall call = new HedgedCall(servers, sender);
     call.send(0);
@@ -40,7 +45,12 @@ final class HedgedCall {
       return;
     }
     if (position == servers.size()) {
-      first.completeExceptionally(ServerClient.noServer());
+      ServerClient.Answer refused = refusal.get();
+      if (refused == null) {
+        first.completeExceptionally(ServerClient.noServer());
+      } else {
+        first.complete(refused);
+      }
       return;
     }
     AtomicBoolean passed = new AtomicBoolean();
@@ -57,6 +67,10 @@ final class HedgedCall {
 
   private void completed(int position, @Nullable Reply reply, Runnable next) {
     if (reply == null || (reply.isForAnotherServer() && position + 1 < servers.size())) {
+      next.run();
+    } else if (reply.status() == Reply.Status.REFUSED) {
+      // A new server that gossip does not reach knows no agent, while the others do.
+      refusal.compareAndSet(null, new ServerClient.Answer(servers.get(position), reply));
       next.run();
     } else {
       first.complete(new ServerClient.Answer(servers.get(position), reply));

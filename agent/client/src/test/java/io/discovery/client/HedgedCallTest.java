@@ -59,6 +59,22 @@ class HedgedCallTest {
   }
 
   @Test
+  void aServerThatRefusesIsPassedOver() {
+    sent.getFirst().reply().complete(Reply.refused("unknown agent"));
+    sent.get(1).reply().complete(DONE);
+    assertEquals("b", answer.join().server());
+  }
+
+  @Test
+  void theFirstRefusalIsTheAnswerIfNoServerAccepts() {
+    sent.getFirst().reply().complete(Reply.refused("unknown agent"));
+    sent.get(1).reply().complete(Reply.refused("no token"));
+    sent.get(2).late().run();
+    assertEquals("a", answer.join().server());
+    assertEquals("unknown agent", answer.join().reply().text());
+  }
+
+  @Test
   void theCallFailsWhenAllServersAreLate() {
     for (int i = 0; i < 3; i++) {
       sent.get(i).late().run();
