@@ -1,6 +1,7 @@
 package io.discovery.agent;
 
 import io.discovery.agent.dns.DnsServer;
+import io.discovery.agent.dns.UdpSockets;
 import io.discovery.agent.info.SelfInfo;
 import io.discovery.agent.risks.CertificateRisk;
 import io.discovery.agent.risks.RiskMonitor;
@@ -73,6 +74,7 @@ final class AgentStartup implements AutoCloseable {
   private final ShutdownStack parts = new ShutdownStack();
   private final MetricsCollector metrics = new MetricsCollector();
   private final Features features = new Features();
+  private final UdpSockets dnsSockets = new UdpSockets();
   private final PidFile pid;
   private volatile @Nullable StatusReport report;
 
@@ -97,6 +99,8 @@ final class AgentStartup implements AutoCloseable {
     logConfigurationProblems();
     // Stopped last: a process that waits until the file is removed finds the ports free.
     parts.started(pid::remove);
+    ClientListeners.bindDnsEarly(dnsSockets, config);
+    parts.started(dnsSockets::close);
     ListenerTls tls = ListenerTls.open(config);
     parts.started(tls::close);
 
@@ -353,7 +357,7 @@ final class AgentStartup implements AutoCloseable {
   private Feature.Serving listen(
       Vertx vertx, DnsHost host, HttpApi api, ListenerTls tls, Gossip members) throws IOException {
     ClientListeners.http(api, config, tls.https());
-    DnsServer dns = ClientListeners.dns(vertx, host, config, members, metrics);
+    DnsServer dns = ClientListeners.dns(vertx, dnsSockets, host, config, members, metrics);
     if (dns != null) {
       parts.started(dns::close);
       metrics.add(dns);

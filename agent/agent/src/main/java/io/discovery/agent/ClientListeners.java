@@ -6,6 +6,7 @@ import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.dns.FallbackDnsCatalog;
 import io.discovery.agent.dns.NodeDistances;
 import io.discovery.agent.dns.QueryDnsCatalog;
+import io.discovery.agent.dns.UdpSockets;
 import io.discovery.agent.dns.ZoneTransfers;
 import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
@@ -40,6 +41,7 @@ import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipalLookupService;
@@ -72,6 +74,8 @@ final class ClientListeners {
 
   /** Most queries that wait for stored data. Further ones fail at their timeout. */
   private static final int MAX_FALLBACKS = 2_048;
+
+  private static final int RESOLVER_PORT = 53;
 
   private ClientListeners() {}
 
@@ -199,9 +203,27 @@ final class ClientListeners {
     return SocketAddress.inetSocketAddress(at.port(), at.host());
   }
 
+  /**
+   * Lets DNS queries wait for the end of the start. An agent that may be its host's resolver must
+   * refuse them instead, or a lookup during the start would wait for the agent itself.
+   */
+  static void bindDnsEarly(UdpSockets sockets, AgentConfig config) {
+    int port = config.get(DnsKeys.PORT);
+    if (port > 0 && port != RESOLVER_PORT && config.get(DnsKeys.RECURSORS).isEmpty()) {
+      for (String address : config.get(DnsKeys.ADDRESSES)) {
+        sockets.bindEarly(new InetSocketAddress(InetAddress.ofLiteral(address), port));
+      }
+    }
+  }
+
   /** Listens for DNS; returns null if DNS is turned off. */
   static @Nullable DnsServer dns(
-      Vertx vertx, DnsHost host, AgentConfig config, Gossip members, MetricsCollector metrics)
+      Vertx vertx,
+      UdpSockets sockets,
+      DnsHost host,
+      AgentConfig config,
+      Gossip members,
+      MetricsCollector metrics)
       throws IOException {
     if (config.get(DnsKeys.PORT) < 0) {
       return null;
@@ -246,7 +268,7 @@ final class ClientListeners {
               () -> whole.published().leader().equals(self)));
     }
     try {
-      server.start();
+      server.start(sockets);
     } catch (BindException e) {
       throw withPortHolder(
           new IOException(e.getMessage() + "; choose another port with -dns-port or ports.dns", e),

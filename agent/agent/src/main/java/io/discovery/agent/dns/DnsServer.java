@@ -63,11 +63,16 @@ public final class DnsServer implements MetricValues.Source, AutoCloseable {
    * @throws IOException if a socket cannot be created
    */
   public void start() throws IOException {
+    start(new UdpSockets());
+  }
+
+  /** Like {@link #start()}, with sockets in which queries may already wait. */
+  public void start(UdpSockets sockets) throws IOException {
     ListenerContext shared = new ListenerContext(catalog, settings, counters, deferred, transfers);
-    try {
+    try (sockets) {
       for (InetAddress address : addresses) {
         InetSocketAddress at = new InetSocketAddress(address, port);
-        datagrams.add(UdpListener.bind(at, shared));
+        datagrams.add(new UdpListener(sockets.take(at), shared));
         streams.add(TcpListener.bind(vertx, at, shared, TcpListener.IDLE_MILLIS));
       }
     } catch (IOException e) {

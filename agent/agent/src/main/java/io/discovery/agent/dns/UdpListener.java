@@ -6,13 +6,9 @@ import io.discovery.os.DatagramBatch;
 import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.net.BindException;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.net.StandardProtocolFamily;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
@@ -25,12 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class UdpListener implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.dns");
-
-  /**
-   * Size of the kernel's receive buffer, in bytes: some 3,000 queries by the kernel's accounting,
-   * which wait while the thread is busy or not scheduled. The kernel may grant less.
-   */
-  private static final int RECEIVE_BUFFER = 4 << 20;
 
   /** How long {@link #close} waits for the thread, in milliseconds; it usually takes one. */
   private static final long STOP_MILLIS = 2_000;
@@ -58,32 +48,11 @@ final class UdpListener implements AutoCloseable {
   private boolean batchRequested;
   private long seed = System.nanoTime();
 
-  private UdpListener(DatagramChannel channel, InetSocketAddress address, ListenerContext shared) {
-
-    this.channel = channel;
-    this.address = address;
+  UdpListener(DatagramChannel bound, ListenerContext shared) throws IOException {
+    this.channel = bound;
+    this.address = (InetSocketAddress) bound.getLocalAddress();
     this.shared = shared;
     this.responder = shared.newResponder();
-  }
-
-  static UdpListener bind(InetSocketAddress at, ListenerContext shared) throws IOException {
-    DatagramChannel channel =
-        DatagramChannel.open(
-            at.getAddress() instanceof Inet4Address
-                ? StandardProtocolFamily.INET
-                : StandardProtocolFamily.INET6);
-    try {
-      channel.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER);
-      channel.bind(at);
-      InetSocketAddress bound = (InetSocketAddress) channel.getLocalAddress();
-      return new UdpListener(channel, bound, shared);
-    } catch (BindException e) {
-      channel.close();
-      throw ListenFailure.of("udp", at, e);
-    } catch (IOException e) {
-      channel.close();
-      throw e;
-    }
   }
 
   void start() {

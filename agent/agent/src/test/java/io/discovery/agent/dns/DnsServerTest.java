@@ -10,10 +10,12 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.dns.DnsSettings;
+import io.discovery.freeports.Ports;
 import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -122,6 +124,38 @@ class DnsServerTest {
       instances(count);
       assertEquals(count, Wire.answers(Wire.overUdp(server.udpAddresses().getFirst(), query)));
       assertEquals(count, Wire.answers(Wire.overTcp(server.tcpAddresses().getFirst(), query)));
+    }
+  }
+
+  @Test
+  void aQueryFromBeforeTheStartIsAnswered() throws Exception {
+    instances(1);
+    InetSocketAddress at = new InetSocketAddress(LOOPBACK, Ports.free());
+    try (UdpSockets sockets = new UdpSockets();
+        DatagramSocket client = new DatagramSocket()) {
+      sockets.bindEarly(at);
+      client.connect(at);
+      client.setSoTimeout(Wire.TIMEOUT_MILLIS);
+      byte[] query = Wire.query(7, "web.service.consul");
+      client.send(new DatagramPacket(query, query.length));
+      server(at.getPort(), "127.0.0.1").start(sockets);
+      byte[] answer = new byte[512];
+      client.receive(new DatagramPacket(answer, answer.length));
+      assertEquals(1, Wire.answers(answer));
+    }
+  }
+
+  @Test
+  void aPortThatCouldNotBeBoundEarlyIsReportedByTheStart() throws Exception {
+    int port = Ports.free();
+    InetSocketAddress second = new InetSocketAddress("127.0.0.2", port);
+    try (UdpSockets sockets = new UdpSockets();
+        DatagramSocket _ = new DatagramSocket(port, LOOPBACK)) {
+      sockets.bindEarly(new InetSocketAddress(LOOPBACK, port));
+      sockets.bindEarly(second);
+      assertThrows(
+          BindException.class, () -> server(port, "127.0.0.1", "127.0.0.2").start(sockets));
+      new DatagramSocket(second).close();
     }
   }
 

@@ -88,8 +88,8 @@ class UdpBatchesTest {
     DnsCounters counters = new DnsCounters();
     DeferredQueries deferred =
         new DeferredQueries(catalog, settings, counters, new Forwarder(List.of()));
-    return UdpListener.bind(
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+    return new UdpListener(
+        UdpSockets.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
         new ListenerContext(catalog, settings, counters, deferred, /* transfers= */ null));
   }
 
