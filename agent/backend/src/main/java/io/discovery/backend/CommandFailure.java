@@ -31,7 +31,8 @@ public final class CommandFailure extends RuntimeException {
   private final Kind kind;
 
   public CommandFailure(Kind kind, String message) {
-    super(message);
+    // No stack trace: without a leader, every request fails here again and again.
+    super(message, null, /* enableSuppression= */ true, /* writableStackTrace= */ false);
     this.kind = kind;
   }
 
