@@ -115,6 +115,7 @@ final class SourceKeys {
 
   private static String name(Fields fields, Kind kind) {
     if (kind == Kind.NODES || kind == Kind.SERVICES) {
+      // Version 0.3.0 accepts "nodes": false, and reads it as true.
       if (!fields.bool(kind.key(), true) && kind == Kind.SERVICES) {
         fields.refuse(kind.key(), "must be true", "write true, or remove the key");
       }
