@@ -18,6 +18,11 @@ import org.junit.jupiter.api.Test;
 
 /** A firewall rule drops gossip on two servers and two client agents. */
 class BlockedGossipTest extends Scenario {
+  /** The rule of nftables against a port. */
+  static final String DROP =
+      "table inet site { chain input { type filter hook input priority 0; meta l4proto {tcp, udp}"
+          + " th dport %d drop; }; }";
+
   private static final int MACHINES = 4;
   private static final String ENCRYPT =
       "\"encrypt\": \"YmxvY2tlZCBnb3NzaXAgdGVzdDogbm8gcmVhbCBrZXk=\", ";
@@ -81,9 +86,7 @@ class BlockedGossipTest extends Scenario {
   @Order(1)
   @Prerequisite
   void allStayAndAMessageNamesThePort() {
-    firewall(
-        "table inet site { chain input { type filter hook input priority 0; meta l4proto {tcp, udp} th dport %d drop; }; }"
-            .formatted(servers.gossipPort()));
+    firewall(DROP.formatted(servers.gossipPort()));
     awaitChecks("but gossip does not reach it", MACHINES - 1);
     awaitInstances(2);
     Eventually.await(
@@ -102,13 +105,24 @@ class BlockedGossipTest extends Scenario {
 
   @Test
   @Order(3)
-  void aMachineThatBootsReturnsWithoutGossip() {
+  @Prerequisite
+  void aMachineThatHadDiedReturns() {
     other.start();
     awaitInstances(2);
   }
 
   @Test
   @Order(4)
+  void aMachineThatWasShutDownReturns() {
+    other.signal("TERM");
+    other.awaitEnd();
+    awaitInstances(1);
+    other.start();
+    awaitInstances(2);
+  }
+
+  @Test
+  @Order(5)
   void theRiskEndsWithTheRule() {
     firewall("delete table inet site");
     Eventually.await(

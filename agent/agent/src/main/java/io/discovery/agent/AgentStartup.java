@@ -4,6 +4,7 @@ import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.dns.UdpSockets;
 import io.discovery.agent.info.SelfInfo;
 import io.discovery.agent.risks.CertificateRisk;
+import io.discovery.agent.risks.JoinRisk;
 import io.discovery.agent.risks.RiskMonitor;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
@@ -149,7 +150,7 @@ final class AgentStartup implements AutoCloseable {
     DatacenterMembership.join(members, config);
     followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
     running.forEach(each -> each.start(serving));
-    monitorRisks(backend, tls, local);
+    monitorRisks(backend, tls, local, members);
     beforeReady.accept(control);
     status.serving(first.loaded());
     status.startWatchdog(() -> probes(vertx, backend, members), parts);
@@ -173,10 +174,18 @@ final class AgentStartup implements AutoCloseable {
     return probes;
   }
 
-  private void monitorRisks(AgentBackend backend, ListenerTls tls, LocalLoop local)
+  private void monitorRisks(AgentBackend backend, ListenerTls tls, LocalLoop local, Gossip members)
       throws IOException {
     Map<Risk, Supplier<String>> sources = new TreeMap<>(backend.risks());
     sources.put(Risk.DESCRIPTORS, RiskMonitor::descriptors);
+    if (!config.server()) {
+      sources.put(
+          Risk.GOSSIP,
+          new JoinRisk(
+              () -> members.members().size(),
+              () -> backend.catalog().published().knownLeader(),
+              config.get(NetworkKeys.GOSSIP_PORT)));
+    }
     if (tls.watch() != null) {
       CertificateRisk certificates = new CertificateRisk(tls::expiries, InstantSource.system());
       sources.put(Risk.CERTIFICATES, certificates);

@@ -31,6 +31,7 @@ public final class KnownAddresses {
 
   private Set<InetAddress> members = Set.of();
   private Set<Endpoint> running = Set.of();
+  private Map<String, InetAddress> failed = Map.of();
 
   /**
    * @param clock ms since the epoch
@@ -81,6 +82,11 @@ public final class KnownAddresses {
     return running.contains(endpoint);
   }
 
+  /** Returns whether a failed member has that name and address. */
+  public synchronized boolean isFailedMember(String name, InetAddress address) {
+    return address.equals(failed.get(name));
+  }
+
   /**
    * Sets all members, also those that have left or failed. Returns whether their addresses changed.
    */
@@ -88,10 +94,13 @@ public final class KnownAddresses {
     Set<InetAddress> before = members;
     members = new HashSet<>();
     running = new HashSet<>();
+    failed = new HashMap<>();
     for (Member each : all) {
       members.add(each.endpoint().address());
       if (each.status() == Member.Status.ALIVE || each.status() == Member.Status.LEAVING) {
         running.add(each.endpoint());
+      } else if (each.status() == Member.Status.FAILED) {
+        failed.put(each.name(), each.endpoint().address());
       }
     }
     invited.keySet().removeAll(members);

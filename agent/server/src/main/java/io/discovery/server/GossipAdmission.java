@@ -18,4 +18,7 @@ public interface GossipAdmission {
 
   /** Whether the address is that of a member, also of a failed one. */
   boolean knows(InetAddress address);
+
+  /** Whether gossip has given up the member with that name and address. */
+  boolean hasFailed(String name, InetAddress address);
 }

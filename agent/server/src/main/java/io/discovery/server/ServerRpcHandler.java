@@ -137,7 +137,8 @@ final class ServerRpcHandler implements RpcHandler {
   private PeerIdentity withCurrentTrust(PeerIdentity peer) {
     return peer.caller() instanceof Caller.Host(String address, boolean trusted)
             && !trusted
-            && (isProof(InetAddress.ofLiteral(address)) || isRegisteredMember(peer, address))
+            && (isProof(InetAddress.ofLiteral(address))
+                || isMember(peer, InetAddress.ofLiteral(address)))
         ? peer.withCaller(new Caller.Host(address, true))
         : peer;
   }
@@ -146,13 +147,17 @@ final class ServerRpcHandler implements RpcHandler {
    * Whether a client agent has the name and the address of a member, also of a failed one. Its
    * calls are what keeps it in DNS while gossip is blocked, so they must not depend on gossip.
    */
-  private boolean isRegisteredMember(PeerIdentity peer, String address) {
+  private boolean isMember(PeerIdentity peer, InetAddress address) {
+    GossipAdmission admission = cluster.admission();
+    if (admission == null || !peer.client() || cluster.negotiatesTls()) {
+      return false;
+    }
+    // An agent that was shut down has no node, and a restarted server has no failed members.
     NodeEntry node = registry().findNode(peer.principal());
-    return peer.client()
-        && !cluster.negotiatesTls()
-        && node != null
-        && Addresses.fold(node.node().value().address()).equals(Addresses.fold(address))
-        && isKnownToGossip(InetAddress.ofLiteral(address));
+    return admission.hasFailed(peer.principal(), address)
+        || (node != null
+            && address.equals(Addresses.literal(node.node().value().address()))
+            && isKnownToGossip(address));
   }
 
   @Override

@@ -105,4 +105,9 @@ public final class KeyDistributor implements GossipAdmission {
   public boolean knows(InetAddress address) {
     return gossip.known().contains(address);
   }
+
+  @Override
+  public boolean hasFailed(String name, InetAddress address) {
+    return gossip.known().isFailedMember(name, address);
+  }
 }

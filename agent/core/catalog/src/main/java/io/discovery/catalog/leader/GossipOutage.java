@@ -109,7 +109,7 @@ public final class GossipOutage {
         input.agents().stream()
             .map(
                 each ->
-                    givenUp.contains(each.name())
+                    givenUp.contains(each.name()) || hasReturned(each, registry, callers)
                         ? new Agent(each.name(), each.id(), each.address(), MemberStatus.FAILED)
                         : each)
             .toList();
@@ -149,6 +149,12 @@ public final class GossipOutage {
     return overdue;
   }
 
+  /** Whether an agent that had left runs again, which gossip cannot tell. */
+  private static boolean hasReturned(Agent agent, Registry registry, Set<String> callers) {
+    return agent.memberStatus() == MemberStatus.LEFT
+        && (isAmong(callers, agent) || isKept(registry.findNode(agent.name())));
+  }
+
   private static boolean isAmong(Set<String> callers, Agent agent) {
     return callers.contains(agent.id()) || callers.contains(FoldedNames.fold(agent.name()));
   }
@@ -176,17 +182,19 @@ public final class GossipOutage {
         .keySet()
         .removeIf(
             name ->
-                !failed.contains(name) || heard.contains(name) || !isKept(registry.findNode(name)));
+                !failed.contains(name)
+                    || heard.contains(name)
+                    || !mayChangeServer(now, registry.findNode(name)));
     Set<String> running = new HashSet<>();
 
     boolean answered = false;
     for (String name : failed) {
       NodeEntry node = registry.findNode(name);
-      boolean passing = Reconciliation.health(node) == CheckStatus.PASSING;
+      boolean passing = isInDns(now, node);
       boolean runs =
           heard.contains(name)
               ? now >= countsFrom.computeIfAbsent(name, _ -> passing ? now : now + RETURN_NANOS)
-              : isKept(node)
+              : mayChangeServer(now, node)
                   && now - silentSince.computeIfAbsent(name, _ -> now) < silenceNanos(registry);
       if (runs) {
         running.add(name);
@@ -198,6 +206,24 @@ public final class GossipOutage {
     return now < aftermathUntil || running.size() >= MANY || (answered && isolated.getAsBoolean())
         ? running
         : Set.of();
+  }
+
+  /** During an outage, an agent that was shut down registers its node again without a health. */
+  private boolean isInDns(long now, @Nullable NodeEntry node) {
+    CheckStatus health = Reconciliation.health(node);
+    return health == CheckStatus.PASSING || (health == null && now < aftermathUntil);
+  }
+
+  /**
+   * Whether a silent agent gets time to find another server. It need not be marked as kept: each
+   * server's gossip gives up the agents in another order, so a new leader has other failed ones.
+   */
+  private boolean mayChangeServer(long now, @Nullable NodeEntry node) {
+    return isKept(node)
+        || (now < aftermathUntil
+            && node != null
+            && isInDns(now, node)
+            && !givenUp.contains(node.node().value().name()));
   }
 
   /** Whether the result may change without a change of the members. */

@@ -4,6 +4,7 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
@@ -292,6 +293,11 @@ public final class Reconciliation {
       if (GossipOutage.isKept(node)) {
         // Gossip forgets a member that has failed long ago.
         failed.put(name, known);
+        return;
+      }
+      if (health(name) == null && node.checks().containsKey(Risk.GOSSIP.checkId())) {
+        // Its agent cannot join. From now on, its calls to the servers show whether it runs.
+        judge(name, known, /* kept= */ true);
         return;
       }
       if (seen.containsKey(name)) {

@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
+import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +30,7 @@ class GossipOutageTest {
   private static final List<String> ALL = List.of("a", "b", "c", "d");
 
   private final Set<String> failed = new HashSet<>();
+  private final Set<String> left = new HashSet<>();
   private final Set<String> heard = new HashSet<>(ALL);
   private List<String> members = ALL;
   private Reconciliation reconciliation = new Reconciliation(Duration.ofDays(3));
@@ -40,19 +45,11 @@ class GossipOutageTest {
     for (int i = 0; i < seconds; i++) {
       now += GossipOutage.STEP_NANOS;
       List<Agent> agents =
-          members.stream()
-              .map(
-                  name ->
-                      new Agent(
-                          name,
-                          "",
-                          "192.0.2.1",
-                          failed.contains(name) ? MemberStatus.FAILED : MemberStatus.ALIVE))
-              .toList();
+          members.stream().map(name -> new Agent(name, "", "192.0.2.1", status(name))).toList();
       Reconciliation.Input input = new Reconciliation.Input(true, state, "d", agents, true);
       for (Command each :
           outage.reconcile(now, reconciliation, input, () -> heard, () -> isolated).commands()) {
-        state = Apply.apply(state, state.index() + 1, 0, each).next();
+        apply(each);
       }
       ALL.stream()
           .filter(
@@ -60,6 +57,24 @@ class GossipOutageTest {
           .forEach(critical::add);
     }
     return critical;
+  }
+
+  private MemberStatus status(String name) {
+    if (left.contains(name)) {
+      return MemberStatus.LEFT;
+    }
+    return failed.contains(name) ? MemberStatus.FAILED : MemberStatus.ALIVE;
+  }
+
+  private void apply(Command command) {
+    state = Apply.apply(state, state.index() + 1, 0, command).next();
+  }
+
+  /** Registers a node anew, as its agent does after a clean shutdown. */
+  private void boot(String name, Check... checks) {
+    apply(new Command.DeregisterNode(name));
+    Node node = Node.ofAgent(name, new UUID(1, name.hashCode()).toString(), "192.0.2.1");
+    apply(new Command.Register(node, false, List.of(), List.of(checks)));
   }
 
   @BeforeEach
@@ -143,6 +158,53 @@ class GossipOutageTest {
     assertEquals(Set.of("b", "c"), criticalWithin(7));
     heard.addAll(ALL);
     assertEquals(Set.of(), criticalWithin(1));
+  }
+
+  @Test
+  void aNewLeaderWaitsForAnAgentThatOnlyItsOwnGossipHasGivenUp() {
+    beginOutage();
+    reconciliation = new Reconciliation(Duration.ofDays(3));
+    outage = new GossipOutage();
+    failed.addAll(List.of("b", "c"));
+    heard.removeAll(List.of("b", "c"));
+    assertEquals(Set.of(), criticalWithin(3));
+    heard.add("b");
+    assertEquals(Set.of("c"), criticalWithin(4));
+  }
+
+  @Test
+  void aMachineThatRebootsCleanlyIsBackAtOnce() {
+    blockGossip();
+    heard.remove("b");
+    apply(new Command.DeregisterNode("b"));
+    assertEquals(Set.of("b"), criticalWithin(10));
+    heard.add("b");
+    boot("b");
+    assertEquals(Set.of(), criticalWithin(30));
+  }
+
+  @Test
+  void aMachineThatLeftBeforeTheOutageStaysWhileItCalls() {
+    beginOutage();
+    left.add("b");
+    boot("b");
+    assertEquals(Set.of(), criticalWithin(30));
+    heard.remove("b");
+    assertEquals(Set.of(), criticalWithin(3));
+    assertEquals(Set.of("b"), criticalWithin(4));
+  }
+
+  @Test
+  void aNewMachineThatCannotJoinStaysWhileItCalls() {
+    reconciliation = new Reconciliation(Duration.ofDays(3));
+    members = List.of("b", "c", "d");
+    boot(
+        "a",
+        new Check(
+            Risk.GOSSIP.checkId(), "risk", CheckStatus.WARNING, "", "", "", "", List.of(), "", 0));
+    assertEquals(Set.of(), criticalWithin(100));
+    heard.remove("a");
+    assertEquals(Set.of("a"), criticalWithin(7));
   }
 
   @Test
