@@ -77,6 +77,12 @@ final class ClientListeners {
 
   private static final int RESOLVER_PORT = 53;
 
+  /**
+   * The timeout of a resolver. During a longer start, a refusal sends it to its next name server
+   * sooner.
+   */
+  private static final Duration MAX_QUERY_WAIT = Duration.ofSeconds(5);
+
   private ClientListeners() {}
 
   static void http(HttpApi api, AgentConfig config, @Nullable Tls tls) throws IOException {
@@ -213,6 +219,7 @@ final class ClientListeners {
       for (String address : config.get(DnsKeys.ADDRESSES)) {
         sockets.bindEarly(new InetSocketAddress(InetAddress.ofLiteral(address), port));
       }
+      Scheduler.SYSTEM.after(MAX_QUERY_WAIT, sockets::close);
     }
   }
 

@@ -58,9 +58,13 @@ public final class UdpSockets implements AutoCloseable {
 
   /** Closes the sockets that were not taken. */
   @Override
-  public synchronized void close() throws IOException {
+  public synchronized void close() {
     for (DatagramChannel each : early.values()) {
-      each.close();
+      try {
+        each.close();
+      } catch (IOException e) {
+        // Linux releases the descriptor even if close() fails.
+      }
     }
     early.clear();
   }
