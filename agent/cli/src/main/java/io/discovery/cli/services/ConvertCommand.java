@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "convert",
     description = {
-      "Prints a configuration or definition file in HCL or YAML as JSON, without its comments.",
+      "Converts a configuration or definition file from HCL or YAML to JSON, without its comments.",
       "Keys and values are not checked; `discovery validate` does that."
     })
 public final class ConvertCommand extends Verb {

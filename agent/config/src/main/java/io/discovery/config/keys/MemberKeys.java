@@ -101,7 +101,7 @@ public final class MemberKeys {
       SECTION
           .integer("retry_max", 0, 0, Integer.MAX_VALUE)
           .doc(
-              "The agent exits if retry_join has not succeeded after retry_max times"
+              "The agent exits if retry_join has not succeeded within retry_max multiplied by"
                   + " retry_interval. Default: 0, no limit.");
 
   public static final ConfigKey<Boolean> REJOIN_AFTER_LEAVE =

@@ -234,7 +234,7 @@ class QueryEndpointsTest {
     assertFalse(expect(200, get(ADMIN, "agent/why/open.query.consul")).contains("stops"));
     assertTrue(
         expect(200, get(ADMIN, "agent/why/closed.query.consul"))
-            .contains("the token of the query may not read the node"));
+            .contains("the prepared query's token may not read the node"));
   }
 
   @Test

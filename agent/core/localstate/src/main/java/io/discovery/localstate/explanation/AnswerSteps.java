@@ -156,7 +156,7 @@ final class AnswerSteps {
   }
 
   private static String token(DnsRules dns) {
-    return dns.ofQuery() ? "the token of the query" : "the DNS token";
+    return dns.ofQuery() ? "the prepared query's token" : "the DNS token";
   }
 
   private static ExplanationStep denied(DnsRules dns, String resource, String name) {

@@ -123,7 +123,7 @@ class InstanceStepsTest {
   @ParameterizedTest
   @CsvSource({
     "false, web, DNS token may not read the service, acl.tokens.dns",
-    "true, a, token of the query may not read the node, another token"
+    "true, a, prepared query's token may not read the node, another token"
   })
   void theTokenThatHidesAnInstanceIsNamed(
       boolean ofQuery, String hidden, String why, String remedy) {
