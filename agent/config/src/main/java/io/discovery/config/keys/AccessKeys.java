@@ -20,7 +20,7 @@ import java.util.Set;
 public final class AccessKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("access", "Who may do what: docs/operate/security.md.")
+          .describe("access", "Who may do what. See docs/operate/security.md.")
           .describe(
               "access.trusted_users",
               "Local users who, like root, get this machine's permissions in the API.")
@@ -31,7 +31,7 @@ public final class AccessKeys {
           .describe(
               "access.allowed_origins",
               "Other web sites whose pages may send writes, such as https://tools.example.lan.")
-          .describe("audit", "The log of who has changed what: docs/operate/security.md.");
+          .describe("audit", "The log of who has changed what. See docs/operate/security.md.");
 
   private static final ConfigKey<Optional<Boolean>> ENFORCING =
       SECTION
@@ -87,7 +87,7 @@ public final class AccessKeys {
   public static final FollowedKey<PolicyFiles.Declared> POLICIES =
       SECTION.follow(
           PolicyReader.KEY,
-          "Permissions by certificate, read by servers: docs/operate/policies.md.",
+          "Permissions by certificate, read by servers. See docs/operate/policies.md.",
           PolicyFiles::new);
 
   private AccessKeys() {}

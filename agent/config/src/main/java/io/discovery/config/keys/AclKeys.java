@@ -20,7 +20,7 @@ import java.util.Map;
 final class AclKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("acl", "Access by Consul's ACL tokens: docs/operate/acl.md.")
+          .describe("acl", "Access by Consul's ACL tokens. See docs/operate/acl.md.")
           .absentIf("acl", value -> value.isBlank() && !(value instanceof Value.Obj))
           .absentIf("acl.tokens", Value::isBlank)
           .describe(

@@ -101,7 +101,9 @@ public final class DnsKeys {
               Optional.empty(),
               (fields, name, _) ->
                   Optional.ofNullable(fields.child(name)).map(ZoneTransferSection::read))
-          .doc("Secondary name servers that may copy the zone: docs/integrate/zone-transfer.md.");
+          .doc(
+              "Secondary name servers that may copy the zone. See"
+                  + " docs/integrate/zone-transfer.md.");
 
   private DnsKeys() {}
 

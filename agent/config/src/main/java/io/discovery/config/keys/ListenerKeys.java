@@ -12,7 +12,7 @@ public final class ListenerKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
           .describe("limits", "Limits for the connections of one client.")
-          .describe("ui_config", "Settings of the web page: docs/operate/web.md.")
+          .describe("ui_config", "Settings of the web page. See docs/operate/web.md.")
           .describe("ui_config.enabled", "Alias of the key `ui`. Default: true.")
           .describe(
               "unix_sockets.user",

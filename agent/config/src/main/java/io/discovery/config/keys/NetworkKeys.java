@@ -72,8 +72,8 @@ public final class NetworkKeys {
           .map("tagged_addresses", Fields::textMap)
           .also("advertise_addr_wan", NetworkKeys::wanAddress)
           .doc(
-              "Further addresses of this node by role, such as wan or lan_ipv6:"
-                  + " docs/integrate/dns.md.");
+              "Further addresses of this node by role, such as wan or lan_ipv6."
+                  + " See docs/integrate/dns.md.");
 
   static {
     for (String role : List.of("lan_ipv4", "lan_ipv6", "wan_ipv4", "wan_ipv6")) {
@@ -87,8 +87,8 @@ public final class NetworkKeys {
       SECTION
           .bool("translate_wan_addrs", false)
           .doc(
-              "Whether DNS answers about other datacenters contain WAN addresses:"
-                  + " docs/integrate/dns.md. Default: false.");
+              "Whether DNS answers about other datacenters contain WAN addresses."
+                  + " See docs/integrate/dns.md. Default: false.");
 
   private NetworkKeys() {}
 

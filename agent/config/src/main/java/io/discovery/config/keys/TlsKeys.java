@@ -33,8 +33,8 @@ public final class TlsKeys {
       new ConfigSection()
           .describe(
               "tls",
-              "Settings such as ca_file and verify_incoming, for all ports or for one:"
-                  + " docs/operate/tls.md.")
+              "Settings such as ca_file and verify_incoming, for all ports or for one."
+                  + " See docs/operate/tls.md.")
           .describe(
               "tls.defaults",
               "TLS settings for all ports; equivalent to the top-level keys of the same names.")

@@ -28,7 +28,7 @@ public final class DatacenterKeys {
   public static final FollowedKey<Entries<DatacenterSettings>> DECLARED =
       SECTION.entries(
           "datacenters",
-          "The other datacenters. Only servers read this key: docs/operate/datacenters.md.",
+          "The other datacenters. Only servers read this key. See docs/operate/datacenters.md.",
           Directory.MAX_DATACENTERS,
           DatacenterKeys::read,
           (one, other) -> one.name().equals(other.name()) ? "has the same name as" : "");
@@ -37,7 +37,7 @@ public final class DatacenterKeys {
       SECTION
           .list("retry_join_wan", DatacenterKeys::addresses)
           .also("start_join_wan")
-          .doc("Servers of other datacenters to connect to: docs/operate/datacenters.md.");
+          .doc("Servers of other datacenters to connect to. See docs/operate/datacenters.md.");
 
   /** Servers of other datacenters to connect to, {@code host:port}. */
   public static final ConfigKey<List<String>> JOIN = SECTION.derive(DatacenterKeys::join);

@@ -29,7 +29,7 @@ final class ExternalKeys {
           .describe(
               "external_check_targets",
               "Networks and host names that servers may contact when they run checks registered"
-                  + " for consul-esm: docs/integrate/external.md.");
+                  + " for consul-esm. See docs/integrate/external.md.");
 
   static final ConfigKey<List<String>> TARGETS =
       SECTION.list("external_check_targets", AllowedTargets::read);
@@ -37,7 +37,8 @@ final class ExternalKeys {
   static final FollowedKey<Entries<ExternalDeclaration>> SERVICES =
       SECTION.localEntries(
           "external_services",
-          "Services on machines without an agent, declared on servers: docs/integrate/external.md.",
+          "Services on machines without an agent, declared on servers. See"
+              + " docs/integrate/external.md.",
           ExternalState.MAX_ENTRIES,
           ExternalKeys::service,
           (one, other) -> conflict(one.declared(), other.declared()));

@@ -22,8 +22,8 @@ public final class MirrorKeys {
   public static final FollowedKey<Entries<MirrorSettings>> SETTINGS =
       SECTION.entries(
           "consul_mirror",
-          "A Consul cluster whose services the servers mirror into the catalog:"
-              + " docs/start/consul.md.",
+          "A Consul cluster whose services the servers mirror into the catalog."
+              + " See docs/start/consul.md.",
           1,
           MirrorKeys::read,
           (_, _) -> "only one Consul cluster can be mirrored, and one is already set by");

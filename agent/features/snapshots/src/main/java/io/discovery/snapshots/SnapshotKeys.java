@@ -14,7 +14,8 @@ public final class SnapshotKeys {
   public static final ConfigSection SECTION =
       new ConfigSection()
           .describe(
-              "snapshots", "Automatic backups of the replicated state: docs/operate/backups.md.");
+              "snapshots",
+              "Automatic backups of the replicated state. See docs/operate/backups.md.");
 
   /**
    * By default, at most the writes of one day are lost with all servers. The names of snapshots

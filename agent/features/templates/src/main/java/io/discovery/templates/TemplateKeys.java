@@ -61,8 +61,8 @@ final class TemplateKeys {
   static final FollowedKey<Entries<Template>> TEMPLATES =
       SECTION.localEntries(
           "templates",
-          "Files that are rendered from the catalog and kept up to date:"
-              + " docs/integrate/templates.md.",
+          "Files that are rendered from the catalog and kept up to date."
+              + " See docs/integrate/templates.md.",
           MAX_TEMPLATES,
           TemplateKeys::template,
           (one, other) -> one.path().equals(other.path()) ? "has the same path as" : "");

@@ -31,7 +31,7 @@ public final class WatchKeys {
   public static final FollowedKey<Set<Watch>> WATCHES =
       SECTION.follow(
           KEY,
-          "Handlers that run when something changes: docs/integrate/watches.md.",
+          "Handlers that run when something changes. See docs/integrate/watches.md.",
           _ -> new WatchFiles());
 
   /** As in Consul, for requests. */

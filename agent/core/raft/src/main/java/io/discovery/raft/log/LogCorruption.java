@@ -27,9 +27,20 @@ public final class LogCorruption extends IOException {
    * @param remedy what to do, a sentence
    */
   LogCorruption(String file, long offset, String what, String meaning, String remedy) {
-    super(
-        "raft/%s is damaged at byte %d: %s. %s %s".formatted(file, offset, what, meaning, remedy));
-    found = "raft/%s, byte %d: %s".formatted(file, offset, what);
+    this(
+        "raft/%s is damaged at byte %d: %s. %s %s".formatted(file, offset, what, meaning, remedy),
+        "raft/%s, byte %d: %s".formatted(file, offset, what));
+  }
+
+  private LogCorruption(String message, String found) {
+    super(message);
+    this.found = found;
+  }
+
+  /** A file of the log's directory does not exist. */
+  static LogCorruption missing(String file, String meaning) {
+    String found = "raft/%s is missing".formatted(file);
+    return new LogCorruption("%s. %s %s".formatted(found, meaning, RESTORE), found);
   }
 
   /** File, offset and finding, without the meaning and the remedy. */

@@ -40,12 +40,9 @@ final class LogFilesCreator {
       }
     }
     if (inUse) {
-      throw new LogCorruption(
+      throw LogCorruption.missing(
           FileNames.IDENTITY,
-          0,
-          "the file is missing, but a log exists",
-          "Without this file, it is unknown which server and cluster the log belongs to.",
-          LogCorruption.RESTORE);
+          "Without this file, it is unknown which server and cluster the log belongs to.");
     }
   }
 

@@ -69,7 +69,7 @@ final class LogRecovery {
 
   private void mustExist(String name, String meaning) throws LogCorruption {
     if (!names.contains(name)) {
-      throw new LogCorruption(name, 0, "the file is missing", meaning, LogCorruption.RESTORE);
+      throw LogCorruption.missing(name, meaning);
     }
   }
 
@@ -93,12 +93,7 @@ final class LogRecovery {
   private LogStore finish() throws IOException {
     List<String> segments = FileNames.segments(names);
     if (segments.isEmpty()) {
-      throw new LogCorruption(
-          FileNames.segment(base + 1),
-          0,
-          "the file is missing",
-          "The log has been removed.",
-          LogCorruption.RESTORE);
+      throw LogCorruption.missing(FileNames.segment(base + 1), "The log has been removed.");
     }
     try {
       StoredSnapshot newest = snapshot;
