@@ -54,7 +54,7 @@ public record ClusterSummaryEndpoint(AgentParts of, long startedAt) implements E
   @Override
   public void addTo(Routes routes) {
     String docs =
-        "Whether this agent has joined, and the servers, leader and datacenters it knows.";
+        "Whether this agent has joined, and which servers, leader and datacenters it knows.";
     routes
         .at("/v1/agent/", Route.Scope.AGENT)
         .get("cluster", Permission.AGENT_READ, this::answer, docs);

@@ -51,7 +51,11 @@ public record CatalogListEndpoints(String datacenter) implements Endpoints {
         .filtered(InstanceJson.class)
         .read("service/", Permission.SERVICE_READ, this::service, "Instances of a service.")
         .filtered(InstanceJson.class)
-        .read("node/", Permission.NODE_READ, this::node, "A node with its services by id.")
+        .read(
+            "node/",
+            Permission.NODE_READ,
+            this::node,
+            "A node with its services, keyed by service id.")
         .filtered(ServiceJson.class)
         .read(
             "node-services/",

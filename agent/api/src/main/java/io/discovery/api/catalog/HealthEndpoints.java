@@ -60,7 +60,7 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
         .filtered(CheckJson.class)
         .read("checks/", Permission.SERVICE_READ, this::checks, "Checks of a service.")
         .filtered(CheckJson.class)
-        .read("state/", Permission.NODE_READ, this::state, "Checks in a status.")
+        .read("state/", Permission.NODE_READ, this::state, "Checks that have the given status.")
         .filtered(CheckJson.class)
         .read(
             "service/",

@@ -37,9 +37,10 @@ public final class AccessKeys {
       SECTION
           .key("access.mode", Optional.empty(), AccessKeys::enforcing)
           .doc(
-              "`enforcing` denies unauthorized requests; `permissive` allows and reports them,"
-                  + " unless a token forbids them. Default: enforcing; permissive in a cluster"
-                  + " that was created by a version without access control.");
+              "`enforcing` denies unauthorized requests; `permissive` allows and reports them. Both"
+                  + " modes deny what the client's ACL token forbids. Default: enforcing;"
+                  + " permissive in a cluster that was created by a version without access"
+                  + " control.");
   private static final ConfigKey<List<AddressRange>> ADDRESSES =
       SECTION
           .list("access.trusted_addresses", AccessKeys::ranges)

@@ -37,8 +37,9 @@ public final class MemberKeys {
               "Number of members that receive gossip messages in each round. Default: 3.")
           .describe(
               "gossip_lan.suspicion_mult",
-              "Factor for the time a suspected member gets to prove that it is alive. A higher"
-                  + " factor tolerates longer pauses, and finds failures later. Default: 4.")
+              "Factor for how long the agent waits for a sign of life from a member that may have"
+                  + " failed. A higher factor tolerates longer pauses, and finds failures later."
+                  + " Default: 4.")
           .describe(
               "gossip_lan.retransmit_mult",
               "Factor for how often each member repeats a gossip message. A higher factor reaches"

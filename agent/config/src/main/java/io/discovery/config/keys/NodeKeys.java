@@ -92,8 +92,8 @@ public final class NodeKeys {
       SECTION
           .duration("settle_new", Duration.ZERO)
           .doc(
-              "How long the agent waits before it registers a new service from a file if"
-                  + " the service has no check yet. Default: 0.");
+              "If a new service in a file has no check yet, the agent waits this long before it"
+                  + " registers the service. Default: 0.");
 
   public static final ConfigKey<Duration> SETTLE_REMOVED =
       SECTION
@@ -110,8 +110,8 @@ public final class NodeKeys {
               "is longer than the maximum time that the agent waits for a Puppet run in progress",
               "write at most " + Settings.MAX_SETTLE_RUN.toMinutes() + "m")
           .doc(
-              "How long a new service with `announce` set to `after_run` stays out of DNS if no"
-                  + " Puppet run is in progress. Default: 10s.");
+              "How long a new service stays out of DNS if no Puppet run is in progress. Applies"
+                  + " only to services with `announce` set to `after_run`. Default: 10s.");
 
   public static final ConfigKey<Boolean> SCRIPT_CHECKS_OVER_HTTP =
       SECTION
@@ -122,8 +122,8 @@ public final class NodeKeys {
     SECTION
         .key("enable_local_script_checks", true, NodeKeys::localScripts)
         .doc(
-            "Always on: commands in a definition file run, unless someone other than root and"
-                + " the agent's user can write the file. `false` is ignored with a warning.");
+            "Always on: the agent runs the commands in a definition file if only root or the"
+                + " agent's user can write the file. `false` is ignored with a warning.");
   }
 
   private NodeKeys() {}

@@ -132,7 +132,7 @@ public final class TlsKeys {
   static final ConfigKey<List<String>> SERVER_CERTNAMES =
       SECTION
           .texts("server_certnames")
-          .doc("Further names that verify_server_hostname accepts for servers.");
+          .doc("Further certificate names that identify a server; see verify_server_hostname.");
 
   private static final ConfigKey<Boolean> NEGOTIATE =
       SECTION
@@ -145,8 +145,8 @@ public final class TlsKeys {
       SECTION
           .<List<String>>key("crl_url", List.of(), (fields, name, _) -> crlUrls(fields, name))
           .doc(
-              "HTTPS URL from which servers, and client agents that serve HTTPS, download"
-                  + " certificate revocation lists every 15 seconds. Several URLs are tried in"
+              "HTTPS URL of certificate revocation lists. Servers download the lists every 15"
+                  + " seconds, and so do client agents that serve HTTPS. Several URLs are tried in"
                   + " order.");
 
   /** Settings of HTTPS; empty if it has no port or no certificate. */

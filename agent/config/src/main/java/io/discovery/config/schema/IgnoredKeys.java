@@ -177,8 +177,8 @@ public final class IgnoredKeys {
           new Row(
               "cache discovery_max_stale dns_config.use_cache dns_config.cache_max_age"
                   + " dns_config.allow_stale",
-              "agents answer DNS queries and ?stale or ?cached reads from a cache that the"
-                  + " servers keep up to date",
+              "the servers keep each agent's cache up to date; the agent uses it for DNS queries"
+                  + " and for requests with ?stale or ?cached",
               HARMLESS),
           new Row(
               "default_query_time max_query_time",

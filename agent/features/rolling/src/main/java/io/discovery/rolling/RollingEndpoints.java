@@ -38,7 +38,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
             "Rolling restarts, open turns and pauses.")
         .get("node/", Permission.NODE_READ, this::node, "Lists a node's unfinished restart turns.")
         .put("pause", Permission.OPERATOR_WRITE, this::pause, "Pauses rolling restarts.")
-        .put("resume", Permission.OPERATOR_WRITE, this::resume, "Ends a pause or allowed outage.")
+        .put("resume", Permission.OPERATOR_WRITE, this::resume, "Ends a pause or a planned outage.")
         .put("allow", Permission.OPERATOR_WRITE, this::allow, "Allows a planned outage.")
         .put("release/", Permission.NODE_WRITE, this::release, "Ends a node's restart turns.");
   }

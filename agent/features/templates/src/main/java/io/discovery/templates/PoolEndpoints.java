@@ -26,14 +26,14 @@ record PoolEndpoints(AgentParts agent, Pools pools) {
             TemplateService.POOLS,
             Permission.DIAGNOSTICS,
             this::files,
-            "The files of this agent that still list an instance.");
+            "Which of this agent's rendered files still list an instance.");
     routes
         .at("", Route.Scope.CLUSTER)
         .get(
             TemplateService.IN_USE,
             Permission.SERVICE_READ,
             this::inUse,
-            "Whether a file of a node still lists an instance.");
+            "Whether a rendered file on a node still lists an instance.");
   }
 
   private void files(HttpExchange exchange) {

@@ -63,7 +63,8 @@ public enum Metric implements MetricFamily {
   DATACENTER_TOPICS(
       "discovery_datacenter_topics",
       Kind.GAUGE,
-      "Services, nodes and lists of the other datacenter that this server has in memory.",
+      "Number of items (services, nodes and lists) that this server has cached from the other"
+          + " datacenter.",
       "name"),
   DATACENTER_AGE(
       "discovery_datacenter_age_seconds",
@@ -95,8 +96,8 @@ public enum Metric implements MetricFamily {
   TLS_EXPIRY(
       "discovery_tls_expiry_seconds",
       Kind.GAUGE,
-      "Time until this agent's certificate, a CA certificate in its chain or a revocation list"
-          + " expires.",
+      "Time until the expiry of this agent's certificate, of a CA certificate in its chain, or of a"
+          + " revocation list.",
       "kind"),
   ACCESS_ENFORCING(
       "discovery_access_enforcing",
