@@ -8,6 +8,7 @@ import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Prerequisite;
 import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.Servers;
+import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,14 +46,14 @@ class NeverJoinedTest extends Scenario {
     client = servers.client("new", "\"service\": {\"name\": \"web\", \"port\": 80}");
   }
 
-  private String healthy() {
+  private String healthy() throws IOException {
     return server.http().get("/v1/health/service/web?passing").requireSuccess().body();
   }
 
   @Test
   @Order(1)
   @Prerequisite
-  void itStaysAndACheckNamesThePort() {
+  void itStaysAndACheckNamesThePort() throws IOException {
     Eventually.await(
         "the leader watches it",
         Duration.ofMinutes(5),
