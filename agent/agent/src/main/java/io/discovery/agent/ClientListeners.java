@@ -216,11 +216,13 @@ final class ClientListeners {
   static void bindDnsEarly(UdpSockets sockets, AgentConfig config) {
     int port = config.get(DnsKeys.PORT);
     if (port > 0 && port != RESOLVER_PORT && config.get(DnsKeys.RECURSORS).isEmpty()) {
-      for (String address : config.get(DnsKeys.ADDRESSES)) {
-        sockets.bindEarly(new InetSocketAddress(InetAddress.ofLiteral(address), port));
-      }
+      dnsAddresses(config).forEach(each -> sockets.bindEarly(new InetSocketAddress(each, port)));
       Scheduler.SYSTEM.after(MAX_QUERY_WAIT, sockets::close);
     }
+  }
+
+  private static List<InetAddress> dnsAddresses(AgentConfig config) {
+    return config.get(DnsKeys.ADDRESSES).stream().map(InetAddress::ofLiteral).toList();
   }
 
   /** Listens for DNS; returns null if DNS is turned off. */
@@ -236,8 +238,6 @@ final class ClientListeners {
       return null;
     }
     AgentBackend backend = host.backend();
-    List<InetAddress> addresses = new ArrayList<>();
-    config.get(DnsKeys.ADDRESSES).forEach(address -> addresses.add(InetAddress.ofLiteral(address)));
     DnsSettings settings = dnsSettings(config);
     DnsCatalog catalog =
         new QueryDnsCatalog(
@@ -257,7 +257,7 @@ final class ClientListeners {
     DnsServer server =
         new DnsServer(
             vertx,
-            addresses,
+            dnsAddresses(config),
             config.get(DnsKeys.PORT),
             answers,
             settings,
