@@ -55,7 +55,7 @@ public final class ServicesCommand extends VerbGroup {
   @Command(
       name = "deregister",
       description = {
-        "Deregisters the services that files declare, or one service by its id.",
+        "Deregisters the services in the given files, or one service by its id.",
         "Use the agent with which the services were registered."
       })
   static final class Deregister extends ApiVerb {
@@ -98,7 +98,7 @@ public final class ServicesCommand extends VerbGroup {
   @Command(
       name = "register",
       description = {
-        "Registers the services that files declare, or one service that the options describe.",
+        "Registers the services in the given files, or one service that the options describe.",
         "They stay registered until \"discovery services deregister\"."
       })
   static final class Register extends ApiVerb {

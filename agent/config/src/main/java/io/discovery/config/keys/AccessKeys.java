@@ -88,7 +88,8 @@ public final class AccessKeys {
   public static final FollowedKey<PolicyFiles.Declared> POLICIES =
       SECTION.follow(
           PolicyReader.KEY,
-          "Permissions by certificate, read by servers. See docs/operate/policies.md.",
+          "Grants permissions to machines according to their certificates. Only servers use this"
+              + " key. See docs/operate/policies.md.",
           PolicyFiles::new);
 
   private AccessKeys() {}

@@ -48,8 +48,9 @@ final class AclKeys {
           .key("acl.down_policy", false, AclKeys::denies)
           .olderForm("acl_down_policy")
           .doc(
-              "How long tokens stay valid while there is no leader: `extend-cache` uses"
-                  + " access.max_stale, and `deny` uses acl.token_ttl. Default: extend-cache.");
+              "What happens to tokens while there is no leader. With `extend-cache`, they stay"
+                  + " valid for access.max_stale; with `deny`, for acl.token_ttl. Default:"
+                  + " extend-cache.");
 
   private static final ConfigKey<Duration> TOKEN_TTL =
       SECTION

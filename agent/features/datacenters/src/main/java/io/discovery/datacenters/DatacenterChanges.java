@@ -68,7 +68,8 @@ public final class DatacenterChanges implements ConnectedDatacenters.Changes {
       case JOIN -> local.join(HostPort.of(change.getJoin()).toString());
       case REMOVE -> local.remove(change.getRemove());
       case WHAT_NOT_SET ->
-          throw new IllegalArgumentException("unknown change from a newer version");
+          throw new IllegalArgumentException(
+              "this server is too old for that change of the datacenters; upgrade it");
     };
   }
 }

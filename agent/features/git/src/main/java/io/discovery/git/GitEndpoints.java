@@ -155,8 +155,8 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
   /** The same answer for an unknown source, whose name is not public. */
   private static HttpProblem webhookDenied() {
     return HttpProblem.denied(
-        "no Git source of that name has this secret; set the same webhook_secret in git_sync and in"
-            + " the webhook");
+        "unknown Git source or wrong secret; check the name in the webhook's URL, and set the same"
+            + " webhook_secret in git_sync and in the webhook");
   }
 
   private void diff(HttpExchange exchange) {

@@ -35,7 +35,7 @@ final class QuerySync implements Feature.Running {
   private static final FollowedKey<Entries<PreparedQuery>> QUERIES =
       SECTION.entries(
           "queries",
-          "Prepared queries, read by servers. See docs/integrate/queries.md.",
+          "Prepared queries. Only servers use this key. See docs/integrate/queries.md.",
           MAX_QUERIES,
           QueryReader::ofFile,
           (one, other) ->

@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
     name = "list",
     description = {
       "Lists the automatic snapshots of all servers, newest first.",
-      "\"earlier\" marks snapshots of a previous cluster, from before the data of all servers was"
-          + " lost."
+      "If all servers lost their data and formed a new cluster, the old cluster's snapshots are"
+          + " marked \"earlier\"."
     })
 final class SnapshotListCommand extends ApiVerb {
 
