@@ -37,7 +37,7 @@ def disk_hangs(trial: Trial) -> None:
 
 
 def reverted_disk(trial: Trial) -> None:
-    """The target's agent is killed and starts at once with a disk that is 50 writes old. Its instance runs on."""
+    """The target is powered off, and gets a disk that is 50 writes old. The window begins with its boot."""
     target, leader = trial.target, trial.cluster.machine("leader")
     old = target.disk.path / "old"
     copy = target.directory / "copy"
@@ -47,11 +47,20 @@ def reverted_disk(trial: Trial) -> None:
     for number in range(50):
         leader.put("/v1/kv/forgotten", str(number))
     trial.cluster.settle(STEP_TIMEOUT_S)
+    target.power_off()
+    wait("the target leaves DNS", lambda: not defects(trial.bystander, trial.cluster.web), timeout=STEP_TIMEOUT_S)
+    shutil.rmtree(target.data)
+    old.rename(target.data)
     with trial.window(25):
-        target.kill()
-        shutil.rmtree(target.data)
-        old.rename(target.data)
         target.start()
+        trial.fail_instances(8, trial.bystander)
+
+
+def agent_killed(trial: Trial) -> None:
+    """The target's agent is killed and starts at once, without systemd's pause. Its instance runs on."""
+    with trial.window(15):
+        trial.target.kill()
+        trial.target.start()
         trial.fail_instances(8, trial.bystander)
 
 
@@ -242,6 +251,7 @@ FAULTS = (
     Fault(baseline),
     Fault(disk_hangs, ("leader",)),
     Fault(reverted_disk, ("follower",)),
+    Fault(agent_killed, ("follower",)),
     Fault(boot_without_servers, ("client", "follower")),
     Fault(log_stalls, ("client",)),
     Fault(plugin_on_dead_mount, ("client",)),
