@@ -37,6 +37,10 @@ final class Machine {
   private long wallOffsetMillis;
   private boolean slow;
   private long blockedUntil;
+
+  /** The latest end of any block. A write that has begun waits for it, also if the faults end. */
+  private long stalledUntil;
+
   private long freeSpaceSince;
   private SimulatedDisk.@Nullable Flip flippedBit;
   private SimulatedDisk.@Nullable DamagedTail damagedTail;
@@ -68,14 +72,15 @@ final class Machine {
     world.after(nanos, disk::removeSpaceLimit);
   }
 
-  /** Since when the disk has free space, or when it will have some. */
+  /** Since when the disk has free space and responds, or when that will be. */
   long freeSpaceSince() {
-    return freeSpaceSince;
+    return Math.max(freeSpaceSince, stalledUntil);
   }
 
   /** The disk does not respond for this time. */
   void block(long nanos) {
     blockedUntil = world.now() + nanos;
+    stalledUntil = Math.max(stalledUntil, blockedUntil);
   }
 
   /** The duration of the next write. */
