@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Test;
 /** The gossip port is closed from the start, so a new client agent registers but is no member. */
 @Tag("long")
 class NeverJoinedTest extends Scenario {
-  private static final String TRUST = "\"access\": {\"trusted_addresses\": [\"%s\"]}";
-
   private Servers servers;
   private Agent server;
   private Agent client;
@@ -29,10 +27,8 @@ class NeverJoinedTest extends Scenario {
   void start() {
     Assumptions.assumeTrue(Namespaces.ALLOWED, "the machines are network namespaces");
     Namespaces network = closeAtEnd(new Namespaces(2));
-    servers =
-        closeAtEnd(
-            new Servers("never-joined", 1, 1, _ -> TRUST.formatted(network.address(2)))
-                .on(network));
+    String trust = "\"access\": {\"trusted_addresses\": [\"%s\"]}".formatted(network.address(2));
+    servers = closeAtEnd(new Servers("never-joined", 1, 1, _ -> trust).on(network));
     Command.of(
             "ip",
             "netns",
