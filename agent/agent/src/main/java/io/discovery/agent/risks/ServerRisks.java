@@ -48,7 +48,6 @@ public final class ServerRisks {
       long limit) {
     Supplier<Snapshot> state = () -> catalog.published().snapshot();
     int port = config.get(NetworkKeys.SERVER_PORT);
-    Path data = config.dataDirectory();
     SilentAgents agents = new SilentAgents(config.get(ServerKeys.SERVICE));
     Lasting unhealthy = new Lasting();
     return Map.of(
@@ -58,7 +57,7 @@ public final class ServerRisks {
                 cluster,
                 state.get().registry().instances(config.get(ServerKeys.SERVICE)),
                 unhealthy,
-                data,
+                config,
                 port),
         Risk.GOSSIP,
         () -> gossip(state.get().registry(), config.get(NetworkKeys.GOSSIP_PORT)),
@@ -79,12 +78,17 @@ public final class ServerRisks {
 
   /** The leader speaks for a server that cannot get its own report through. */
   private static String replication(
-      ServerCluster cluster, List<Instance> servers, Lasting unhealthy, Path data, int port) {
+      ServerCluster cluster,
+      List<Instance> servers,
+      Lasting unhealthy,
+      AgentConfig config,
+      int port) {
+    Path data = config.dataDirectory();
     List<String> others =
         unhealthy.step(Scheduler.SYSTEM.nanos(), cluster.unhealthy(), MAX_UNHEALTHY.toNanos());
     String own =
         cluster.relay().duration().compareTo(MAX_DELAY) < 0
-            ? lag(cluster.delay(), data)
+            ? lag(config.nodeName(), cluster.delay(), data)
             : cutOff(data, port);
     return others.isEmpty() || !own.isEmpty()
         ? own
@@ -141,11 +145,12 @@ public final class ServerRisks {
    *
    * @param delay for how long this server has waited for its disk, or has been behind the others
    */
-  public static String lag(Duration delay, Path data) {
+  private static String lag(String node, Duration delay, Path data) {
     return delay.compareTo(MAX_DELAY) < 0
         ? ""
-        : "This server's Raft log has been lagging for more than %d s. Check the disk of %s, and the load of the machine."
-            .formatted(MAX_DELAY.toSeconds(), data);
+        : ("The Raft log of %s has been lagging for more than %d s. Check the disk of %s, and the"
+               + " load of that machine. If the thread raft-log stays in state D, the disk hangs.")
+            .formatted(node, MAX_DELAY.toSeconds(), data);
   }
 
   /**

@@ -151,7 +151,8 @@ final class ChangeCommand extends TurnVerb {
     } else if (turn.phase() != Phase.PENDING) {
       warn(
           (turn.phase() == Phase.FAILED
-                  ? "The turn has failed, and keeps its slot until the instance is repaired: "
+                  ? "The turn has failed, and keeps its slot until the instance is repaired (revert"
+                        + " or correct the commit, then run Puppet here): "
                   : "The turn has not completed: ")
               + turn.problemOr("see \"discovery rolling status\""));
       failIf(true);

@@ -34,6 +34,8 @@ import picocli.CommandLine.Parameters;
     },
     description = {
       "Restarts a service or reboots this machine, once enough other instances are available.",
+      "Puppet takes the same turns to guard a service against a bad commit; see"
+          + " docs/operate/rolling.md.",
       "Waits for a slot, drains the instance, runs the command after the grace period, and waits"
           + " until the checks pass again and keep passing under traffic. An instance that does"
           + " not come back keeps its slot.",

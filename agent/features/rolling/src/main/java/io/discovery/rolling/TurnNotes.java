@@ -53,12 +53,12 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
   private void pending(String node, boolean reboot, boolean change, long since) {
     note.accept(
         change
-            ? "Puppet has held back a change on %s since %s"
+            ? "Puppet has held back a change on %s since %s, so that machine keeps its old configuration"
                 .formatted(node, RollingJson.time(since))
             : "a %s of %s has been pending since %s"
                 .formatted(reboot ? "reboot" : "restart", node, RollingJson.time(since)),
-        "\"discovery rolling status\" shows what holds it up; the next run of Puppet or of the"
-            + " command tries again");
+        "\"discovery rolling status\" shows what holds it up, such as another machine's failed"
+            + " turn; the next run of Puppet or of the command tries again");
   }
 
   private void failed(String node, boolean change, String problem) {
