@@ -149,7 +149,7 @@ public final class ServerRisks {
     return delay.compareTo(MAX_DELAY) < 0
         ? ""
         : ("The Raft log of %s has been lagging for more than %d s. Check the disk of %s, and the"
-               + " load of that machine. If the thread raft-log stays in state D, the disk hangs.")
+                + " load of that machine. If the thread raft-log stays in state D, the disk hangs.")
             .formatted(node, MAX_DELAY.toSeconds(), data);
   }
 

@@ -152,7 +152,7 @@ final class ChangeCommand extends TurnVerb {
       warn(
           (turn.phase() == Phase.FAILED
                   ? "The turn has failed, and keeps its slot until the instance is repaired (revert"
-                        + " or correct the commit, then run Puppet here): "
+                      + " or correct the commit, then run Puppet here): "
                   : "The turn has not completed: ")
               + turn.problemOr("see \"discovery rolling status\""));
       failIf(true);
