@@ -125,10 +125,11 @@ public final class DoctorCommand extends ApiVerb implements AgentProgram.Receive
     probes.add("platform", () -> PlatformProbe.examine(machine));
     probes.add("configuration", () -> agent.get().configuration().findings());
     probes.add("unit", () -> UnitProbe.examine(machine));
+    // A blocked port is printed before its symptoms, which the next three probes find.
+    probes.add("firewall", () -> FirewallProbe.examine(machine, agent.get().node(), servers.get()));
     probes.add("agent", () -> AgentProbe.examine(machine, agent.get(), installed.version()));
     probes.add("servers", () -> ServersProbe.examine(machine, servers.get()));
     probes.add("ports", () -> reports.get().ports(agent.get().node()));
-    probes.add("firewall", () -> FirewallProbe.examine(machine, agent.get().node(), servers.get()));
     probes.add(
         "selinux",
         () -> SelinuxProbe.examine(machine, () -> agent.get().node().dnsPort(), Instant.now()));
