@@ -124,6 +124,13 @@ class RollingTest {
     b.start().ready();
     assertSays(0, "a restart of b has been pending since", b.command("why", "web").run());
     awaitStatus("web: 0 of 2 restarted, waiting for a, 1 pending");
+    Eventually.awaitTrue(
+        "a client agent names the failed turn of another machine",
+        () ->
+            b.command("why", "web")
+                .run()
+                .out()
+                .contains("a has not come back from its restart, and keeps its slot"));
 
     // Without its slot, the instance counts as any other that is down.
     assertSays(0, "Released", rolling(server, "release a -service=web -author=kim -reason=ticket"));

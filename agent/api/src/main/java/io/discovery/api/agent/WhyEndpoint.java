@@ -26,12 +26,12 @@ import io.discovery.localstate.explanation.ExplanationRequest;
 import io.discovery.localstate.explanation.ExplanationStep;
 import io.discovery.localstate.explanation.RemoteAgentReports;
 import io.discovery.localstate.explanation.RemoteAgentReports.Report;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -146,18 +146,19 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
                   request.connection() != null && LocalUsers.isRootOrAgent(request.caller()));
           exchange.after(
               request.isFromRemoteAgent() ? known : known.thenCompose(this::withRemoteReports),
-              found -> exchange.json(ExplanationJson.of(withNotes(exchange, found))));
+              found -> answerWithNotes(exchange, found));
         });
   }
 
-  private Explanation withNotes(HttpExchange exchange, Explanation found) {
-    List<ExplanationStep> steps = new ArrayList<>(found.steps());
+  private void answerWithNotes(HttpExchange exchange, Explanation found) {
+    String service = found.question().service();
+    List<ExplanationStep> steps = new CopyOnWriteArrayList<>(found.steps());
     BiConsumer<String, String> note =
         (text, remedy) ->
             steps.add(
                 new ExplanationStep(
                     ExplanationStep.Link.CLUSTER, ExplanationStep.Finding.NOTE, text, remedy));
-    features.forEach(each -> each.explain(exchange, found.question().service(), note));
+    features.forEach(each -> each.explain(exchange, service, note));
     String clients = exchange.access().toleratedClients();
     if (!clients.isEmpty()) {
       note.accept(
@@ -165,7 +166,15 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
           "grant the missing permissions that this agent's log lists, then set"
               + " access.mode to enforcing");
     }
-    return new Explanation(found.question(), steps, found.chains());
+    CompletableFuture<?>[] asked =
+        features.stream()
+            .map(each -> each.explainFromServers(exchange, service, note).toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new);
+    exchange.after(
+        CompletableFuture.allOf(asked),
+        _ ->
+            exchange.json(
+                ExplanationJson.of(new Explanation(found.question(), steps, found.chains()))));
   }
 
   /** Asks the agents of all nodes that the catalog alone cannot explain, in parallel. */

@@ -93,6 +93,15 @@ public interface Feature {
     /** Adds notes, each with a remedy, to the explanation of a service for that client. */
     default void explain(HttpExchange exchange, String service, BiConsumer<String, String> note) {}
 
+    /**
+     * Adds the notes that a client agent must get from a server. The result completes soon and
+     * normally, even if no server answers.
+     */
+    default CompletionStage<?> explainFromServers(
+        HttpExchange exchange, String service, BiConsumer<String, String> note) {
+      return CompletableFuture.completedFuture(null);
+    }
+
     /** Whether the node must stay in the catalog when a signal stops the agent. */
     default boolean needsNode() {
       return false;

@@ -4,6 +4,7 @@ import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
+import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.rolling.core.LocalTurn;
 import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.FeatureMetric;
@@ -11,6 +12,7 @@ import io.discovery.telemetry.metrics.MetricValues;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
@@ -71,7 +73,25 @@ public final class RollingFeature implements Feature {
 
     @Override
     public void explain(HttpExchange exchange, String service, BiConsumer<String, String> note) {
-      new TurnNotes(agent, note).add(turns.current(), service, RollingEndpoints.readsAll(exchange));
+      TurnNotes notes = new TurnNotes(agent, note);
+      notes.addOwn(turns.current(), service);
+      if (agent.info().identity().server() && RollingEndpoints.readsAll(exchange)) {
+        notes.addOthers(new Rollouts(agent.state()).status(Scheduler.SYSTEM.millis()), service);
+      }
+    }
+
+    @Override
+    public CompletionStage<?> explainFromServers(
+        HttpExchange exchange, String service, BiConsumer<String, String> note) {
+      RequestForwarder api = turns.api();
+      // Another agent that asks about this node gets these notes by itself.
+      if (api == null
+          || agent.info().identity().server()
+          || exchange.request().isFromRemoteAgent()
+          || !RollingEndpoints.readsAll(exchange)) {
+        return CompletableFuture.completedFuture(null);
+      }
+      return new TurnNotes(agent, note).fetchOthers(api, service);
     }
 
     @Override

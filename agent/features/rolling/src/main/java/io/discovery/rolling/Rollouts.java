@@ -50,11 +50,7 @@ final class Rollouts {
     }
   }
 
-  /** The turns of a service: holders first, then in the order of the queue. */
-  static List<OnNode> turnsOf(Snapshot state, String service) {
-    return all(state).stream().filter(each -> each.turn().concerns(service)).toList();
-  }
-
+  /** Holders first, then in the order of the queue. */
   private static List<OnNode> all(Snapshot state) {
     return state.rolling().nodes().values().stream()
         .flatMap(node -> node.turns().stream().map(turn -> new OnNode(node.node(), turn)))

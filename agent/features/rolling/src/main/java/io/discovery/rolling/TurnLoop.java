@@ -73,6 +73,11 @@ final class TurnLoop {
     }
   }
 
+  /** The agent's own API; null until the agent answers requests. */
+  @Nullable RequestForwarder api() {
+    return api;
+  }
+
   /** Completes when the servers know that a signal stops this agent. */
   CompletionStage<?> stopping() {
     RequestForwarder own = api;

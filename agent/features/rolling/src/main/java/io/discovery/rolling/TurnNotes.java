@@ -1,21 +1,28 @@
 package io.discovery.rolling;
 
+import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.rolling.Turn;
+import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.core.LocalTurn;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** The notes of {@code why} about restarts that are pending or have failed. */
 record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
   private static final int MAX_NOTES = 5;
+  private static final int MAX_BYTES = 8 << 20;
+  private static final long TIMEOUT_SECONDS = 1;
+  private static final StatusJson UNKNOWN = new StatusJson(List.of(), List.of(), List.of());
 
-  /**
-   * Adds this machine's turns, and on a server those of others.
-   *
-   * @param ofOthers whether the client may read other nodes
-   */
-  void add(List<LocalTurn> own, String service, boolean ofOthers) {
+  /** Adds this machine's turns. */
+  void addOwn(List<LocalTurn> own, String service) {
     for (LocalTurn turn : own) {
       boolean concerned =
           turn.order().serviceIds().stream()
@@ -26,37 +33,62 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
             agent.node(),
             turn.order().reboot(),
             turn.order().isChange(),
-            turn.order().requestedAt());
+            RollingJson.time(turn.order().requestedAt()));
       } else if (concerned && turn.phase() == LocalTurn.Phase.FAILED) {
         failed(agent.node(), turn.order().isChange(), turn.problem());
       }
     }
-    if (!ofOthers) {
-      return;
-    }
-    Rollouts.turnsOf(agent.state(), service).stream()
+  }
+
+  /** Adds the turns of other machines. */
+  void addOthers(StatusJson status, String service) {
+    status.rollouts().stream()
+        .filter(each -> each.service().equalsIgnoreCase(service))
+        .flatMap(each -> each.turns().stream())
         .filter(each -> !each.node().equalsIgnoreCase(agent.node()))
-        .filter(each -> each.is(Turn.State.PENDING) || each.is(Turn.State.FAILED))
+        .filter(each -> each.state() == Turn.State.PENDING || each.state() == Turn.State.FAILED)
         .limit(MAX_NOTES)
         .forEach(
             each -> {
-              Turn.Request request = each.turn().request();
-              boolean change = each.turn().admission().compiledMillis() > 0;
-              if (each.is(Turn.State.FAILED)) {
-                failed(each.node(), change, request.problem());
+              if (each.state() == Turn.State.FAILED) {
+                failed(each.node(), each.change(), each.problem());
               } else {
-                pending(each.node(), request.reboot(), change, each.since());
+                pending(each.node(), each.reboot(), each.change(), each.since());
               }
             });
   }
 
-  private void pending(String node, boolean reboot, boolean change, long since) {
+  /** Asks a server for the turns of other machines. Without its answer, no note is added. */
+  CompletionStage<?> fetchOthers(RequestForwarder api, String service) {
+    CompletableFuture<ForwardedResponse> asked =
+        api.ask(
+            new ForwardedRequest(
+                "GET", "/v1/rolling/status?stale", List.of(), new byte[0], agent.node()));
+    return asked
+        .thenCompose(TurnNotes::status)
+        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .exceptionally(
+            _ -> {
+              asked.cancel(false);
+              return UNKNOWN;
+            })
+        .thenAccept(status -> addOthers(status, service));
+  }
+
+  private static CompletionStage<StatusJson> status(ForwardedResponse answer) {
+    return answer
+        .body()
+        .whole(MAX_BYTES)
+        .thenApply(body -> answer.status() == 200 ? Json.read(body, StatusJson.class) : UNKNOWN);
+  }
+
+  private void pending(String node, boolean reboot, boolean change, String since) {
     note.accept(
         change
             ? "Puppet has held back a change on %s since %s, so that machine keeps its old configuration"
-                .formatted(node, RollingJson.time(since))
+                .formatted(node, since)
             : "a %s of %s has been pending since %s"
-                .formatted(reboot ? "reboot" : "restart", node, RollingJson.time(since)),
+                .formatted(reboot ? "reboot" : "restart", node, since),
         "\"discovery rolling status\" shows what holds it up, such as another machine's failed"
             + " turn; the next run of Puppet or of the command tries again");
   }
