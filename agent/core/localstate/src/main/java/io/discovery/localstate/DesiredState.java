@@ -10,6 +10,9 @@ interface DesiredState {
   /** The desired service, or null if it should not be in the catalog. */
   @Nullable Service service(String id);
 
+  /** Whether the service is declared, but not desired yet because it waits for its checks. */
+  boolean isSettling(String serviceId);
+
   /** The desired check, or null if it should not be in the catalog. */
   @Nullable Check check(String id);
 

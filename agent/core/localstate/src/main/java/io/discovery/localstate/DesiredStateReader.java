@@ -42,6 +42,11 @@ final class DesiredStateReader implements DesiredState {
   }
 
   @Override
+  public boolean isSettling(String serviceId) {
+    return services.isSettling(serviceId);
+  }
+
+  @Override
   public @Nullable Check check(String id) {
     String waiting = AnnouncePolicy.serviceOf(id);
     if (waiting != null) {

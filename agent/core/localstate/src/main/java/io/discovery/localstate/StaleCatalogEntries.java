@@ -28,7 +28,9 @@ record StaleCatalogEntries(
       case SyncItem.OfNode _ -> null;
       case SyncItem.OfService s -> {
         boolean superfluous =
-            desired.service(s.id()) == null && (unseen || catalog.service(s.id()) != null);
+            desired.service(s.id()) == null
+                && !desired.isSettling(s.id())
+                && (unseen || catalog.service(s.id()) != null);
         yield superfluous && undeclared.isDue(s)
             ? new Command.DeregisterService(node, s.id())
             : null;
