@@ -305,6 +305,11 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     return OptionalLong.of(age());
   }
 
+  /** Returns for how long the connections to servers have kept stalling, ms; 0 if they work. */
+  public long stallingMillis() {
+    return servers.stallingMillis();
+  }
+
   /**
    * Returns the age of the data, ms. It is 0 while a server can be reached, because the server
    * reports every change at once.

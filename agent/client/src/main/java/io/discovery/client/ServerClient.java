@@ -12,6 +12,7 @@ import io.discovery.rpc.Call;
 import io.discovery.rpc.CallFailure;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.rpc.wire.AgentStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +62,7 @@ final class ServerClient {
   private final ServerSelection selection;
   private final AgentTokens tokens;
   private final CurrentServer current = new CurrentServer(System::nanoTime);
+  private final Stalls stalls = new Stalls();
   private volatile Pacing pacing = new Pacing(0);
   private volatile Runnable failed = () -> {};
   private volatile List<String> members = List.of();
@@ -110,7 +112,15 @@ final class ServerClient {
 
   /** A call that every running server answers. */
   private Call stateCall() {
-    return withTokens(new Call(Call.Method.SERVER_STATE, "", pacing.answerMillis(), new byte[0]));
+    byte[] body =
+        stallingMillis() == 0
+            ? new byte[0]
+            : AgentStatus.newBuilder().setStalling(true).build().toByteArray();
+    return withTokens(new Call(Call.Method.SERVER_STATE, "", pacing.answerMillis(), body));
+  }
+
+  long stallingMillis() {
+    return stalls.millis(System.nanoTime());
   }
 
   /** Adds this agent's tokens to that of the call. */
@@ -196,13 +206,22 @@ final class ServerClient {
   CompletableFuture<Answer> state() {
     Call call = stateCall();
     List<String> order = order();
-    return HedgedCall.start(order, (server, onLate) -> connections.call(server, call, onLate))
+    return HedgedCall.start(
+            order, (server, onLate) -> connections.call(server, call, counted(onLate)))
         .thenApply(
             answer -> {
               answeredAt = System.nanoTime();
+              stalls.answered();
               order.subList(0, order.indexOf(answer.server())).forEach(this::avoid);
               return answer;
             });
+  }
+
+  private Runnable counted(Runnable onLate) {
+    return () -> {
+      stalls.late(System.nanoTime());
+      onLate.run();
+    };
   }
 
   /**

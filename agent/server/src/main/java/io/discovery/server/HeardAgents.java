@@ -7,13 +7,16 @@ import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Wire;
+import io.discovery.rpc.wire.AgentStatus;
 import io.discovery.rpc.wire.HeardAgentsReply;
 import io.discovery.server.replica.ReplicatedCatalog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +38,9 @@ public final class HeardAgents {
   /** Twice the client agents that a server accepts. */
   private static final int MAX_AGENTS = 10_000;
 
+  /** Time in which an agent with stalling connections has reported to the next server. */
+  private static final long STALLING_NANOS = TimeUnit.SECONDS.toNanos(30);
+
   private final ServerCluster cluster;
   private final long heartbeatMillis;
 
@@ -43,16 +49,34 @@ public final class HeardAgents {
   /** By the id of the agent; the oldest first. */
   private final LinkedHashMap<UUID, LastCall> calls = new LinkedHashMap<>();
 
+  /** The time of the last such report, by the name of the agent. */
+  private final Map<String, Long> stalling = new TreeMap<>();
+
   HeardAgents(ServerCluster cluster, Timing timing) {
     heartbeatMillis = TimeUnit.NANOSECONDS.toMillis(timing.heartbeatNanos());
     this.cluster = cluster;
   }
 
-  synchronized void called(PeerIdentity agent) {
+  /**
+   * @param status an encoded {@link AgentStatus}
+   */
+  synchronized void called(PeerIdentity agent, byte[] status) {
+    if (status.length > 0
+        && stalling.size() < MAX_AGENTS
+        && Wire.parse("agent status", AgentStatus::parseFrom, status).getStalling()) {
+      stalling.put(agent.principal(), System.nanoTime());
+    }
     calls.putLast(agent.server(), new LastCall(agent.principal(), System.nanoTime()));
     if (calls.size() > MAX_AGENTS) {
       calls.pollFirstEntry();
     }
+  }
+
+  /** Returns the sorted names of the agents that have lately reported stalling connections. */
+  public synchronized List<String> stalling() {
+    long now = System.nanoTime();
+    stalling.values().removeIf(at -> now - at > STALLING_NANOS);
+    return List.copyOf(stalling.keySet());
   }
 
   synchronized void disconnected(PeerIdentity agent) {

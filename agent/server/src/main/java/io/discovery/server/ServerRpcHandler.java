@@ -190,7 +190,7 @@ final class ServerRpcHandler implements RpcHandler {
       return Reply.refused("only servers may call this method").now();
     }
     if (call.method() == Call.Method.SERVER_STATE && from.client()) {
-      cluster.heard().called(from);
+      cluster.heard().called(from, call.body());
       authorization.access().reservations().called(from.caller());
     }
     return switch (call.method()) {
