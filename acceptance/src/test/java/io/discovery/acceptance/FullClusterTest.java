@@ -70,6 +70,9 @@ class FullClusterTest {
       run(agents.getLast(), STREAMING, "snapshot", "restore", snapshot);
       assertTrue(export.equals(run(next(), STREAMING, "kv", "export")), "the restored keys differ");
 
+      // The checks that warn of the full state need room too, and may have come after the last key.
+      run(next(), STREAMING, "kv", "delete", "k/%06d".formatted(count(export, "\"key\": ") - 1));
+      export = run(next(), STREAMING, "kv", "export");
       run(next(), STREAMING, "kv", "delete", "-recurse", "k/");
       assertEquals("[]\n", run(next(), STREAMING, "kv", "export"));
       Path file = Files.writeString(files.resolve("keys.json"), export);
