@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the store outside the event loop. One thread makes changes durable in their order, all
- * waiting changes at a time. The thread exists only while there is work.
+ * waiting changes at a time.
  */
 final class StoreWriter {
 

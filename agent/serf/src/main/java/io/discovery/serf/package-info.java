@@ -7,7 +7,7 @@
  * for it. So one thread does everything from the sockets to the core, and reads only what it can
  * process. Further packets wait in the bounded queues of the operating system and are dropped when
  * these are full, as the protocol expects. No operation on that thread blocks: names are looked up
- * and files are written on other threads, which run only while there is work.
+ * and files are written on other threads.
  *
  * <p>Other threads read the members as one immutable list, which is replaced after each change.
  * They send inputs to the core through a bounded queue. Each stream has a deadline and a limit of

@@ -34,10 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the bootstrap of a cluster on a thread of its own, because the bootstrap writes files. The
- * thread exists only while there is something to do.
- */
+/** Runs the bootstrap of a cluster on a thread of its own, because the bootstrap writes files. */
 final class BootstrapLoop {
   private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
 

@@ -25,7 +25,7 @@ public final class LocalUsers {
   /** Look-ups that wait for the user database; the users of further connections stay unknown. */
   private static final int MAX_WAITING = 4_096;
 
-  /** Time for a look-up, and after which the idle thread ends, s. */
+  /** Time for a look-up, s. */
   private static final long TIMEOUT_SECONDS = 5;
 
   /** The user database may be on the network, so no event loop asks it. */

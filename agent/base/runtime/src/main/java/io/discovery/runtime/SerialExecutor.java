@@ -30,7 +30,12 @@ public final class SerialExecutor implements Executor, AutoCloseable {
 
   @Override
   public void execute(Runnable task) {
-    executor.execute(Threads.logged(name, task));
+    try {
+      executor.execute(Threads.logged(name, task));
+    } catch (OutOfMemoryError e) {
+      // The thread was refused, but the task is in the queue.
+      ThreadStarter.SYSTEM.start(executor::prestartCoreThread);
+    }
   }
 
   /** Runs a task after a delay. */

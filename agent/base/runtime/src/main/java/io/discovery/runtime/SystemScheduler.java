@@ -8,9 +8,6 @@ import java.util.random.RandomGenerator;
 
 /** The clocks of the host, and the timer thread of the JDK. */
 final class SystemScheduler implements Scheduler {
-  /** Time after which the thread of a waiting loop ends. */
-  private static final Duration IDLE = Duration.ofSeconds(20);
-
   private final long start = System.nanoTime();
 
   @Override
@@ -45,6 +42,6 @@ final class SystemScheduler implements Scheduler {
 
   @Override
   public Loop loop(String name, Loop.Step step) {
-    return new ThreadLoop(name, step, this, IDLE);
+    return new ThreadLoop(name, step, this);
   }
 }

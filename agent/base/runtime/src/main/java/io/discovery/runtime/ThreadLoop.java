@@ -7,12 +7,14 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** A loop with a thread of its own. During a long pause a timer takes the place of the thread. */
+/**
+ * A loop with a thread of its own. It keeps the thread during pauses, because a host that has run
+ * out of processes would refuse a new one.
+ */
 final class ThreadLoop implements Loop {
   private final String name;
   private final Step step;
   private final Scheduler scheduler;
-  private final long idleNanos;
   private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -22,16 +24,11 @@ final class ThreadLoop implements Loop {
 
   private boolean hasThread;
   private boolean closed;
-  private Scheduler.@Nullable Timer timer;
 
-  /**
-   * @param idle the longest time for which the thread waits
-   */
-  ThreadLoop(String name, Step step, Scheduler scheduler, Duration idle) {
+  ThreadLoop(String name, Step step, Scheduler scheduler) {
     this.name = name;
     this.step = new RetriedStep(name, step);
     this.scheduler = scheduler;
-    idleNanos = idle.toNanos();
   }
 
   @Override
@@ -49,34 +46,13 @@ final class ThreadLoop implements Loop {
     }
   }
 
-  /** Makes sure that the thread or a timer waits for {@link #due}. */
+  /** Makes sure that the thread waits for {@link #due}. */
   private void schedule() {
     if (hasThread) {
       changed.signal();
-      return;
-    }
-    if (timer != null) {
-      timer.cancel();
-      timer = null;
-    }
-    if (closed || due == Scheduler.NEVER) {
-      return;
-    }
-    Duration left = scheduler.until(due);
-    if (left.isZero()) {
+    } else if (!closed) {
       Threads.start(name, this::run);
       hasThread = true;
-    } else {
-      timer = scheduler.after(left, this::timerFired);
-    }
-  }
-
-  private void timerFired() {
-    lock.lock();
-    try {
-      schedule();
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -84,35 +60,25 @@ final class ThreadLoop implements Loop {
     while (awaitStep()) {
       wakeWithin(step.run());
     }
+    ended.complete(null);
   }
 
-  /** Returns false if the thread is no longer needed. */
+  /** Returns false if the loop is closed. */
   private boolean awaitStep() {
     lock.lock();
     try {
-      long now = scheduler.nanos();
-      for (long end = now + idleNanos; !closed && now < Math.min(due, end); ) {
+      for (long now = scheduler.nanos(); !closed && now < due; now = scheduler.nanos()) {
         try {
-          long _ = changed.awaitNanos(Math.min(due, end) - now);
+          long _ = changed.awaitNanos(due - now);
         } catch (InterruptedException e) {
           // A step has left the flag set. Only close() ends a loop.
         }
-        now = scheduler.nanos();
       }
-      if (!closed && now >= due) {
-        due = Scheduler.NEVER;
-        return true;
-      }
-      hasThread = false;
-      schedule();
-      if (!closed) {
-        return false;
-      }
+      due = Scheduler.NEVER;
+      return !closed;
     } finally {
       lock.unlock();
     }
-    ended.complete(null);
-    return false;
   }
 
   @Override

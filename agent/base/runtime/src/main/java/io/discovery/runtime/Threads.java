@@ -4,26 +4,19 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** Threads for work that blocks. Work that repeats belongs in a {@link Loop}. */
 public final class Threads {
   private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
   /** For short tasks that only have to leave the calling thread. */
-  public static final Executor SHARED = ForkJoinPool.commonPool();
+  public static final Executor SHARED = pool("shared", 4, Threads.UNBOUNDED);
 
   /** The length of a queue that something else bounds. */
   public static final int UNBOUNDED = Integer.MAX_VALUE;
-
-  /** Time after which an idle thread of a pool ends, s. */
-  private static final long IDLE_SECONDS = 10;
 
   /** Tasks that wait in one pool of {@link #forFiles}: more than clients have requests open. */
   private static final int MAX_FILE_TASKS = 4_096;
@@ -32,10 +25,13 @@ public final class Threads {
 
   private Threads() {}
 
-  /** Starts a thread. For native calls, name lookups, and tasks that last as long as a socket. */
+  /**
+   * Starts a thread as soon as the host allows it. For native calls, name lookups, and tasks that
+   * last as long as a socket.
+   */
   public static Thread start(String name, Runnable task) {
     Thread thread = factory(name).newThread(task);
-    thread.start();
+    ThreadStarter.SYSTEM.start(thread::start);
     return thread;
   }
 
@@ -60,22 +56,7 @@ public final class Threads {
    * @param waiting the length of its queue
    */
   public static ExecutorService pool(String name, int threads, int waiting) {
-    return pool(name, threads, waiting, new ThreadPoolExecutor.AbortPolicy());
-  }
-
-  private static ExecutorService pool(
-      String name, int threads, int waiting, RejectedExecutionHandler ifFull) {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            threads,
-            threads,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(waiting),
-            factory(name),
-            ifFull);
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
+    return new ThreadPool(name, threads, waiting, new ThreadPoolExecutor.AbortPolicy());
   }
 
   /**
@@ -83,12 +64,19 @@ public final class Threads {
    * virtual thread, and soon stop all of them.
    */
   public static Executor forFiles(String name) {
-    return FOR_FILES.computeIfAbsent(name, _ -> pool(name, 2, MAX_FILE_TASKS));
+    return FOR_FILES.computeIfAbsent(name, Threads::filePool);
+  }
+
+  /** These pools are many and rarely used, so their idle threads end. */
+  private static Executor filePool(String name) {
+    ThreadPool pool = new ThreadPool(name, 2, MAX_FILE_TASKS, new ThreadPoolExecutor.AbortPolicy());
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
   }
 
   /** Returns a pool of one thread that drops the tasks for which its queue has no room. */
   public static ExecutorService droppingPool(String name, int waiting) {
-    return pool(name, 1, waiting, new ThreadPoolExecutor.DiscardPolicy());
+    return new ThreadPool(name, 1, waiting, new ThreadPoolExecutor.DiscardPolicy());
   }
 
   /** Runs a task when the process ends, also after SIGTERM or SIGINT. */

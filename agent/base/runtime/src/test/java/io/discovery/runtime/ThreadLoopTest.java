@@ -20,15 +20,14 @@ class ThreadLoopTest {
   private final BlockingQueue<Thread> steps = new LinkedBlockingQueue<>();
   private final Semaphore proceed = new Semaphore(0);
 
-  private Loop loop(Duration idle, Loop.Step step) {
+  private Loop loop(Loop.Step step) {
     return new ThreadLoop(
         "test",
         () -> {
           steps.add(Thread.currentThread());
           return step.run();
         },
-        Scheduler.SYSTEM,
-        idle);
+        Scheduler.SYSTEM);
   }
 
   private Duration block() {
@@ -38,19 +37,24 @@ class ThreadLoopTest {
 
   @Test
   void wakesDuringAStepCauseOneMoreStep() throws InterruptedException {
-    Loop loop = loop(Duration.ZERO, this::block);
+    Loop loop = loop(this::block);
     loop.wake();
     Thread thread = steps.take();
     loop.wake();
     loop.wake();
     proceed.release(3);
-    thread.join();
-    assertEquals(1, steps.size());
+    assertEquals(thread, steps.take());
+    // Only a pause of the loop has a time limit.
+    while (thread.getState() != Thread.State.TIMED_WAITING) {
+      Thread.onSpinWait();
+    }
+    assertTrue(steps.isEmpty());
+    loop.close();
   }
 
   @Test
   void theEarliestWakeCounts() throws InterruptedException {
-    try (Loop loop = loop(LONG, () -> LONG)) {
+    try (Loop loop = loop(() -> LONG)) {
       loop.wakeWithin(LONG);
       loop.wakeWithin(Duration.ofMillis(1));
       loop.wakeWithin(Loop.UNTIL_WOKEN);
@@ -61,12 +65,12 @@ class ThreadLoopTest {
   }
 
   @Test
-  void aTimerReplacesTheThreadDuringALongPause() throws InterruptedException {
-    try (Loop loop = loop(Duration.ZERO, () -> Duration.ofMillis(50))) {
+  void theSameThreadRunsTheStepAfterAPause() throws InterruptedException {
+    try (Loop loop = loop(() -> Duration.ofMillis(50))) {
       loop.wake();
-      steps.take().join();
-      steps.clear();
-      assertEquals("test", steps.take().getName());
+      Thread first = steps.take();
+      assertEquals("test", first.getName());
+      assertEquals(first, steps.take());
     }
   }
 
@@ -75,7 +79,6 @@ class ThreadLoopTest {
     AtomicInteger calls = new AtomicInteger();
     try (Loop loop =
         loop(
-            LONG,
             () -> {
               if (calls.incrementAndGet() == 1) {
                 throw new IllegalStateException("planted");
@@ -91,7 +94,7 @@ class ThreadLoopTest {
 
   @Test
   void aClosedLoopEndsAfterItsStepAndBeginsNoOther() throws InterruptedException {
-    Loop loop = loop(LONG, this::block);
+    Loop loop = loop(this::block);
     loop.wake();
     Thread thread = steps.take();
     loop.wake();
@@ -106,8 +109,7 @@ class ThreadLoopTest {
 
   @Test
   void aLoopWithoutAThreadEndsAtOnce() {
-    Loop loop = loop(LONG, this::block);
-    loop.wakeWithin(LONG);
+    Loop loop = loop(this::block);
     loop.close();
     assertTrue(loop.ended().isDone());
   }

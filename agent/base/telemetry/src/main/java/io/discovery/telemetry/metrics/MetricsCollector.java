@@ -5,13 +5,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 
 /**
- * Collects the metrics of all components, on a thread that exists only during the collection.
- * Requests that arrive meanwhile get the same result. Any thread; returns at once.
+ * Collects the metrics of all components, on a thread of its own. Requests that arrive meanwhile
+ * get the same result. Any thread; returns at once.
  */
 public final class MetricsCollector {
   private final List<MetricValues.Source> sources = new CopyOnWriteArrayList<>();
+  private final Executor thread = Threads.pool("metrics", 1, 1);
   private CompletableFuture<MetricValues> current =
       CompletableFuture.completedFuture(new MetricValues());
 
@@ -23,7 +25,7 @@ public final class MetricsCollector {
   /** Collects the current metrics. The result does not change any more. */
   public synchronized CompletionStage<MetricValues> take() {
     if (current.isDone()) {
-      current = CompletableFuture.supplyAsync(this::collect, Threads.perTask("metrics"));
+      current = CompletableFuture.supplyAsync(this::collect, thread);
     }
     return current;
   }
