@@ -8,6 +8,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.CheckResult;
 import io.discovery.checks.CheckRun;
 import io.discovery.checks.CheckRunners;
+import io.discovery.checks.OwnFaults;
 import io.discovery.local.puppet.PuppetRuns;
 import io.discovery.localstate.Input;
 import io.discovery.localstate.LocalState;
@@ -19,6 +20,7 @@ import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.intervention.Intervention;
 import io.discovery.os.Descriptors;
+import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -96,7 +98,7 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     this.runners = runners;
     this.puppetRuns = puppetRuns;
     this.store = new StoreWriter(store, history);
-    this.state = new LocalState(settings);
+    this.state = new LocalState(settings, () -> !Descriptors.areExhausted());
     this.node = settings.node().name();
     this.topic = new Topic.OfNode(node);
     this.aliasedNodes =
@@ -335,17 +337,18 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   }
 
   private void start(Output.Run run) {
-    Consumer<CheckResult> done = result -> onLoop(() -> finished(run.number(), result));
+    long begun = Scheduler.SYSTEM.nanos();
+    Consumer<CheckResult> done = result -> onLoop(() -> finished(run, begun, result));
     runs.put(run.number(), runners.run(run.check(), counters.timed(run.check(), done)));
   }
 
-  private void finished(long run, CheckResult result) {
-    if (runs.remove(run) != null) {
-      boolean ownFault = result.status() == CheckStatus.CRITICAL && Descriptors.areExhausted();
+  private void finished(Output.Run run, long begun, CheckResult result) {
+    if (runs.remove(run.number()) != null) {
+      boolean ownFault = OwnFaults.explain(run.check().kind(), result.status(), begun);
       step(
           ownFault
-              ? new Input.NotRun(run)
-              : new Input.Finished(run, result.status(), result.output()));
+              ? new Input.NotRun(run.number())
+              : new Input.Finished(run.number(), result.status(), result.output()));
     }
   }
 

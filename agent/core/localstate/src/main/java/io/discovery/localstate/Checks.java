@@ -290,8 +290,13 @@ final class Checks {
     apply(state, report.status(), state.lastReport, step);
   }
 
-  void expired(String id, StepContext step) {
+  void expired(String id, boolean acceptsReports, StepContext step) {
     CheckState state = Objects.requireNonNull(states.get(id), "an active check expires");
+    if (!acceptsReports) {
+      // The missing report says nothing about the service, so the TTL begins again.
+      schedule.begin(state, true, step.now);
+      return;
+    }
     String output =
         state.lastReport.isEmpty()
             ? "TTL expired"

@@ -7,6 +7,7 @@ import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.intervention.Intervention;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -20,6 +21,7 @@ import org.pcollections.TreePMap;
  */
 public final class LocalState {
   private final Settings settings;
+  private final BooleanSupplier acceptsReports;
   private final TimerQueue timers = new TimerQueue();
   private final Ownership ownership;
   private final Services services = new Services();
@@ -41,6 +43,14 @@ public final class LocalState {
   private long last = Long.MIN_VALUE;
 
   public LocalState(Settings settings) {
+    this(settings, () -> true);
+  }
+
+  /**
+   * @param acceptsReports whether the report for a TTL check could reach the agent now
+   */
+  public LocalState(Settings settings, BooleanSupplier acceptsReports) {
+    this.acceptsReports = acceptsReports;
     this.settings = settings;
     this.ownership = new Ownership(settings.own());
     this.aliases = new Aliases(settings.node().name());
@@ -114,7 +124,8 @@ public final class LocalState {
           checks.handle(due, step);
       case ScheduledEvent.DeregisterCritical end ->
           ownership.deregisterCritical(checks.serviceToDeregister(end.checkId(), step), step);
-      case ScheduledEvent.Expiry expiry -> checks.expired(expiry.checkId(), step);
+      case ScheduledEvent.Expiry expiry ->
+          checks.expired(expiry.checkId(), acceptsReports.getAsBoolean(), step);
       case ScheduledEvent.Settled settled -> settle(settled.serviceId());
       case ScheduledEvent.Announced announced -> announcements.due(announced.serviceId(), step);
       case ScheduledEvent.Ended ended ->

@@ -70,6 +70,11 @@ public final class StandaloneChecks {
       checks.finished(run, status, output, context);
     }
 
+    /** Ends a run that has failed for a fault of the agent. The check keeps its status. */
+    public void notRun(long run) {
+      checks.notRun(run);
+    }
+
     /** Adds a warning to the notices of this step. */
     public void warn(String text) {
       context.warn(text);

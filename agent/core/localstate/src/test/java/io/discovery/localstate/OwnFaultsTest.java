@@ -18,6 +18,7 @@ import io.discovery.localstate.intervention.Intervention;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Faults of the agent that must not change what DNS answers. */
@@ -43,6 +44,24 @@ class OwnFaultsTest {
     assertEquals(CheckStatus.PASSING, inCatalog());
     m.pass(10 * SECOND);
     m.finds("web_tcp", CheckStatus.CRITICAL, "");
+    assertEquals(CheckStatus.CRITICAL, inCatalog());
+  }
+
+  @Test
+  void aTtlDoesNotExpireWhileTheAgentCannotAcceptReports() {
+    AtomicBoolean accepts = new AtomicBoolean();
+    m.state =
+        new LocalState(
+            new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 1), accepts::get);
+    m.take(new Input.Restored(List.of(), List.of()));
+    m.observe();
+    m.file("web.json", declares(service("web", SimulatedMachine.ttl("beat", "web"))));
+    m.take(new Input.Report(1, "beat", CheckStatus.PASSING, ""));
+    m.commit();
+    m.pass(50 * SECOND);
+    assertEquals(CheckStatus.PASSING, inCatalog());
+    accepts.set(true);
+    m.pass(20 * SECOND);
     assertEquals(CheckStatus.CRITICAL, inCatalog());
   }
 

@@ -10,6 +10,7 @@ import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.Command;
 import io.discovery.checks.CheckRun;
 import io.discovery.checks.CheckRunners;
+import io.discovery.checks.OwnFaults;
 import io.discovery.external.ExternalJson.RunnerJson;
 import io.discovery.external.core.ExternalAssignments;
 import io.discovery.external.core.ExternalChecks;
@@ -41,6 +42,9 @@ final class RunnerLoop {
   private static final Duration REST_AFTER = Duration.ofMinutes(1);
   private static final int MAX_BYTES = 256 << 20;
 
+  /** After a fault of this agent, the leader gives its checks to others for this time. */
+  private static final Duration UNFIT = Duration.ofMinutes(1);
+
   private final AgentParts agent;
   private final RequestForwarder api;
   private final CheckRunners runners;
@@ -58,6 +62,7 @@ final class RunnerLoop {
   private long retryAt;
   private String warned = "";
   private volatile long probedAt;
+  private volatile long unfitUntil;
   private volatile boolean ready;
   private volatile int count;
   private volatile List<String> digests = List.of();
@@ -88,7 +93,7 @@ final class RunnerLoop {
     if (!ready) {
       loop.wake();
     }
-    return new RunnerJson(ready, count, digests);
+    return new RunnerJson(ready && clock.nanos() >= unfitUntil, count, digests);
   }
 
   /** Any thread. */
@@ -189,18 +194,15 @@ final class RunnerLoop {
   private long apply(Event event) {
     if (event instanceof Event.Finished run) {
       runs.remove(run.run());
+    } else if (event instanceof Event.NotRun run) {
+      runs.remove(run.run());
+      unfitUntil = clock.nanos() + UNFIT.toNanos();
     } else if (event instanceof Event.Settled(CommandOutcome.Failed failure)) {
       failed(failure.why());
     }
     ExternalChecks.Effects effects = checks.step(clock.nanos(), event);
     effects.stop().stream().map(runs::remove).filter(Objects::nonNull).forEach(CheckRun::cancel);
-    for (Output.Run each : effects.start()) {
-      runs.put(
-          each.number(),
-          runners.run(
-              each.check(),
-              result -> post(new Event.Finished(each.number(), result.status(), result.output()))));
-    }
+    effects.start().forEach(this::start);
     effects
         .notices()
         .forEach(
@@ -217,6 +219,19 @@ final class RunnerLoop {
                   (applied, failure) -> post(new Event.Settled(outcome(applied, failure))));
     }
     return effects.wakeAt();
+  }
+
+  private void start(Output.Run run) {
+    long begun = clock.nanos();
+    runs.put(
+        run.number(),
+        runners.run(
+            run.check(),
+            result ->
+                post(
+                    OwnFaults.explain(run.check().kind(), result.status(), begun)
+                        ? new Event.NotRun(run.number())
+                        : new Event.Finished(run.number(), result.status(), result.output()))));
   }
 
   private static CommandOutcome outcome(

@@ -68,6 +68,9 @@ public final class ExternalChecks {
     /** A run has ended. */
     record Finished(long run, CheckStatus status, String output) implements Event {}
 
+    /** A run has failed for a fault of the agent, which says nothing about the service. */
+    record NotRun(long run) implements Event {}
+
     /** The report has an outcome. A conflict counts as a refusal. */
     record Settled(CommandOutcome outcome) implements Event {}
 
@@ -136,6 +139,7 @@ public final class ExternalChecks {
         follow(step, /* isNews= */ false);
       }
       case Event.Finished run -> step.finished(run.run(), run.status(), run.output());
+      case Event.NotRun run -> step.notRun(run.run());
       case Event.Settled settled -> settled(settled.outcome());
       case Event.TimePassed _ -> {}
     }
