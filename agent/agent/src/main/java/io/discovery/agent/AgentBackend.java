@@ -58,7 +58,7 @@ interface AgentBackend extends AgentParts.Backend {
   }
 
   /** The risks that only this backend sees; see {@link RiskMonitor}. */
-  default Map<Risk, Supplier<String>> risks() {
+  default Map<Risk, Supplier<String>> risks(Gossip members) {
     return Map.of();
   }
 

@@ -3,13 +3,9 @@ package io.discovery.agent;
 import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.dns.UdpSockets;
 import io.discovery.agent.info.SelfInfo;
-import io.discovery.agent.risks.CertificateRisk;
-import io.discovery.agent.risks.JoinRisk;
-import io.discovery.agent.risks.RiskMonitor;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
-import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Node;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
@@ -43,7 +39,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +46,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,11 +57,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class AgentStartup implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.agent");
-
-  /** Time between two looks for risks. A client agent has few to watch. */
-  private static final Duration RISKS_ON_SERVER = Duration.ofSeconds(5);
-
-  private static final Duration RISKS_ON_CLIENT = Duration.ofMinutes(1);
 
   private final AgentConfig config;
   private final ConfigReload reloading;
@@ -150,7 +139,7 @@ final class AgentStartup implements AutoCloseable {
     DatacenterMembership.join(members, config);
     followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
     running.forEach(each -> each.start(serving));
-    monitorRisks(backend, tls, local, members);
+    new AgentRisks(config, backend, tls, members).start(local, metrics, parts);
     beforeReady.accept(control);
     status.serving(first.loaded());
     status.startWatchdog(() -> probes(vertx, backend, members), parts);
@@ -172,31 +161,6 @@ final class AgentStartup implements AutoCloseable {
     probes.put("gossip", members::coordinate);
     probes.put("timers", () -> Scheduler.SYSTEM.delay(Duration.ZERO));
     return probes;
-  }
-
-  private void monitorRisks(AgentBackend backend, ListenerTls tls, LocalLoop local, Gossip members)
-      throws IOException {
-    Map<Risk, Supplier<String>> sources = new TreeMap<>(backend.risks());
-    sources.put(Risk.DESCRIPTORS, RiskMonitor::descriptors);
-    if (!config.server()) {
-      sources.put(
-          Risk.GOSSIP,
-          new JoinRisk(
-              () -> members.members().size(),
-              () -> backend.catalog().published().knownLeader(),
-              config.get(NetworkKeys.GOSSIP_PORT)));
-    }
-    if (tls.watch() != null) {
-      CertificateRisk certificates = new CertificateRisk(tls::expiries, InstantSource.system());
-      sources.put(Risk.CERTIFICATES, certificates);
-      metrics.add(certificates);
-    }
-    RiskMonitor monitor =
-        new RiskMonitor(sources, local, config.server() ? RISKS_ON_SERVER : RISKS_ON_CLIENT);
-    metrics.add(monitor);
-    Loop loop = Scheduler.SYSTEM.loop("risks", monitor);
-    parts.started(loop::close);
-    loop.wakeWithin(RISKS_ON_SERVER);
   }
 
   private void logConfigurationProblems() {

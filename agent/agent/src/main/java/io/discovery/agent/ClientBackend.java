@@ -34,6 +34,7 @@ import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,7 +75,7 @@ final class ClientBackend implements AgentBackend {
       throws IOException {
     List<String> named = config.get(MemberKeys.SERVERS);
     AccessFiles files = AccessFiles.open(config.access(), data, parts);
-    parts.started(DataDirectory.take(data)::close);
+    lock(data, parts);
     id = id(data.resolve(ID_FILE));
     PeerIdentity self = new PeerIdentity(id, null, config.datacenter(), config.nodeName(), true);
     connections = new PeerConnections(() -> vertx, config.bindAddress(), () -> self, tls.servers());
@@ -99,6 +100,25 @@ final class ClientBackend implements AgentBackend {
     if (config.get(DnsKeys.PORT) >= 0) {
       parts.started(dnsCache::close);
       dnsCache.start();
+    }
+  }
+
+  /**
+   * The machine needs DNS even after a disk error. A second agent would still fail at the ports.
+   */
+  private static void lock(Path data, ShutdownStack parts) throws IOException {
+    try {
+      parts.started(DataDirectory.take(data)::close);
+    } catch (FileSystemException e) {
+      // Mistakes in the setup, such as wrong permissions, have types of their own.
+      if (e.getClass() != FileSystemException.class || !Files.exists(data.resolve(ID_FILE))) {
+        throw e;
+      }
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "the data directory cannot be written, so the agent stores nothing: "
+              + e.getMessage()
+              + "; repair the file system, and restart the agent");
     }
   }
 
@@ -196,7 +216,12 @@ final class ClientBackend implements AgentBackend {
     metrics.add(connections);
     metrics.add(
         values ->
-            catalog.ageMillis().ifPresent(age -> values.add(Metric.CATALOG_AGE, age / MILLIS)));
+            catalog
+                .ageMillis()
+                .ifPresent(
+                    age ->
+                        values.add(
+                            Metric.CATALOG_AGE, Math.max(age, catalog.stallingMillis()) / MILLIS)));
   }
 
   @Override

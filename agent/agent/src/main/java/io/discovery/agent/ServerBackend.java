@@ -299,8 +299,9 @@ final class ServerBackend implements AgentBackend {
   }
 
   @Override
-  public Map<Risk, Supplier<String>> risks() {
-    return ServerRisks.of(config, cluster, catalog, leadership, stateLimit(config).bytes());
+  public Map<Risk, Supplier<String>> risks(Gossip members) {
+    return ServerRisks.of(
+        config, cluster, catalog, leadership, members::members, stateLimit(config).bytes());
   }
 
   @Override

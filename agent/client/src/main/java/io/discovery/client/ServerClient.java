@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -206,8 +207,7 @@ final class ServerClient {
   CompletableFuture<Answer> state() {
     Call call = stateCall();
     List<String> order = order();
-    return HedgedCall.start(
-            order, (server, onLate) -> connections.call(server, call, counted(onLate)))
+    return HedgedCall.start(order, (server, onLate) -> askState(server, call, onLate))
         .thenApply(
             answer -> {
               answeredAt = System.nanoTime();
@@ -217,11 +217,24 @@ final class ServerClient {
             });
   }
 
-  private Runnable counted(Runnable onLate) {
-    return () -> {
-      stalls.late(System.nanoTime());
-      onLate.run();
-    };
+  private CompletableFuture<Reply> askState(String server, Call call, Runnable onLate) {
+    AtomicBoolean late = new AtomicBoolean();
+    CompletableFuture<Reply> reply =
+        connections.call(
+            server,
+            call,
+            () -> {
+              late.set(true);
+              onLate.run();
+            });
+    var _ =
+        reply.whenComplete(
+            (_, failure) -> {
+              if (failure != null && late.get()) {
+                stalls.late(System.nanoTime());
+              }
+            });
+    return reply;
   }
 
   /**

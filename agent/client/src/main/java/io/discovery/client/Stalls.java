@@ -24,7 +24,7 @@ final class Stalls {
     answered = true;
   }
 
-  /** A server is late. That counts only once until the next answer. */
+  /** A late server was given up. That counts only once until the next answer. */
   synchronized void late(long now) {
     if (!answered) {
       return;

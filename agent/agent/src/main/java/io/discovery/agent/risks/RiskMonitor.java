@@ -9,6 +9,8 @@ import io.discovery.localstate.parser.DefinitionParser;
 import io.discovery.localstate.parser.ParseResult;
 import io.discovery.os.Descriptors;
 import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.ThreadStarter;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +28,9 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
 
   /** An unchanged result is reported again after this time, well within its TTL. */
   private static final Duration REPEAT = Duration.ofHours(1);
+
+  /** Spans the pause between two runs of a usual check, in which no thread is needed. */
+  private static final Duration RECENT = Duration.ofMinutes(1);
 
   private final Map<Risk, Supplier<String>> sources;
   private final LocalAgent local;
@@ -78,6 +83,14 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
     return Descriptors.areExhausted()
         ? "The agent cannot open files or sockets, so its checks keep their last status. Raise"
             + " LimitNOFILE of its unit, or fs.file-max."
+        : "";
+  }
+
+  /** See {@link Risk#THREADS}. */
+  public static String threads() {
+    return ThreadStarter.SYSTEM.wasLimitedSince(Scheduler.SYSTEM.nanos() - RECENT.toNanos())
+        ? "Checks that run a program or resolve a name keep their last status. End leftover"
+            + " processes of checks, or raise TasksMax of the agent's unit."
         : "";
   }
 

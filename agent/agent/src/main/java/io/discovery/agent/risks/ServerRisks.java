@@ -1,6 +1,7 @@
 package io.discovery.agent.risks;
 
 import io.discovery.backend.Leadership;
+import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
 import io.discovery.catalog.alerts.Risk;
@@ -11,6 +12,7 @@ import io.discovery.catalog.registry.Registry;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.ServerKeys;
+import io.discovery.gossip.Member;
 import io.discovery.os.HostPort;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.ServerCluster;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,10 +48,12 @@ public final class ServerRisks {
       ServerCluster cluster,
       ReplicatedCatalog catalog,
       Leadership leadership,
+      Supplier<List<Member>> members,
       long limit) {
     Supplier<Snapshot> state = () -> catalog.published().snapshot();
     int port = config.get(NetworkKeys.SERVER_PORT);
-    SilentAgents agents = new SilentAgents(config.get(ServerKeys.SERVICE));
+    SilentAgents agents =
+        new SilentAgents(config.get(ServerKeys.SERVICE), () -> living(members.get()));
     Lasting unhealthy = new Lasting();
     return Map.of(
         Risk.LAG,
@@ -66,14 +71,22 @@ public final class ServerRisks {
         Risk.DUPLICATE,
         () -> duplicate(cluster.names().duplicates()),
         Risk.SILENT,
-        () ->
-            silent(
-                agents.step(
-                    Scheduler.SYSTEM.nanos(),
-                    leadership.leads(catalog.published()),
-                    state.get(),
-                    cluster.heard()::everywhere),
-                port));
+        () -> {
+          List<String> silent =
+              agents.step(
+                  Scheduler.SYSTEM.nanos(),
+                  leadership.leads(catalog.published()),
+                  state.get(),
+                  cluster.heard()::everywhere);
+          return (silent(silent, port) + " " + stalling(cluster.heard().stalling(), port)).strip();
+        });
+  }
+
+  private static Set<String> living(List<Member> members) {
+    return members.stream()
+        .filter(each -> each.status() == Member.Status.ALIVE)
+        .map(each -> FoldedNames.fold(each.name()))
+        .collect(Collectors.toSet());
   }
 
   /** The leader speaks for a server that cannot get its own report through. */
@@ -132,6 +145,15 @@ public final class ServerRisks {
         : ("Gossip reaches %s, but the servers get no requests from there, so DNS may"
                 + " show outdated health. Check the certificates and the network path to port"
                 + " %d of the servers; \"discovery doctor\" on such a machine shows the cause.")
+            .formatted(named(nodes), port);
+  }
+
+  private static String stalling(List<String> nodes, int port) {
+    return nodes.isEmpty()
+        ? ""
+        : ("The connections from %s keep stalling, so DNS may show outdated health. Check"
+                + " that packets, including large ones, pass to and from port %d of the servers."
+                + " A wrong MTU or overloaded servers can be the cause.")
             .formatted(named(nodes), port);
   }
 

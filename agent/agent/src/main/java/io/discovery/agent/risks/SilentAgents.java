@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * Finds the machines that gossip reaches, but whose agents call no server. The results of their
- * checks do not arrive, and they cannot report that themselves. Belongs to one thread.
+ * checks do not arrive, their DNS answers grow old, and they cannot report that themselves. Belongs
+ * to one thread.
  */
 final class SilentAgents {
   /** Longer than a restart, or the move to another server. */
@@ -34,11 +35,14 @@ final class SilentAgents {
   private List<String> found = List.of();
   private long askAt;
   private final String serverService;
+  private final Supplier<Set<String>> members;
 
   /**
    * @param serverService marks the servers, which have a risk of their own
+   * @param members returns the folded names of the living members of gossip
    */
-  SilentAgents(String serverService) {
+  SilentAgents(String serverService, Supplier<Set<String>> members) {
+    this.members = members;
     this.serverService = serverService;
   }
 
@@ -59,24 +63,27 @@ final class SilentAgents {
   }
 
   private void compare(long now, Registry registry, Set<String> heard) {
+    Set<String> living = members.get();
     List<String> silent =
         registry.nodes().entrySet().stream()
             .filter(
                 each ->
                     !heard.contains(each.getKey())
                         && !heard.contains(each.getValue().node().value().id())
-                        && reportsHealth(each.getValue()))
+                        && isClientAgent(each.getValue(), living.contains(each.getKey())))
             .map(Map.Entry::getKey)
             .toList();
     found = silence.step(now, silent, SILENCE_NANOS + registry.nodes().size() * HANDSHAKE_NANOS);
   }
 
-  private boolean reportsHealth(NodeEntry node) {
+  /** A node that is mirrored from Consul has {@code serfHealth} too, but no agent here. */
+  private boolean isClientAgent(NodeEntry node, boolean member) {
     Versioned<Check> alive = node.checks().get(Check.SERF_HEALTH);
     return alive != null
         && !node.services().containsKey(serverService)
         && alive.value().status() == CheckStatus.PASSING
-        && node.checks().values().stream()
-            .anyMatch(each -> each.value().definitionDigest() != Check.NO_DEFINITION);
+        && (member
+            || node.checks().values().stream()
+                .anyMatch(each -> each.value().definitionDigest() != Check.NO_DEFINITION));
   }
 }

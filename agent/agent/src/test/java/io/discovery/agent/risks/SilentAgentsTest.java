@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The leader's view of four nodes, in virtual time. */
 class SilentAgentsTest {
-  private final SilentAgents agents = new SilentAgents("consul");
+  private final SilentAgents agents = new SilentAgents("consul", () -> Set.of("balancer"));
   private Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
   private long now;
 
@@ -60,6 +60,12 @@ class SilentAgentsTest {
     assertEquals(List.of(), after(45, true, "id-calls"));
     assertEquals(List.of("silent"), after(20, true, "id-calls"));
     assertEquals(List.of(), after(15, true, "calls", "silent"));
+  }
+
+  @Test
+  void aMemberWithoutChecksIsReportedToo() {
+    register("balancer", CheckStatus.PASSING, Check.NO_DEFINITION);
+    assertEquals(List.of("balancer"), after(70, true, "calls", "silent"));
   }
 
   @Test

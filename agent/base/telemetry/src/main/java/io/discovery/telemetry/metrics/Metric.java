@@ -86,7 +86,8 @@ public enum Metric implements MetricFamily {
   CATALOG_AGE(
       "discovery_catalog_age_seconds",
       Kind.GAUGE,
-      "On client agents: time since a server last confirmed the local data."),
+      "On client agents: time since a server last confirmed the local data, or since the"
+          + " connections began to stall."),
 
   RISK(
       "discovery_risk",

@@ -14,7 +14,8 @@ public enum Risk {
   GOSSIP("gossip is blocked"),
   LAG("a server does not keep up"),
   QUOTA("the state is nearly full"),
-  SILENT("agents do not reach the servers");
+  SILENT("agents do not reach the servers"),
+  THREADS("an agent cannot start threads or programs");
 
   /** The service of the checks. */
   public static final String SERVICE = "discovery-risks";

@@ -1,0 +1,56 @@
+package io.discovery.agent;
+
+import io.discovery.agent.risks.CertificateRisk;
+import io.discovery.agent.risks.JoinRisk;
+import io.discovery.agent.risks.RiskMonitor;
+import io.discovery.catalog.alerts.Risk;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.local.LocalLoop;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import io.discovery.serf.Gossip;
+import io.discovery.telemetry.metrics.MetricsCollector;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Connects the parts of an agent to its {@link RiskMonitor}. */
+record AgentRisks(AgentConfig config, AgentBackend backend, ListenerTls tls, Gossip members) {
+  /** Time between two looks for risks. A client agent has few to watch. */
+  private static final Duration ON_SERVER = Duration.ofSeconds(5);
+
+  private static final Duration ON_CLIENT = Duration.ofMinutes(1);
+
+  void start(LocalLoop local, MetricsCollector metrics, ShutdownStack parts) throws IOException {
+    RiskMonitor monitor =
+        new RiskMonitor(sources(metrics), local, config.server() ? ON_SERVER : ON_CLIENT);
+    metrics.add(monitor);
+    Loop loop = Scheduler.SYSTEM.loop("risks", monitor);
+    parts.started(loop::close);
+    loop.wakeWithin(ON_SERVER);
+  }
+
+  private Map<Risk, Supplier<String>> sources(MetricsCollector metrics) {
+    Map<Risk, Supplier<String>> sources = new TreeMap<>(backend.risks(members));
+    sources.put(Risk.DESCRIPTORS, RiskMonitor::descriptors);
+    sources.put(Risk.THREADS, RiskMonitor::threads);
+    if (!config.server()) {
+      sources.put(
+          Risk.GOSSIP,
+          new JoinRisk(
+              () -> members.members().size(),
+              () -> backend.catalog().published().knownLeader(),
+              config.get(NetworkKeys.GOSSIP_PORT)));
+    }
+    if (tls.watch() != null) {
+      CertificateRisk certificates = new CertificateRisk(tls::expiries, InstantSource.system());
+      sources.put(Risk.CERTIFICATES, certificates);
+      metrics.add(certificates);
+    }
+    return sources;
+  }
+}
