@@ -42,7 +42,7 @@ class HostilePoolTest {
 
   private static final class Attack implements World.Observer {
     private static final long ATTACK_NANOS = 30 * World.SECOND;
-    private static final long RECOVERY_NANOS = 300 * World.SECOND;
+    private static final long RECOVERY_NANOS = 240 * World.SECOND;
     private static final long DETECTION_NANOS = 60 * World.SECOND;
     private static final long BROADCAST_NANOS = 10 * World.SECOND;
     private static final int MAX_MEMBERS = 8;
@@ -87,7 +87,8 @@ class HostilePoolTest {
       }
       over = true;
       // If each member has received false addresses of all others, only an operator can connect
-      // them again.
+      // them again. A false address keeps its name until it has failed.
+      world.runUntil(world.now() + DETECTION_NANOS);
       Input rejoin = new Input.Join(1, List.of(members.getFirst().endpoint), false);
       members.subList(1, members.size()).forEach(each -> world.collectMetrics(each, rejoin));
       world.runUntil(world.now() + RECOVERY_NANOS);

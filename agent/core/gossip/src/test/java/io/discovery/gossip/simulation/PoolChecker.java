@@ -179,8 +179,8 @@ final class PoolChecker implements World.Observer {
       if (message instanceof Message.Alive alive) {
         view(from).announced.merge(alive.node(), alive.incarnation(), Math::max);
       }
-      // A member reads all queued packets at the moment at which its pause ends.
-      if (message instanceof Message.Dead dead && world.now() == from.pausedUntil) {
+      // After its pause, a member reads queued packets and the answers to them in quick succession.
+      if (message instanceof Message.Dead dead && world.now() - from.pausedUntil < QUEUED_NANOS) {
         long since = view(from).suspicions.getOrDefault(dead.node(), world.now());
         if (isOldSuspicion(from, since)) {
           view(world.find(packet.to())).oldFailureSent(dead, since, world.now());

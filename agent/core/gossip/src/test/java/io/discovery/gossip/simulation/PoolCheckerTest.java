@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the checker accepts the failure of a live member, in histories that few seeds produce. */
 class PoolCheckerTest {
@@ -63,11 +65,12 @@ class PoolCheckerTest {
     assertFailureAccepted(c);
   }
 
-  @Test
-  void anOldFailureMayBeInFlightWhenItsSenderReadsTheRefutation() {
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.001})
+  void anOldFailureMayBeInFlightWhenItsSenderReadsTheRefutation(double afterPause) {
     report(b, Change.SUSPECTED);
     world.pause(b, 20 * World.SECOND);
-    run(20);
+    run(20 + afterPause);
     for (Machine each : List.of(a, c)) {
       checker.sent(
           b, new Output.Packet(each.endpoint, false, List.of(new Message.Dead(1, "D", "B"))));
