@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -140,6 +141,11 @@ final class CommittedHistory {
   /** Whether this is the initial configuration. */
   boolean isFirst(Configuration one) {
     return one.equals(configuration(0));
+  }
+
+  /** Whether a committed entry has ever replaced the initial configuration. */
+  boolean hasChangedConfiguration() {
+    return LongStream.rangeClosed(1, lastIndex()).anyMatch(index -> !isFirst(configuration(index)));
   }
 
   /** The state after the newest applied entry. */

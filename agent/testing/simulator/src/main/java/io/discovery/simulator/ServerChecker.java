@@ -95,8 +95,12 @@ final class ServerChecker {
     long base = found.snapshotIndex();
     Configuration then = checks.history().configuration(base);
     // The initial configuration is in no log, so a server that was added later and has all entries
-    // does not have it.
-    boolean first = initial.equals(Configuration.NONE) && found.configuration().equals(initial);
+    // does not have it. It can pass on such a snapshot only as a leader. Its addition is committed
+    // by then, so the receiver gets a configuration from any leader.
+    boolean first =
+        base > 0
+            && found.configuration().equals(Configuration.NONE)
+            && (initial.equals(Configuration.NONE) || checks.history().hasChangedConfiguration());
     Violation.unless(
         base == 0
             || found.configuration().equals(then)
