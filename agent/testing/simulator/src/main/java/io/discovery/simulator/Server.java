@@ -43,6 +43,9 @@ final class Server {
   private int effectsToPause = -1;
   private long pauseNanos;
 
+  /** Work that a pause has put off waits until then, even if all faults end earlier. */
+  private long deferredUntil;
+
   /**
    * @param initial the configuration that it has before it has a log
    */
@@ -137,7 +140,7 @@ final class Server {
 
   /** Since when the disk has free space and the process can notice it. */
   long freeSpaceSince() {
-    return Math.max(machine.freeSpaceSince(), pausedUntil);
+    return Math.max(machine.freeSpaceSince(), deferredUntil);
   }
 
   /** The running process. */
@@ -284,6 +287,7 @@ final class Server {
   private void down() {
     running = null;
     pausedUntil = 0;
+    deferredUntil = 0;
     effectsToPause = -1;
     restart();
   }
@@ -364,6 +368,7 @@ final class Server {
     log(() -> "pause ms=" + nanos / 1_000_000);
     coverage().add(Coverage.Counter.PAUSES);
     pausedUntil = Math.max(pausedUntil, world.now() + nanos);
+    deferredUntil = pausedUntil;
   }
 
   /** Pauses the process after so many effects. */
