@@ -61,11 +61,7 @@ public final class LastGoodConfiguration {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "last good configuration not kept file="
-              + file
-              + " why="
-              + FileFailure.why(e)
-              + "; without this copy, the agent cannot restart while its configuration is broken;"
+          "cannot save a copy of the working configuration to " + file + " (" + FileFailure.why(e) + "); without this copy, the agent cannot restart while its configuration is broken;"
               + " check that the agent can write the file");
     }
   }
@@ -144,7 +140,7 @@ public final class LastGoodConfiguration {
   }
 
   private static String unusable(Path file, String why) {
-    return "last good configuration not usable file=" + file + " why=" + why;
+    return "cannot fall back to the last good configuration in " + file + " (" + why + ")";
   }
 
   private static Set<Path> directories(ConfigSchema schema, AgentOptions options) {

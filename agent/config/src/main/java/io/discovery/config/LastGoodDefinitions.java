@@ -38,7 +38,7 @@ public final class LastGoodDefinitions {
     } catch (IOException | DocumentException | InvalidPathException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "last good definitions not usable file=" + file + "; delete that file");
+          "cannot read the last good definitions, so a refused definition file cannot fall back to its earlier content; delete the unreadable copy " + file);
     }
     return wanted;
   }
@@ -62,8 +62,7 @@ public final class LastGoodDefinitions {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          ("last good definitions not kept file=%s why=%s;"
-                  + " correct the refused definition files before the agent restarts")
+          "cannot update the copy of the last good definitions in %s (%s); if any definition files are refused, correct them before the agent restarts"
               .formatted(file, FileFailure.why(e)));
     }
     return Loop.UNTIL_WOKEN;

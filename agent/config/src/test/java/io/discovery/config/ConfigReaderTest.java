@@ -261,7 +261,7 @@ class ConfigReaderTest {
   void aKeyThatEnablesMissingProtectionIsRefused(String key) {
     String message = refusal(", " + key);
     assertTrue(message.contains("agent.json:1:"), message);
-    assertTrue(message.contains("enables protection that this version does not provide"), message);
+    assertTrue(message.contains("enables protection that Consul has, but discovery does not provide"), message);
   }
 
   @ParameterizedTest
@@ -285,7 +285,7 @@ class ConfigReaderTest {
         "\"node_id\": \"1\" | node_id \"1\" is not a UUID",
         "\"settle_new\": \"soon\" | settle_new: invalid duration",
         "\"retry_interval\": \"0s\" | retry_interval: must be greater than zero",
-        "\"gossip_lan\": {\"probe_timeout\": \"2s\"} | probe_timeout: is not shorter than",
+        "\"gossip_lan\": {\"probe_timeout\": \"2s\"} | probe_timeout: is too long",
         "\"settle_run\": \"6m\" | write at most 5m",
         "\"puppet_state_dir\": \"state\" | puppet_state_dir: is not an absolute path",
         "\"data_dir\": \"e\" | the key is repeated"

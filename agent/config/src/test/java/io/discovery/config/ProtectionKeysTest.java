@@ -84,7 +84,7 @@ class ProtectionKeysTest {
           serf_lan_allowed_cidrs = ['lan']                         | is not a network
           unix_sockets { mode = 'rw' }                             | is not an octal mode
           enable_local_script_checks = false | a definition file always run, unless
-          tls { defaults { tls_min_version = 'TLSv1_1' } }         | but the agent always refuses those versions
+          tls { defaults { tls_min_version = 'TLSv1_1' } }         | requires at least TLS 1.2, and refuses this older version
           advertise_addr_ipv6 = '192.0.2.7'                        | is not an IPv6 address
           """)
   void whatHasNoEffectCausesANoticeAndStopsNoAgent(String keys, String notice) throws Exception {

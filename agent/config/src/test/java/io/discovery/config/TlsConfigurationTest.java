@@ -131,14 +131,14 @@ class TlsConfigurationTest {
       delimiter = '|',
       value = {
         "\"verify_incoming\": true | verify_incoming is true, but no authority is trusted; set",
-        "\"verify_outgoing\": true, \"ca_file\": \"/ca\" | write cert_file and key_file",
-        "\"cert_file\": \"/cert\" | key_file is not set; write both",
-        "\"key_file\": \"/key\" | cert_file is not set; write both",
+        "\"verify_outgoing\": true, \"ca_file\": \"/ca\" | set cert_file and key_file",
+        "\"cert_file\": \"/cert\" | key_file is not set; set both",
+        "\"key_file\": \"/key\" | cert_file is not set; set both",
         "\"crl_file\": \"/crl\" | ca_file is not set; set ca_file to the certificate file of"
             + " the authority",
         "\"crl_url\": \"https://ca/crl\" | ca_file is not set; set ca_file to the certificate"
             + " file of the authority",
-        "\"crl_url\": [\"https://a/crl\", \"http://b/crl\"] | is not an HTTPS address",
+        "\"crl_url\": [\"https://a/crl\", \"http://b/crl\"] | is not a valid HTTPS URL",
         "\"tls_min_version\": \"ssl3\" | write TLSv1_2 or TLSv1_3",
         "\"tls\": {\"defualts\": {}} | tls.defualts: unknown key; did you mean defaults?",
       })

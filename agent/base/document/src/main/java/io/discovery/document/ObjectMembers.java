@@ -210,8 +210,7 @@ final class ObjectMembers {
     }
     if (member.suspectKey()) {
       remedy =
-          "write a space after the colon of a key, and quote a value that contains a comma;"
-              + " otherwise, "
+          "write a space after the colon of a key, and quote a value that contains a comma; if the key is still unknown, "
               + remedy;
     }
     problems.add(member.keyAt(), shown, "", "unknown key", remedy);

@@ -35,7 +35,7 @@ public final class ReadGuard {
               "",
               "",
               reason(e),
-              "undo the last change to it, and report this bug"));
+              "undo your last change to this document, and report this bug"));
     }
   }
 

@@ -74,7 +74,7 @@ public final class RubyYaml {
 
   private void checkScalar(ScalarToken scalar) throws DocumentException {
     if (scalar.getPlain() && !tagged && TIMESTAMP.matcher(scalar.getValue()).matches()) {
-      throw refuse(scalar, "a date or time", "put it in quotes");
+      throw refuse(scalar, "an unquoted date or time", "put it in quotes");
     }
     if (scalar.getPlain()
         && flowDepth > 0
@@ -83,7 +83,7 @@ public final class RubyYaml {
     }
     if (scalar.getStyle() == ScalarStyle.DOUBLE_QUOTED
         && ESCAPE.matcher(written(scalar, 0)).results().anyMatch(each -> each.group(1) != null)) {
-      throw refuse(scalar, "an escaped surrogate", "write the character itself");
+      throw refuse(scalar, "an escaped surrogate (U+D800 to U+DFFF)", "write the character itself");
     }
   }
 
@@ -97,6 +97,6 @@ public final class RubyYaml {
   private DocumentException refuse(Token token, String what, String remedy) {
     Mark mark = token.getStartMark();
     Position at = new Position(mark.getLine() + 1, mark.getColumn() + 1);
-    return JsonDocument.refuse(source, at, "", "Puppet refuses " + what, remedy);
+    return JsonDocument.refuse(source, at, "", "Puppet's YAML parser refuses " + what, remedy);
   }
 }

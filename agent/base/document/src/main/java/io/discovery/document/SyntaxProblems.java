@@ -139,7 +139,7 @@ final class SyntaxProblems {
     if (found == '}' || found == ']') {
       String open = context.inArray() ? "a list" : context.inObject() ? "an object" : "nothing";
       return new MessageParts(
-          "unexpected closing bracket: " + open + " is open here", "check the brackets", true);
+          "unexpected closing bracket while " + open + " is open", "check the brackets", true);
     }
     if (message.contains("comma to separate")) {
       return new MessageParts(

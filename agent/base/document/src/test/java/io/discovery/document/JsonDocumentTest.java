@@ -55,7 +55,7 @@ class JsonDocumentTest {
           new Refused("{\"a\": NaN}", "f:1:10: not a JSON value; put text in double quotes"),
           new Refused(
               "{\"a\": [1}",
-              "f:1:9: unexpected closing bracket: a list is open here ('}'); check the brackets"),
+              "f:1:9: unexpected closing bracket while a list is open ('}'); check the brackets"),
           new Refused(
               "{\"a\": 1",
               "f:1:8: the text ends in the middle of an object; complete the file; a tool that"

@@ -90,7 +90,7 @@ public final class CFunction {
     } catch (Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new IllegalStateException("a function of the C library could not be called", e);
+      throw new IllegalStateException("internal error: cannot call a function of the C library", e);
     }
   }
 

@@ -216,7 +216,7 @@ public final class DatagramBatch {
     }
     replyCount = 0;
     if (errno != 0) {
-      throw new IOException("the kernel refused to send a UDP reply; errno " + errno);
+      throw new IOException("the kernel refused to send a UDP reply (errno " + errno + ")");
     }
   }
 
@@ -234,7 +234,7 @@ public final class DatagramBatch {
           ? InetAddress.getByAddress(address)
           : Inet6Address.getByAddress(null, address, scope);
     } catch (UnknownHostException e) {
-      throw new IllegalStateException("an address has 4 or 16 bytes", e);
+      throw new IllegalStateException("internal error: an IP address has neither 4 nor 16 bytes", e);
     }
   }
 

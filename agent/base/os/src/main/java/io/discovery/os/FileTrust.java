@@ -109,7 +109,7 @@ public final class FileTrust {
   private static @Nullable Violation check(Path path, Stat stat, Owners trusted) {
     if (!trusted.ids().contains(stat.uid())) {
       return new Violation(
-          path + " is owned by user " + stat.uid() + ", not by " + trusted.names(),
+          path + " is owned by uid " + stat.uid() + ", not by " + trusted.names(),
           ShellWords.of("chown", "root", path.toString()));
     }
     boolean link = (stat.mode() & TYPE) == LINK;

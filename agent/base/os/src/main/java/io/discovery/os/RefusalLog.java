@@ -58,7 +58,7 @@ public final class RefusalLog {
     String more =
         before == null || before.suppressed == 0
             ? ""
-            : " (" + before.suppressed + " earlier ones not logged)";
+            : " (" + before.suppressed + " earlier warnings of this kind were not logged)";
     log.log(System.Logger.Level.WARNING, "%s from=%s%s: %s".formatted(what, address, more, why));
   }
 }

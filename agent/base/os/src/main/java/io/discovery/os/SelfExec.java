@@ -34,7 +34,7 @@ public final class SelfExec {
     } catch (IOException | RuntimeException e) {
       LOG.log(
           System.Logger.Level.ERROR,
-          "agent not restarted: " + e.getMessage() + "; start the agent manually",
+          "the agent cannot restart itself (" + e.getMessage() + "); start the agent manually",
           e);
     }
   }

@@ -96,7 +96,7 @@ public final class ServiceManager {
     try {
       boolean _ = send("WATCHDOG=1");
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.DEBUG, "watchdog not reset: " + e.getMessage());
+      LOG.log(System.Logger.Level.DEBUG, "cannot reset the service manager's watchdog: " + e.getMessage());
     }
   }
 
@@ -122,9 +122,7 @@ public final class ServiceManager {
           System.Logger.Level.WARNING,
           "service manager not notified socket="
               + address
-              + " why="
-              + e.getMessage()
-              + "; set Type=notify in the systemd unit, or unset NOTIFY_SOCKET");
+              + ": the agent cannot send its status to this socket (" + e.getMessage() + "); set Type=notify in the systemd unit, or unset NOTIFY_SOCKET");
     }
     return Loop.UNTIL_WOKEN;
   }
@@ -165,7 +163,7 @@ public final class ServiceManager {
       Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException e) {
       LOG.log(
-          System.Logger.Level.DEBUG, "service manager not notified of the stop: " + e.getMessage());
+          System.Logger.Level.DEBUG, "cannot tell the service manager that the agent is stopping: " + e.getMessage());
     }
   }
 }

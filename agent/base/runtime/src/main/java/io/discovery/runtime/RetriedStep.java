@@ -28,7 +28,7 @@ final class RetriedStep implements Loop.Step {
       if (!e.toString().equals(lastFailure)) {
         LOG.log(
             System.Logger.Level.ERROR,
-            "task failed and will be retried name=" + name + "; report this bug",
+            "internal error in the background task \"" + name + "\", which will be retried; report this bug",
             e);
       }
       lastFailure = e.toString();

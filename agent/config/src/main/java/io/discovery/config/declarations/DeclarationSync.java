@@ -116,7 +116,7 @@ public final class DeclarationSync {
     if (declaration.stored()) {
       lastWarning = "";
     } else if (state.featureLevel() < FeatureLevel.since(command)) {
-      retry("not all servers are known to support " + kind + "; upgrade the older servers");
+      retry("some servers may be too old to support them; upgrade discovery on the older servers");
     } else if (!command.equals(applied) || state.indexOf(topic) > appliedAt) {
       pending = true;
       var _ =
@@ -133,13 +133,13 @@ public final class DeclarationSync {
       @Nullable Throwable failure) {
     if (result == null) {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-      retry((cause == null ? "no result" : cause.getMessage()) + "; the server tries again");
+      retry((cause == null ? "the write returned no result" : cause.getMessage()) + "; this server retries automatically");
       return;
     }
     applied = declaration.command();
     appliedAt = result.index();
     if (result.result() instanceof Command.Result.Refused refused) {
-      warn(kind + " refused why=" + refused.why());
+      warn("the cluster refused the " + kind + " in this server's files: " + refused.why());
     } else {
       declaration.onApplied().run();
     }
@@ -147,7 +147,7 @@ public final class DeclarationSync {
   }
 
   private void retry(String why) {
-    warn("change of " + kind + " delayed why=" + why);
+    warn("cannot yet apply the " + kind + " in this server's files: " + why);
     pending = true;
     executors.later().execute(this::resume);
   }

@@ -54,9 +54,9 @@ public final class PolicySync implements AutoCloseable {
 
   /** The warning of a client agent whose files have policies. */
   public static String ignoredOnClient(PolicyFiles.Declared files) {
-    return "policies ignored file="
+    return "this client agent ignores the policies in "
         + files.policies().getFirst().file()
-        + " why=only servers read policies; put the file on the servers";
+        + ", because only servers read policies; put the file on the servers";
   }
 
   private Declaration declaration(Snapshot state, PolicyFiles.Declared files) {

@@ -74,10 +74,9 @@ final class InotifyWatches implements AutoCloseable {
     } catch (IOException e) {
       LOG.log(
           Level.WARNING,
-          "directories not watched reason=\""
+          "cannot watch the configuration directories with inotify ("
               + FileProbe.reason(e)
-              + "\"; the directories are checked every second instead; raise"
-              + " fs.inotify.max_user_instances");
+              + "), so the agent checks them for changes every second; raise the sysctl fs.inotify.max_user_instances");
       return null;
     }
   }
@@ -128,7 +127,7 @@ final class InotifyWatches implements AutoCloseable {
     } catch (IOException e) {
       LOG.log(
           Level.DEBUG,
-          "directory not watched path=" + directory + " reason=" + FileProbe.reason(e));
+          "cannot watch the directory " + directory + " with inotify: " + FileProbe.reason(e));
       return false;
     }
   }
@@ -194,7 +193,7 @@ final class InotifyWatches implements AutoCloseable {
     try {
       service.close();
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "watches not closed reason=" + FileProbe.reason(e));
+      LOG.log(Level.DEBUG, "cannot close the inotify watches: " + FileProbe.reason(e));
     }
   }
 }

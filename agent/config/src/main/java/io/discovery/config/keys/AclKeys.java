@@ -103,7 +103,7 @@ final class AclKeys {
   private static boolean allows(Fields fields, String key, boolean before) {
     String policy = word(fields, key);
     if (!List.of("", "allow", "deny").contains(policy)) {
-      fields.refuse(key, "is not a policy", "write \"allow\" or \"deny\"");
+      fields.refuse(key, "is not a valid value", "write \"allow\" or \"deny\"");
     }
     return policy.isEmpty() ? before : policy.equals("allow");
   }
@@ -120,9 +120,9 @@ final class AclKeys {
       case "allow" ->
           fields.notice(
               key,
-              "has no effect: without a leader, the last known policies apply",
+              "has no effect: while there is no leader, the agent applies the last known ACL policies despite this value",
               "write \"extend-cache\"");
-      default -> fields.refuse(key, "is not a policy", "write \"extend-cache\" or \"deny\"");
+      default -> fields.refuse(key, "is not a valid value", "write \"extend-cache\" or \"deny\"");
     }
     return before;
   }

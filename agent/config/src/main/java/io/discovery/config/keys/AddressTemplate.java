@@ -43,7 +43,7 @@ final class AddressTemplate {
     } catch (IOException e) {
       throw new ConfigException(
           key
-              + " has a template, but the host's addresses cannot be listed ("
+              + " is an address template, but the host's addresses cannot be listed ("
               + FileFailure.why(e)
               + "); write an IP address");
     } catch (IllegalArgumentException e) {
@@ -100,14 +100,14 @@ final class AddressTemplate {
       }
     }
     if (calls.contains(List.<String>of())) {
-      throw new IllegalArgumentException("the template has an empty step");
+      throw new IllegalArgumentException("the template has an empty step in its pipeline");
     }
     return calls;
   }
 
   private static String print(List<InterfaceAddress> addresses, int most, String separator) {
     if (addresses.isEmpty()) {
-      throw new IllegalArgumentException("no address of this host matches");
+      throw new IllegalArgumentException("no address of this host matches the template");
     }
     return String.join(
         separator, addresses.stream().limit(most).map(InterfaceAddress::text).toList());

@@ -209,8 +209,7 @@ public final class MemberKeys {
     if (probeTimeout >= probeInterval) {
       gossip.refuse(
           "probe_timeout",
-          "is not shorter than probe_interval, so no time is left for indirect probes",
-          "write a shorter time, such as half of probe_interval");
+          "is too long", "write a time shorter than probe_interval, such as half of it, to leave time for indirect probes");
       return before;
     }
     return new Timing(

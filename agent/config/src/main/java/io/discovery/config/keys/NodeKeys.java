@@ -107,8 +107,8 @@ public final class NodeKeys {
           .duration("settle_run", Settings.SETTLE_RUN)
           .refuseIf(
               time -> time.compareTo(Settings.MAX_SETTLE_RUN) > 0,
-              "is longer than the maximum time that the agent waits for a Puppet run in progress",
-              "write at most " + Settings.MAX_SETTLE_RUN.toMinutes() + "m")
+              "is too long",
+              "write at most " + Settings.MAX_SETTLE_RUN.toMinutes() + "m, the longest time that the agent waits for a Puppet run")
           .doc(
               "How long a new service stays out of DNS if no Puppet run is in progress. Applies"
                   + " only to services with `announce` set to `after_run`. Default: 10s.");
@@ -132,9 +132,7 @@ public final class NodeKeys {
     if (!fields.bool(key, true)) {
       fields.notice(
           key,
-          "has no effect: commands in a definition file always run, unless someone other"
-              + " than root and the agent's user can write the file",
-          "remove the checks that must not run");
+          "has no effect", "commands in a definition file always run, unless someone other than root or the agent's user can write the file; remove the checks that must not run");
     }
     return before;
   }

@@ -71,8 +71,8 @@ public final class ServerKeys {
           .duration("session_ttl_min", Session.MIN_TTL)
           .refuseIf(
               ttl -> ttl.isZero() || ttl.compareTo(Session.MAX_TTL) > 0,
-              "is 0, or longer than the maximum TTL of a session",
-              "write a duration above 0 and up to " + Session.MAX_TTL.toHours() + "h, or remove it")
+              "is out of range",
+              "write a duration above 0 and up to " + Session.MAX_TTL.toHours() + "h, which is the maximum TTL of a session")
           .doc("Shortest TTL of a session. Default: 10s.");
 
   private static final ConfigKey<Boolean> CLEANUP_DEAD_SERVERS =

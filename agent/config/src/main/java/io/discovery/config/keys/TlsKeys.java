@@ -178,10 +178,10 @@ public final class TlsKeys {
     if (Set.of("tls10", "tls11", "tlsv1_0", "tlsv1_1").contains(name.toLowerCase(Locale.ROOT))) {
       fields.notice(
           key,
-          "allows versions before TLS 1.2, but the agent always refuses those versions",
+          "has no effect: the agent requires at least TLS 1.2, and refuses this older version",
           "write TLSv1_2");
     } else if (!name.isEmpty() && version(name) == null) {
-      fields.refuse(key, "is not a supported version", "write TLSv1_2 or TLSv1_3");
+      fields.refuse(key, "is not a supported TLS version", "write TLSv1_2 or TLSv1_3");
     }
     return name;
   }
@@ -203,11 +203,11 @@ public final class TlsKeys {
     List<String> urls =
         given.stream().map(Secret::reveal).filter(each -> !each.isEmpty()).distinct().toList();
     if (urls.size() > MAX_CRL_URLS) {
-      fields.refuse(key, "has " + urls.size() + " addresses", "write at most " + MAX_CRL_URLS);
+      fields.refuse(key, "has " + urls.size() + " URLs", "write at most " + MAX_CRL_URLS);
     } else if (!urls.stream().allMatch(TlsKeys::isHttpsUrl)) {
       fields.refuse(
           key,
-          "is not an HTTPS address",
+          "is not a valid HTTPS URL",
           "write a URL such as"
               + " https://puppet:8140/puppet-ca/v1/certificate_revocation_list/ca, or a list of"
               + " them; a URL must not contain a user name or password");
@@ -245,8 +245,7 @@ public final class TlsKeys {
       throw new ConfigException(
           Kind.INCOMPLETE,
           "crl_url is set, but ca_file is not set; set ca_file to the certificate file of the"
-              + " authority that issues the"
-              + " list");
+              + " authority that issues the revocation list");
     }
     boolean alone =
         config.get(ServerKeys.BOOTSTRAP_EXPECT) <= 1
@@ -306,15 +305,14 @@ public final class TlsKeys {
       throw new ConfigException(
           Kind.INCOMPLETE,
           files.key().isEmpty()
-              ? "cert_file is set, but key_file is not set; write both"
-              : "key_file is set, but cert_file is not set; write both");
+              ? "cert_file is set, but key_file is not set; set both"
+              : "key_file is set, but cert_file is not set; set both");
     }
     if (files.authorities().isEmpty() && !files.revocations().isEmpty()) {
       throw new ConfigException(
           Kind.INCOMPLETE,
           "crl_file is set, but ca_file is not set; set ca_file to the certificate file of"
-              + " the authority that issued the"
-              + " list");
+              + " the authority that issued the revocation list");
     }
     return files;
   }
@@ -330,7 +328,7 @@ public final class TlsKeys {
     if (files.certificate().isEmpty()) {
       throw new ConfigException(
           Kind.INCOMPLETE,
-          key + " is true, but this agent has no certificate; write cert_file and key_file");
+          key + " is true, but this agent has no certificate; set cert_file and key_file");
     }
   }
 

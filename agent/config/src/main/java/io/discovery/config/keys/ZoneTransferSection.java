@@ -56,7 +56,7 @@ final class ZoneTransferSection {
       fields.refuse(
           "secondaries",
           "has more than " + MAX_SECONDARIES + " entries",
-          "list a network, or let secondaries transfer from each other");
+          "list a network instead of single hosts, or let secondaries transfer from each other");
     }
     SoaTimers timers =
         new SoaTimers(
@@ -66,8 +66,7 @@ final class ZoneTransferSection {
     if (timers.expire() < timers.refresh() + timers.retry()) {
       fields.refuse(
           "expire",
-          "is shorter than \"refresh\" and \"retry\" combined",
-          "write a longer duration");
+          "is too short", "write at least the sum of \"refresh\" and \"retry\"");
     }
     int records = Math.toIntExact(fields.integer("max_records", RECORDS, 1, MAX_RECORDS));
     return secondaries.isEmpty() ? null : new TransferSettings(secondaries, timers, records);
@@ -137,7 +136,7 @@ final class ZoneTransferSection {
       TsigKey key = new TsigKey(name, algorithm, secret);
       String earlier = keys.putIfAbsent(key.toString(), algorithm + text);
       if (earlier != null && !earlier.equals(algorithm + text)) {
-        fields.refuse("key_name", "is the name of another key", "give each key its own name");
+        fields.refuse("key_name", "another TSIG key with a different secret or algorithm has the same name", "give each TSIG key its own name");
       }
       return key;
     }

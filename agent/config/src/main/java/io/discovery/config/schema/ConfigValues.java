@@ -122,7 +122,7 @@ public final class ConfigValues {
     } catch (ConfigException e) {
       refusals.add(located(key, e));
     } catch (RuntimeException | StackOverflowError e) {
-      String reason = key + " " + ReadGuard.reason(e) + "; change it, and report this bug";
+      String reason = key + " " + ReadGuard.reason(e) + "; try another value, and report this bug";
       refusals.add(located(key, new ConfigException(reason)));
     }
   }
@@ -150,7 +150,7 @@ public final class ConfigValues {
     } catch (Unavailable e) {
       refused.add(derived.key());
     } catch (RuntimeException | StackOverflowError e) {
-      String reason = ReadGuard.reason(e) + "; undo the last change to it, and report this bug";
+      String reason = ReadGuard.reason(e) + "; undo your last change to the configuration, and report this bug";
       refusals.add(new ConfigException("the configuration " + reason));
       refused.add(derived.key());
     }

@@ -73,7 +73,7 @@ public final class IgnoredKeys {
               "configure the snapshots with the key \"snapshots\""),
           new Row(
               "audit.sink audit.rpc_enabled",
-              "the audit log is one file",
+              "the audit log is always written to a single file",
               "choose that file with audit.path"),
           // Access
           new Row(
@@ -103,11 +103,11 @@ public final class IgnoredKeys {
               "list only the servers that may connect: docs/operate/datacenters.md"),
           new Row(
               "disable_http_unprintable_char_filter",
-              "paths with unprintable characters are always refused",
+              "URL paths with unprintable characters are always refused",
               "rename KV keys that contain such characters"),
           new Row(
               "disable_kv_key_validation",
-              "the agent does not apply Consul's validation of key names",
+              "the agent does not apply Consul's validation of KV key names",
               HARMLESS),
           new Row("disable_remote_exec", "agents do not support remote execution", HARMLESS),
           new Row("enable_debug", "there are no profiling endpoints", HARMLESS),
@@ -132,7 +132,7 @@ public final class IgnoredKeys {
               "set reconnect_timeout"),
           new Row(
               "disable_coordinates sync_coordinate_interval_min sync_coordinate_rate_target",
-              "coordinates are part of gossip and cause no writes",
+              "network coordinates are sent by gossip and cause no writes on the servers",
               HARMLESS),
           new Row(
               "disable_host_node_id", "the id of a node is never derived from the host", HARMLESS),
@@ -148,7 +148,7 @@ public final class IgnoredKeys {
           new Row(
               "protocol raft_protocol raft_prevote_disabled rpc use_streaming_backend"
                   + " experiments",
-              "agents have their own protocol and agree on its version by themselves",
+              "discovery agents use their own protocol, and negotiate its version automatically",
               HARMLESS),
           new Row(
               "raft_boltdb raft_logstore raft_snapshot_interval raft_snapshot_threshold"
@@ -167,7 +167,7 @@ public final class IgnoredKeys {
               "use a proxy if you need rate limiting"),
           new Row(
               "limits.kv_max_value_size limits.txn_max_req_len",
-              "a value or a transaction is always limited to 512 KiB",
+              "a KV value or a transaction is always limited to 512 KiB",
               "split larger values"),
           new Row(
               "revision version version_prerelease version_metadata build_date",
@@ -214,7 +214,7 @@ public final class IgnoredKeys {
           new Row(
               "enable_syslog syslog_facility log_file log_rotate_bytes log_rotate_duration"
                   + " log_rotate_max_files",
-              "the log is written to standard error",
+              "the agent's log is always written to standard error",
               "read it with \"journalctl -u discovery\""),
           new Row("log_sublevels", "log_level applies to the whole log", HARMLESS),
           new Row(
@@ -289,7 +289,7 @@ public final class IgnoredKeys {
             if (ConfigSection.isSet(fields, name)) {
               fields.refuse(
                   name,
-                  "enables protection that this version does not provide",
+                  "enables protection that Consul has, but discovery does not provide",
                   "remove it; " + row.doc());
             }
           });

@@ -52,7 +52,7 @@ class AddressTemplateTest {
       delimiterString = "=>",
       textBlock =
           """
-          {{ GetInterfaceIP "wlan0" }} => no address of this host matches
+          {{ GetInterfaceIP "wlan0" }} => no address of this host matches the template
           {{ GetInterfaceIP }} => needs the name of an interface
           {{ }} => has an empty step
           {{ GetAllInterfaces }} => does not end with `attr
