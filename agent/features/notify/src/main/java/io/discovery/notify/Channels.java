@@ -50,7 +50,7 @@ final class Channels {
     if (channel == null) {
       // Puppet may reach the service's machine before it reaches this server.
       throw new DeliveryFailure(
-          "notify.channels has no channel of that name; add it on all servers, or correct the"
+          "the contact is not a mail address, and notify.channels has no channel of that name; add the channel on all servers, or correct the"
               + " contact",
           false);
     }

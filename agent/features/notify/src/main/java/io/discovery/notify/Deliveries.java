@@ -106,14 +106,14 @@ final class Deliveries {
 
   private void run(String contact, Outbox.@Nullable Delivery delivery, Attempt attempt) {
     // An Error, such as a lack of memory, must not leave the contact busy for ever.
-    DeliveryFailure failure = new DeliveryFailure("internal error; see the leader's log", false);
+    DeliveryFailure failure = new DeliveryFailure("internal error in discovery; see the agent log of the leader, and report this bug", false);
     try {
       attempt.run();
       failure = null;
     } catch (DeliveryFailure e) {
       failure = e;
     } catch (InterruptedException | RuntimeException e) {
-      LOG.log(Level.ERROR, "a delivery has failed unexpectedly contact=" + contact, e);
+      LOG.log(Level.ERROR, "an internal error has stopped a notification to " + contact, e);
     } finally {
       ended.add(new Ended(contact, delivery, failure));
       wake.run();
@@ -178,7 +178,7 @@ final class Deliveries {
     } else if (unrepeated.add(channel)) {
       LOG.log(
           Level.WARNING,
-          "open incidents cannot be sent again contact=" + channel + ": " + failure.logText());
+          "cannot resend the open incidents to the channel " + channel + ": " + failure.logText());
     }
   }
 

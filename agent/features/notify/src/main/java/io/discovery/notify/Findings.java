@@ -124,7 +124,7 @@ final class Findings {
             .toList();
     List<String> all = resources.stream().map(ChangedResource::resource).toList();
     return own.isEmpty()
-        ? "; no changed resource is named after the service; the run changed "
+        ? "; the run changed no resource with the service's name, but it changed "
             + Phrases.list(all, RESOURCES_NAMED)
         : "; it changed the service's " + Phrases.list(own, RESOURCES_NAMED);
   }

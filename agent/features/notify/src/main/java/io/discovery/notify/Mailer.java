@@ -123,10 +123,7 @@ final class Mailer {
         return "the host name does not resolve; correct smtp.host";
       }
       if (each instanceof CertificateException) {
-        return "its certificate is refused; smtp.host must be a name in the certificate, and"
-            + " this machine must"
-            + " trust its authority: "
-            + each.getMessage();
+        return "its TLS certificate is refused (" + each.getMessage() + "); the certificate must contain the name in smtp.host, and come from a CA that this machine trusts";
       }
       String text = each.getMessage();
       if (text != null && !causes.toString().contains(text)) {

@@ -119,13 +119,11 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
       return CompletableFuture.failedStage(
           new CommandFailure(
               CommandFailure.Kind.REFUSED,
-              "the server "
-                  + server.node()
-                  + " has no contacts; set notify.contacts on all servers"));
+              "no test message was sent, because the server " + server.node() + " has no contacts; set notify.contacts on all servers"));
     }
     if (!testing.compareAndSet(false, true)) {
       return CompletableFuture.failedStage(
-          new CommandFailure(CommandFailure.Kind.BUSY, "another test message is being sent"));
+          new CommandFailure(CommandFailure.Kind.BUSY, "another test message is still being sent"));
     }
     return CompletableFuture.supplyAsync(() -> test(now.channels(), present, chosen), TEST_THREADS)
         .thenApply(

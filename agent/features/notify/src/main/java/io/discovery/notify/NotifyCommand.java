@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "notify",
     description = {
-      "Lists the open incidents, and the contacts that notifications do not reach.",
-      "The exit status is 1 if there is such a contact, or if notifications are off."
+      "Lists the open incidents, and the contacts that cannot be notified.",
+      "Exits with 1 if a contact cannot be notified, or if notifications are off."
     })
 public final class NotifyCommand extends ApiVerb {
   /** Several contacts may each take a minute to fail. */
@@ -53,7 +53,7 @@ public final class NotifyCommand extends ApiVerb {
       println(
           "Notifications are off on "
               + status.server()
-              + ": set the key \"notify\" on all servers.");
+              + ". To turn them on, set \"notify\" in the configuration of all servers.");
     } else if (status.incidents().isEmpty()) {
       println("No incident is open.");
     }

@@ -128,8 +128,8 @@ public final class NotifyKeys {
     if (!host.matches("[A-Za-z0-9._-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*")) {
       fields.refuse(
           "host",
-          "is not a host",
-          "write a name or an address, and set the port with the key \"port\"");
+          "is not a host name or an IP address",
+          "write only the name or address, and set the port in smtp.port");
     }
     boolean local = host.equals("localhost") || host.matches("127\\.[0-9.]+") || host.equals("::1");
     Encryption encryption =
@@ -142,10 +142,10 @@ public final class NotifyKeys {
     String username = fields.text("username", "");
     Secret password = SecretFields.text(fields, "password");
     if (username.isEmpty() != password.isEmpty()) {
-      fields.refuse("username", "and password must be set together", "set both, or neither");
+      fields.refuse("username", "must be set together with smtp.password, but only one of them is set", "set both, or neither");
     } else if (!username.isEmpty() && encryption == Encryption.NONE && !local) {
       fields.refuse(
-          "encryption", "would send the password unencrypted", "write \"starttls\" or \"tls\"");
+          "encryption", "the password would be sent unencrypted with this value", "write \"starttls\" or \"tls\"");
     }
     int port =
         encryption == Encryption.TLS ? TLS_PORT : username.isEmpty() ? SMTP_PORT : SUBMISSION_PORT;
@@ -188,7 +188,7 @@ public final class NotifyKeys {
       fields.refuse(
           "routing_key",
           "must have 32 characters",
-          "write the Integration Key of the service's Events API v2 integration");
+          "copy the Integration Key from your Events API v2 integration in PagerDuty");
     }
     return key;
   }

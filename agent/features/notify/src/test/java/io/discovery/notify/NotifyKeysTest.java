@@ -58,7 +58,7 @@ class NotifyKeysTest {
         "contacts: [chat] | neither a mail address nor a name in \"channels\"",
         "contacts: ['a b@example.lan'] | neither a mail address",
         "hold: 0 | shorter than a second",
-        "smtp: {host: 'mail:25'} | set the port with the key \"port\"",
+        "smtp: {host: 'mail:25'} | set the port in smtp.port",
         "smtp: {password: s3cr3t} | must be set together",
         "smtp: {host: h, encryption: none, username: u, password: s3cr3t} | unencrypted",
         "channels: {chat: {}} | needs either \"url\" or \"args\"",

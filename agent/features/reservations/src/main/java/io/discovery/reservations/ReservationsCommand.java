@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
     name = "reservations",
     description = {
       "Shows which registered instances are not allowed to use a reserved service name.",
-      "Without -service, it uses the policies in effect. It changes nothing, and exits with 1 if an"
+      "With -service, tests a planned reservation; otherwise tests the reservations in effect. Changes nothing, and exits with 1 if an"
           + " instance is refused."
     })
 public final class ReservationsCommand extends ApiVerb {

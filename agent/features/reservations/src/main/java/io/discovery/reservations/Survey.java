@@ -125,7 +125,7 @@ record Survey(AgentParts agent) {
     } else if (!node.name().equalsIgnoreCase(agent.node())
         && agent.state().external().servicesOn(node.name()).isEmpty()) {
       verdict = Verdict.UNKNOWN;
-      reason = "no agent with a certificate for this node is connected to a server";
+      reason = "the node's certificate is unknown, because no agent is connected to a server with it";
     } else {
       reason = "reservations do not apply to servers and external services";
     }

@@ -66,8 +66,7 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
             _ -> {
               LOG.log(
                   System.Logger.Level.WARNING,
-                  "datacenter does not answer, so the turn does not wait for its templates name="
-                      + datacenter);
+                  "datacenter " + datacenter + " does not answer, so the restart turn does not wait for the templates there to drop the drained instance");
               return List.of();
             });
   }

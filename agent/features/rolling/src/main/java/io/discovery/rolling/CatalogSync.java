@@ -125,7 +125,7 @@ final class CatalogSync {
       retryAt = view.supported() ? 0 : scheduler.nanos() + RETRY.toNanos();
       latest = latest == null || view.index() >= latest.index() ? view : latest;
     } else if (answer.status() == NOT_FOUND) {
-      failed("a server runs a version that does not support rolling restarts", turns);
+      failed("a server runs a version of discovery that does not support rolling restarts", turns);
       turns.observe(new CatalogTurns(0, false, false, 0, List.of()));
     } else {
       failed(new String(answer.body().content(), StandardCharsets.UTF_8).strip(), turns);
@@ -135,7 +135,7 @@ final class CatalogSync {
   private void failed(String why, Turns turns) {
     if (!why.equals(warned)) {
       warned = why;
-      LOG.log(System.Logger.Level.WARNING, "cannot sync restart turns with the servers why=" + why);
+      LOG.log(System.Logger.Level.WARNING, "cannot sync restart turns with the servers: " + why);
     }
     retryAt = scheduler.nanos() + RETRY.toNanos();
     reset(turns);

@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
     name = "change",
     description = {
       "Holds a turn for the changes of a Puppet run. The Puppet module runs this command.",
-      "Each line of the input is a step: \"change\", \"drain\", \"withdraw\", or the run's report"
-          + " as JSON. The first two are answered with a line that begins with \"discovery:\".",
+      "Each line of standard input is a step: \"change\", \"drain\", \"withdraw\", or the run's report"
+          + " as JSON. The command answers \"change\" and \"drain\" with a line that begins with \"discovery:\".",
       "Exits with 0 after a completed turn, with 75 if the first change is postponed, with 2 if the"
           + " agent is too old, and with 1 if the turn has failed."
     })
@@ -56,7 +56,7 @@ final class ChangeCommand extends TurnVerb {
   @Override
   protected void run() throws InterruptedException {
     if (services().isEmpty()) {
-      throw usageError("Write -service ID.");
+      throw usageError("No instance is specified; add -service ID.");
     }
     Threads.startVirtual("steps", this::read);
     TurnClient turn = new TurnClient(client());
@@ -151,8 +151,7 @@ final class ChangeCommand extends TurnVerb {
     } else if (turn.phase() != Phase.PENDING) {
       warn(
           (turn.phase() == Phase.FAILED
-                  ? "The turn has failed, and keeps its slot until the instance is repaired (revert"
-                      + " or correct the commit, then run Puppet here): "
+                  ? "The turn has failed, and keeps its slot until the instance is repaired. Revert or correct the commit, then run Puppet here. Cause: "
                   : "The turn has not completed: ")
               + turn.problemOr("see \"discovery rolling status\""));
       failIf(true);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** The subcommands of {@code rolling}. */
 final class RollingControl {
   static final String UNSUPPORTED =
-      "not all servers support rolling restarts; upgrade those with an older version";
+      "not all servers support rolling restarts; upgrade discovery on the older servers";
 
   private RollingControl() {}
 

@@ -52,8 +52,7 @@ final class TurnFile {
     } catch (IOException | IllegalArgumentException e) {
       LOG.log(
           System.Logger.Level.ERROR,
-          ("cannot read the saved restart turns file=%s why=%s;"
-                  + " to free their slots,"
+          ("cannot read the saved restart turns from %s (%s); if this node still holds slots and other machines wait,"
                   + " run \"discovery rolling release NODE\" with the name of this node")
               .formatted(file, e.getMessage()));
     }

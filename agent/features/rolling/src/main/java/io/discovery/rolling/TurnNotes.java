@@ -89,8 +89,7 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
                 .formatted(node, since)
             : "a %s of %s has been pending since %s"
                 .formatted(reboot ? "reboot" : "restart", node, since),
-        "\"discovery rolling status\" shows what holds it up, such as another machine's failed"
-            + " turn; the next run of Puppet or of the command tries again");
+        "\"discovery rolling status\" shows the cause, such as another machine's failed turn; the next run of Puppet or of \"discovery rolling\" tries again");
   }
 
   private void failed(String node, boolean change, String problem) {
@@ -100,7 +99,7 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
                 node,
                 change ? "has failed its turn" : "has not come back from its restart",
                 problem),
-        (change ? "revert or correct the commit, and run Puppet on that machine" : "repair it")
+        (change ? "revert or correct the commit, and run Puppet on that machine" : "repair the instance")
             + "; the other machines then go on");
   }
 }

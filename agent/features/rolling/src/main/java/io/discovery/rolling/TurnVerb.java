@@ -174,7 +174,7 @@ abstract class TurnVerb extends ApiVerb {
     }
     turn.awaitEndOf(Phase.DRAINING, grace.plus(SETTLING));
     if (turn.phase() == Phase.DRAINING && turn.isDrained()) {
-      show("Waiting until the templates have dropped the instance and reloaded.");
+      show("Waiting until the instance is removed from rendered files and their programs have reloaded.");
       turn.awaitEndOf(Phase.DRAINING, grace.plus(TemplateWait.LONGEST));
     }
     if (turn.phase() == Phase.DRAINING) {

@@ -142,9 +142,9 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
     } catch (IOException e) {
       problem = directory.problem(e);
     } catch (RuntimeException bug) {
-      LOG.log(System.Logger.Level.ERROR, "snapshot not taken", bug);
+      LOG.log(System.Logger.Level.ERROR, "an internal error has stopped the automatic snapshot", bug);
       problem =
-          "no snapshot was taken: " + bug + "; see the log of this server, and report this bug";
+          "no snapshot was taken because of an internal error (" + bug + "); see the agent log of this server, and report this bug";
     } finally {
       runningSince = NEVER;
       if (!problem.isEmpty() && !problem.equals(before)) {

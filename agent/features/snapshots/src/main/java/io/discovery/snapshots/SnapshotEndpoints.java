@@ -97,7 +97,7 @@ final class SnapshotEndpoints implements Endpoints {
     if (saves.incrementAndGet() > HttpLimits.SAVES) {
       saves.decrementAndGet();
       throw new HttpProblem(
-          429, "save refused: " + HttpLimits.SAVES + " snapshots are being saved; retry later");
+          429, "save refused: " + HttpLimits.SAVES + " other snapshots are already being saved; retry later");
     }
     Response response = exchange.response();
     exchange.audit(200);
@@ -120,7 +120,7 @@ final class SnapshotEndpoints implements Endpoints {
       LOG.log(System.Logger.Level.DEBUG, "snapshot not sent: " + e.getMessage());
       out.abort();
     } catch (RuntimeException bug) {
-      LOG.log(System.Logger.Level.ERROR, "snapshot not created", bug);
+      LOG.log(System.Logger.Level.ERROR, "an internal error has stopped a snapshot download", bug);
       out.abort();
     } finally {
       saves.decrementAndGet();
@@ -173,7 +173,7 @@ final class SnapshotEndpoints implements Endpoints {
     } catch (IOException e) {
       throw new HttpProblem(
           507,
-          "restore refused: the snapshot cannot be stored in %s: %s; free disk space there"
+          "restore refused: the snapshot cannot be stored in %s (%s); free up disk space there"
               .formatted(spool, FileFailure.why(e)));
     }
   }
@@ -219,7 +219,7 @@ final class SnapshotEndpoints implements Endpoints {
     if (failure == null) {
       LOG.log(System.Logger.Level.INFO, "snapshot restored index=" + index);
     } else {
-      LOG.log(System.Logger.Level.WARNING, "snapshot not restored: " + Failures.reason(failure));
+      LOG.log(System.Logger.Level.WARNING, "the restore of a snapshot has failed: " + Failures.reason(failure));
     }
   }
 

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
     name = "save",
     description = {
       "Saves the cluster's data as a snapshot file and verifies it.",
-      "Only the owner can read the file."
+      "The file is readable only by its owner."
     })
 final class SnapshotSaveCommand extends ApiVerb {
 
@@ -56,7 +56,7 @@ final class SnapshotSaveCommand extends ApiVerb {
               + FileFailure.why(e)
               + "; "
               + file
-              + " is not written");
+              + " was not written");
     }
 
     // Standard output may be the pipe into which the snapshot was written.
@@ -122,7 +122,7 @@ final class SnapshotSaveCommand extends ApiVerb {
       Archive _ = ArchiveReader.read(in, ArchiveReader.State.IGNORED);
     } catch (ArchiveCorruption e) {
       throw new ApiException(
-          "Error verifying snapshot file: " + e.getMessage() + "; " + target + " is not written");
+          "Error verifying snapshot file: " + e.getMessage() + "; " + target + " was not written");
     }
   }
 

@@ -144,7 +144,7 @@ record StoredSnapshotEndpoints(
     if (!otherServers.hasNext()) {
       return CompletableFuture.failedStage(
           HttpProblem.notFound(
-              "no server has a snapshot \"%s\"; list them with \"discovery snapshot list\"%s"
+              "no server has a snapshot \"%s\"; list the snapshots with \"discovery snapshot list\"%s"
                   .formatted(name, failures)));
     }
     ServerView.Server next = otherServers.next();

@@ -172,7 +172,7 @@ final class ContentFields extends BasicCollector {
   private static Member detailed(Member of) {
     if (of.datacenter().isEmpty()) {
       throw new Rendering.Stuck(
-          "a server is too old for a field that this template uses; upgrade that server");
+          "this template uses a field that a server's older version of discovery does not provide; upgrade that server");
     }
     return of;
   }
@@ -183,7 +183,7 @@ final class ContentFields extends BasicCollector {
 
   private String ownNode() {
     if (machine.node().isEmpty()) {
-      throw new Rendering.Stuck("reading the name of this machine needs a token with agent:read");
+      throw new Rendering.Stuck("the template needs the node name of this machine, but cannot read it; use a token with agent:read");
     }
     return machine.node();
   }

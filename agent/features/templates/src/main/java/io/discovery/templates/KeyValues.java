@@ -41,7 +41,7 @@ final class KeyValues {
     } catch (DocumentException e) {
       // The parser's message quotes the value, and every reader of the catalog gets this one.
       throw new Rendering.Stuck(
-          "the key %s is not valid %s in line %d; correct it"
+          "the value of the key %s is not valid %s in line %d; correct the value"
               .formatted(key.key(), syntax, e.problem().at().line()));
     }
   }

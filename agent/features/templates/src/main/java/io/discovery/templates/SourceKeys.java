@@ -43,7 +43,7 @@ final class SourceKeys {
       if (format != null && Source.hasVariables(own.name() + own.tags())) {
         fields.refuse(
             "format",
-            "cannot be used if the name or a tag contains {{…}}",
+            "the source's name or one of its tags contains {{…}}, which is not supported with a built-in format",
             "use \"content\" instead");
       }
     }
@@ -59,7 +59,7 @@ final class SourceKeys {
     children.forEach(
         (name, each) -> {
           if (!name.matches("\\w+")) {
-            of.refuse("data", "has an invalid name", "use only letters, digits and underscores");
+            of.refuse("data", "contains a source with an invalid name", "use only letters, digits and underscores");
           }
           Source source =
               source(each, List.of(Kind.values()), true, path.isEmpty() ? top : Place.NESTED);
@@ -137,7 +137,7 @@ final class SourceKeys {
     if (name.startsWith("{{")) {
       fields.refuse(
           kind.key(),
-          "begins with {{…}}, so all keys of the store would have to be read",
+          "the whole KV store would have to be read, because this name begins with {{…}}",
           "begin it with a fixed folder");
     }
     // "app" means the folder and not also "app-dev". Who ends it with a sign means that beginning.

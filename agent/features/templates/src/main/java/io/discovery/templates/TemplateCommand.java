@@ -34,7 +34,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "template",
     subcommands = {TemplateCommand.Render.class, TemplateCommand.Plan.class},
-    description = "Shows what the templates in a file render.")
+    description = "Previews the templates that a file defines.")
 public final class TemplateCommand extends VerbGroup implements AgentProgram.Receiver {
   private @Nullable AgentProgram program;
 
@@ -71,7 +71,7 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
   /** {@code template render}. */
   @Command(
       name = "render",
-      description = "Prints what the templates in a file render now; writes nothing.")
+      description = "Renders the templates defined in FILE with current data and prints them; writes nothing.")
   static final class Render extends ApiVerb {
     @ParentCommand private @Nullable TemplateCommand parent;
 
@@ -206,7 +206,7 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
           refused.add(file.toString());
         } catch (IOException e) {
           // Such as a file that Puppet has purged since the helper listed it.
-          warn(file + " cannot be read; it is tried again in the next round");
+          warn(file + " cannot be read; the template helper tries again on its next run");
           refused.add(file.toString());
         }
       }

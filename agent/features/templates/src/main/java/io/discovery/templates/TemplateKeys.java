@@ -35,7 +35,7 @@ final class TemplateKeys {
           .describe(
               "template_helper",
               "Paths that the agent shares with the helper, which writes rendered templates as"
-                  + " root. The defaults match the units of the packages.");
+                  + " root. The defaults match the packaged systemd units.");
 
   static final ConfigKey<String> RENDERED_DIR =
       SECTION
@@ -78,7 +78,7 @@ final class TemplateKeys {
         fields.refuse(
             "content",
             "cannot be rendered: " + problem,
-            "use only the names of its sources and their fields;"
+            "in {{…}} tags, use only the template's sources and their fields;"
                 + " docs/reference/template-language.md lists the fields and their equivalents in"
                 + " consul-template");
       }

@@ -189,7 +189,7 @@ final class TemplateLoop {
   }
 
   private void warn(IOException e, Path of) {
-    LOG.log(System.Logger.Level.WARNING, "helper not reached why=" + FileFailure.why(e, of));
+    LOG.log(System.Logger.Level.WARNING, "cannot pass updates to the template helper (discovery-templates): " + FileFailure.why(e, of));
   }
 
   private void publish(List<Follower.State> next, long now) {
@@ -197,7 +197,7 @@ final class TemplateLoop {
       if (!each.problem().isEmpty() && !states.contains(each)) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "template stuck path=" + each.path() + " why=" + each.problem());
+            "the template for " + each.path() + " is stuck: " + each.problem());
       }
     }
     states = next;

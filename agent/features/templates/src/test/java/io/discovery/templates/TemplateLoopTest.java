@@ -263,7 +263,7 @@ class TemplateLoopTest {
   @ParameterizedTest
   @CsvSource({
     "403, Permission denied",
-    "404, a server runs a version that does not support templates"
+    "404, a server runs a version of discovery that does not support templates"
   })
   void aLastingRefusalIsNamed_andTheFileStays(int status, String shown) throws IOException {
     aGoodFile();

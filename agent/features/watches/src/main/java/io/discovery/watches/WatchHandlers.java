@@ -66,7 +66,7 @@ public final class WatchHandlers {
       result = withInput(script, Long.toUnsignedString(index), data);
     } catch (IOException e) {
       throw new HandlerFailure(
-          "the input of " + script.command() + " cannot be written to a temporary file",
+          "the program " + script.command() + " cannot be run, because its input cannot be written to a temporary file",
           e.toString());
     }
     if (result.status() != CheckStatus.PASSING) {
@@ -135,7 +135,7 @@ public final class WatchHandlers {
                   + " answered "
                   + HttpResponseStatus.valueOf(answer.status())
                   + (answer.status() / 100 == 3
-                      ? ", a redirect that is not followed; correct the URL"
+                      ? ", but this redirect is not followed; correct the URL"
                       : "");
         };
     // A redirect chooses the host.

@@ -164,7 +164,7 @@ public final class WatchKeys {
         SecretFields.url(http, "path", "a URL such as http://127.0.0.1:8080/changed").orElse(null);
     String method = http.text("method", "POST");
     if (!METHODS.contains(method)) {
-      http.refuse("method", "cannot be used by a handler", "write POST or PUT");
+      http.refuse("method", "is not an HTTP method that a handler can use", "write POST or PUT");
     }
     Headers header = SecretFields.headers(http, "header");
     Duration timeout = timeout(http, HTTP_TIMEOUT);
@@ -178,7 +178,7 @@ public final class WatchKeys {
       of.refuse(
           "timeout",
           "must be more than 0 and at most 1h",
-          "write a duration such as 30s, or let the handler start a systemd unit");
+          "write a duration such as 30s; for longer work, let the handler start a systemd unit");
     }
     return timeout;
   }

@@ -53,7 +53,7 @@ final class WatchLoop implements Runnable {
     } catch (InterruptedException e) {
       // The watch was removed, or the agent stops.
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.ERROR, "watch ended watch=" + watch.title(), e);
+      LOG.log(System.Logger.Level.ERROR, "an internal error has stopped the watch on " + watch.title(), e);
     }
   }
 
@@ -63,7 +63,7 @@ final class WatchLoop implements Runnable {
   private void pauseAfter(Exception why) throws InterruptedException {
     LOG.log(
         pause == FIRST_PAUSE_MILLIS ? System.Logger.Level.INFO : System.Logger.Level.DEBUG,
-        "watch paused watch=" + watch.title() + " why=" + why.getMessage() + "; it is retried");
+        "the watch on " + watch.title() + " is paused and will be retried: " + why.getMessage());
     Thread.sleep(pause);
     pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
   }
@@ -120,11 +120,10 @@ final class WatchLoop implements Runnable {
       failed.increment();
       LOG.log(
           System.Logger.Level.WARNING,
-          "watch handler failed watch="
+          "watch handler failed (watch="
               + watch.title()
               + " index="
-              + Long.toUnsignedString(index)
-              + ": "
+              + Long.toUnsignedString(index) + "): "
               + e.getMessage()
               + (e.output().isEmpty() ? "" : ": " + e.output()));
     }

@@ -102,8 +102,7 @@ record LastKeyChange(AgentParts agent) implements Endpoints {
                 () ->
                     ResponseContent.text(
                         404,
-                        "no reachable server has this write in its audit log: the write came from"
-                            + " Git or a snapshot, the log was rotated, or audit.enabled is"
+                        "the last writer of this key is unknown, because no reachable server has the write in its audit log; the value came from Git or a snapshot, the audit log was rotated, or audit.enabled is"
                             + " false")));
   }
 

@@ -32,6 +32,6 @@ final class RestartNotes {
                 : "not come back from its " + restart,
             request.author(),
             request.reason().isEmpty() ? "" : " (" + request.reason() + ")",
-            changed.isEmpty() ? "" : " The run has changed " + String.join(", ", changed) + ".");
+            changed.isEmpty() ? "" : " The Puppet run has changed " + String.join(", ", changed) + ".");
   }
 }

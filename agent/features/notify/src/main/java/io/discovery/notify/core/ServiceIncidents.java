@@ -202,7 +202,7 @@ final class ServiceIncidents {
     String nodes = Phrases.list(items.stream().map(Item::node).distinct().toList(), NODES_NAMED);
     if (failing.values().stream().noneMatch(each -> each.isSteady(now, timing))) {
       String quiet =
-          "No further message follows until it has been stable for "
+          "No further message follows until the service has been stable for "
               + Phrases.duration(timing.grace())
               + ".";
       return new Report(

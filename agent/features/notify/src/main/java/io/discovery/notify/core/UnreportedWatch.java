@@ -45,8 +45,7 @@ public final class UnreportedWatch {
       List<String> notes = new ArrayList<>(unreported);
       notes.add(
           "Until this is fixed, new failures are not reported either."
-              + " Run \"discovery notify\" on the leader, and read the"
-              + " leader's log. All servers need the same \"notify\" settings and a disk with free"
+              + " Run \"discovery notify\" on the leader, and read its agent log. All servers need the same \"notify\" settings and a disk with free"
               + " space.");
       return new Notification(reported, Event.PROBLEM, List.of(), notes);
     }
