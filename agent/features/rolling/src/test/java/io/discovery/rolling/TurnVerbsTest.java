@@ -119,7 +119,7 @@ class TurnVerbsTest {
     change("change", REPORT.formatted("FAILED", "Exec[reload] has failed"))
         .fails(1, "keeps its slot", "Exec[reload] has failed");
     awaitStatus("changed: File[/a]");
-    assertTrue(agent.get("/v1/agent/why/web").contains("Revert or correct the commit"));
+    assertTrue(agent.get("/v1/agent/why/web").contains("revert or correct the commit"));
     agent.put("/v1/rolling/pause", "");
     change("change", REPORT.formatted("SUCCEEDED", "")).succeeds();
     assertEquals("[]", openTurns());
