@@ -116,9 +116,9 @@ final class ClientBackend implements AgentBackend {
       }
       LOG.log(
           System.Logger.Level.WARNING,
-          "the data directory cannot be written, so the agent stores nothing: "
+          "the data directory cannot be written ("
               + e.getMessage()
-              + "; repair the file system, and restart the agent");
+              + "), so the agent stores nothing; repair the file system, and restart the agent");
     }
   }
 

@@ -70,7 +70,7 @@ final class ClientListeners {
 
   static final String UNIX = "unix://";
   static final String NO_SERVER_PORT =
-      "ports.server is -1, but a server of a cluster needs this port; remove the key";
+      "ports.server is -1, but a server of a cluster needs this port; remove ports.server from the configuration";
 
   /** Most queries that wait for stored data. Further ones fail at their timeout. */
   private static final int MAX_FALLBACKS = 2_048;
@@ -124,7 +124,7 @@ final class ClientListeners {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          ("unix_sockets: user and group not set socket=%s why=%s; \"group\" must be a"
+          ("cannot set the user and group of the socket %s (%s); in unix_sockets, \"group\" must be a"
                   + " group that the agent's user belongs to, and \"user\" must be unset or the"
                   + " agent's user")
               .formatted(socket, FileFailure.why(e)));

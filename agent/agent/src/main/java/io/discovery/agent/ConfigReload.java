@@ -66,7 +66,7 @@ final class ConfigReload {
           } catch (ConfigException e) {
             throw new CommandFailure(
                 CommandFailure.Kind.REFUSED,
-                "not restarted, because the agent would fail to start: " + e.getMessage());
+                "the agent was not restarted, because it would fail to start: " + e.getMessage());
           }
         },
         Threads.perTask("reload"));

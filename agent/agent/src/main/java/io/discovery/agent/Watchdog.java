@@ -45,7 +45,7 @@ final class Watchdog implements Loop.Step {
     } else {
       LOG.log(
           System.Logger.Level.WARNING,
-          "agent makes no progress loops=%s; the service manager restarts it if this lasts %d s"
+          "the agent makes no progress in some of its components (%s); the service manager restarts the agent if this lasts %d s"
               .formatted(String.join(",", pending.keySet()), timeout.toSeconds()));
     }
     return timeout.dividedBy(STEPS_PER_TIMEOUT);

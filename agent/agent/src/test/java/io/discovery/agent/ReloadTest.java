@@ -61,7 +61,7 @@ class ReloadTest {
       String refused = agent.put("/v1/agent/restart");
       assertTrue(
           refused.startsWith(
-              "not restarted, because the agent would fail to start: "
+              "the agent was not restarted, because it would fail to start: "
                   + file
                   + ":1:15: log_level"));
       Files.delete(file);

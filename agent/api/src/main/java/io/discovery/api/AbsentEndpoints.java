@@ -58,7 +58,7 @@ record AbsentEndpoints() implements Endpoints {
             "internal/federation-states/mesh-gateways")
         .absent(
             404,
-            "not available in this version: docs/reference/routes.md lists the available endpoints",
+            "this endpoint is not available in this version of discovery: docs/reference/routes.md lists the available endpoints",
             "coordinate/",
             "operator/",
             "internal/ui/")

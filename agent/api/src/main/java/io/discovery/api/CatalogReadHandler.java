@@ -215,7 +215,7 @@ final class CatalogReadHandler {
     }
     if (!hasCapacityFor(answer.content())) {
       throw new HttpProblem(
-          429, "read refused: too many large answers are being sent; retry later");
+          429, "read refused: the agent is already sending too many large answers; retry later");
     }
     send(exchange, answer, published, hit);
   }

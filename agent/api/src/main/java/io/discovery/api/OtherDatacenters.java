@@ -62,8 +62,7 @@ final class OtherDatacenters {
         && !(own && row.scope().ofDatacenter())) {
       throw new HttpProblem(
           403,
-          "request refused: other datacenters may use only the cluster-wide endpoints here, and"
-              + " only with ?dc="
+          "request refused: a request from another datacenter must go to a cluster-wide endpoint, and must have ?dc="
               + of.datacenter());
     }
     if (requested.isEmpty()
@@ -85,7 +84,7 @@ final class OtherDatacenters {
                   of.datacenter()));
     }
     if (exchange.request().isReadOnly()) {
-      throw new HttpProblem(403, "request refused: this port shows only its own datacenter");
+      throw new HttpProblem(403, "request refused: this read-only port shows only the local datacenter; omit ?dc=");
     }
     return requested;
   }

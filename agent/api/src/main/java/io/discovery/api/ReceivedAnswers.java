@@ -142,7 +142,7 @@ final class ReceivedAnswers {
       }
       return plain;
     } catch (IOException e) {
-      throw new UncheckedIOException("the response of a server is invalid", e);
+      throw new UncheckedIOException("a server sent an invalid response", e);
     }
   }
 

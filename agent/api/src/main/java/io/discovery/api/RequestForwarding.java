@@ -185,7 +185,7 @@ final class RequestForwarding {
     int size = forwarded.body().content().length;
     if (size > HttpLimits.UNCOUNTED_ANSWER && bytesInFlight + size > HttpLimits.ANSWERS_IN_FLIGHT) {
       forwarded.body().drop();
-      String why = "too many large answers are being sent";
+      String why = "the agent is already sending too many large answers";
       // A client would repeat a transaction after 429, although the server may have applied it.
       throw exchange.request().method().equals("GET")
           ? new HttpProblem(429, "read refused: " + why + "; retry later")

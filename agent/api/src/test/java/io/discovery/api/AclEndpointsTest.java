@@ -98,7 +98,7 @@ class AclEndpointsTest {
     expect(400, "not a valid UUID", put("token", "{'SecretID': '" + SECRET + "x'}"));
     expect(400, "invalid JSON", put("token", "{'SecretID': " + SECRET + "}"));
     expect(400, "SecretID", put("token", "{'SecretI': '" + SECRET + "'}"));
-    expect(400, "accessors are public", put("token", "{'AccessorID': '" + SECRET + "'}"));
+    expect(400, "AccessorIDs are public", put("token", "{'AccessorID': '" + SECRET + "'}"));
     expect(500, "already in use", put("token", "{'SecretID': '" + SECRET + "'}"));
     expect(400, "ExpirationTTL", put("token", "{'ExpirationTL': '1h'}"));
     expect(400, "ten years", put("token", "{'ExpirationTime': '1970-01-01T00:00:00Z'}"));

@@ -75,7 +75,7 @@ class ErrorsTest {
           GET    | /v1/status/leader?dc=mars               | 400 | No path to datacenter "mars"
           PUT    | /v1/kv/a?dc=mars                        | 400 | No path to datacenter "mars"
           GET    | /v1/agent/services?filter=x+==+y        | 400 | Selector "x" is not valid: replace
-          GET    | /v1/agent/self?filter=x                 | 400 | ?filter= is not available here
+          GET    | /v1/agent/self?filter=x                 | 400 | ?filter= is not available on this endpoint
           GET    | /v1/health/service/web?ns=x             | 400 | Namespaces are a
           GET    | /v1/kv/a?ns=x                           | 400 | Namespaces are a
           GET    | /v1/health/service/web?passing=banana   | 400 | Invalid value for ?passing

@@ -92,7 +92,7 @@ public final class DnsCache implements AutoCloseable {
       } catch (IOException e) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "%s is ignored: %s; the agent rewrites this file when a server answers"
+            "cannot read the DNS cache from %s (%s); the agent ignores this file, and rewrites it when a server answers"
                 .formatted(file, FileFailure.why(e)));
       }
     }
@@ -187,7 +187,7 @@ public final class DnsCache implements AutoCloseable {
     } catch (IOException e) {
       LOG.log(
           failing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-          ("%s cannot be written: %s; if the agent restarts while no server is"
+          ("cannot write the DNS cache to %s (%s); if the agent restarts while no server is"
                   + " reachable, some names may not resolve")
               .formatted(file, FileFailure.why(e)));
       failing = true;

@@ -128,7 +128,7 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
     TcpConnection evicted = limit.opened(client, connection);
     if (evicted != null) {
       closed.add(
-          client, MAX_CONNECTIONS + " connections are open; check which client opens so many");
+          client, MAX_CONNECTIONS + " connections are open, which is the limit; check which client opens so many");
       connections.remove(evicted);
       evicted.abort();
     }
@@ -229,7 +229,7 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
     try {
       await(vertx.undeploy(deploymentID()), CLOSE_MILLIS);
     } catch (IOException | ExecutionException | TimeoutException e) {
-      LOG.log(System.Logger.Level.WARNING, "dns socket did not close address=" + at, e);
+      LOG.log(System.Logger.Level.WARNING, "cannot close the TCP socket for DNS on " + at, e);
     }
   }
 

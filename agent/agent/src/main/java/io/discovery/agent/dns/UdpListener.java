@@ -132,7 +132,7 @@ final class UdpListener implements AutoCloseable {
     try {
       batch = new DatagramBatch(address, DnsResponder.MAX_QUERY, DnsResponder.MAX_UDP);
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "dns queries are answered one at a time address=" + address, e);
+      LOG.log(Level.DEBUG, "DNS queries are answered one at a time, not in batches: address=" + address, e);
     }
   }
 
@@ -190,7 +190,7 @@ final class UdpListener implements AutoCloseable {
     if (Long.bitCount(failures) == 1) {
       LOG.log(
           Level.WARNING,
-          "dns answer failed transport=udp address="
+          "cannot answer a DNS query: transport=udp address="
               + address
               + " times="
               + failures
@@ -211,7 +211,7 @@ final class UdpListener implements AutoCloseable {
         serving.join(STOP_MILLIS);
       }
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "dns socket did not close address=" + address, e);
+      LOG.log(Level.WARNING, "cannot close the UDP socket for DNS on " + address, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

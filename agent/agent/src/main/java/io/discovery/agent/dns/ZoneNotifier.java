@@ -155,10 +155,9 @@ final class ZoneNotifier implements AutoCloseable {
     if (code != Rcode.NOERROR && target.zone == 0) {
       failed(
           target,
-          "response code "
+          "the secondary answered with response code "
               + code
-              + "; check that the secondary has the zone, lists this server as a primary and has"
-              + " the same key");
+              + "; check that the secondary has the zone, lists this server as a primary and has the same TSIG key");
     }
   }
 

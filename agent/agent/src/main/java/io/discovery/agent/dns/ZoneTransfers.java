@@ -121,8 +121,7 @@ public final class ZoneTransfers implements AutoCloseable {
       refused(
           client,
           MAX_WAITING
-              + " transfers are already waiting; check for a secondary that is slow or"
-              + " requests too many");
+              + " transfers are already waiting; check for a secondary that is slow or requests too many transfers");
       var _ = send.apply(request.failure());
     }
     return true;
@@ -174,7 +173,7 @@ public final class ZoneTransfers implements AutoCloseable {
     } catch (CompletionException e) {
       refused(
           client,
-          "the client did not read all of " + request.zone() + "; check the log of the client");
+          "the client did not read all of the zone " + request.zone() + "; check the log of the client");
     }
   }
 

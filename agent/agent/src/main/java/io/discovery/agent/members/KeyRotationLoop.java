@@ -152,7 +152,7 @@ public final class KeyRotationLoop implements AutoCloseable {
       case ADVANCE -> submit(keys, keys.advance(millis), handled);
       case BLOCKED ->
           warn(
-              "gossip is not encrypted yet, because these members do not fetch the key from"
+              "gossip is not encrypted yet, because these members do not fetch the gossip key from"
                   + " the servers: "
                   + unsupported
                   + "; upgrade them and set server_certnames on them, or stop them");

@@ -13,6 +13,7 @@ import io.discovery.catalog.leader.GossipOutage;
 import io.discovery.catalog.leader.Reconciliation;
 import io.discovery.catalog.registry.Node;
 import io.discovery.gossip.Member;
+import io.discovery.os.Failures;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
@@ -119,7 +120,7 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
     if (end != null) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "restore aborted parts=%d: no further parts arrived; start the restore again"
+          "the restore was aborted, because the rest of the snapshot did not arrive (parts received: %d); start the restore again"
               .formatted(end.parts()));
       commands.add(end);
     }
@@ -156,8 +157,8 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
     } catch (CompletionException e) {
       LOG.log(
           failing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-          "statuses of members not written to the catalog why=%s; the agent retries, no action is needed"
-              .formatted(e.getMessage()));
+          "cannot write the status of members to the catalog (%s); the agent retries, so no action is needed"
+              .formatted(Failures.reason(e)));
       failing = true;
       earliest = clock.getAsLong() + RETRY_NANOS;
     }

@@ -85,7 +85,7 @@ final class AclBodies {
       // The parser's message may quote a secret.
       Position at = e.problem().at();
       throw HttpProblem.bad(
-          "%s:%d:%d: invalid JSON or repeated key; send one JSON object"
+          "%s:%d:%d: invalid JSON, or a field appears twice; send one JSON object"
               .formatted(BodyProblems.SOURCE, at.line(), at.column()));
     }
     for (String key : List.of("Namespace", "Partition")) {
@@ -159,7 +159,7 @@ final class AclBodies {
         || state.tokenByHash(AclToken.hash(accessor)) != null) {
       fields.refuse(
           "SecretID",
-          "accessors are public, so no UUID can be both an AccessorID and a SecretID",
+          "no UUID can be both an AccessorID and a SecretID, because AccessorIDs are public",
           "use different UUIDs");
     }
     return checked(
@@ -235,7 +235,7 @@ final class AclBodies {
     if (!given.isEmpty() && !given.equalsIgnoreCase(fromPath)) {
       fields.refuse(
           key,
-          fromPath.isEmpty() ? "is assigned by the servers" : "differs from the ID in the path",
+          fromPath.isEmpty() ? "is assigned by the servers" : "must match the ID in the URL path, but has another value",
           "leave it out");
     }
     return fromPath.isEmpty() ? UUID.randomUUID().toString() : fromPath;

@@ -214,11 +214,11 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
    */
   private String id(String given) {
     if (!BodyProblems.isUuid(given)) {
-      throw HttpProblem.bad("the ID in the path is not a UUID; use the full ID or AccessorID");
+      throw HttpProblem.bad("the ID in the URL path is not a UUID; use the full ID or AccessorID");
     }
     if (state().tokenByHash(AclToken.hash(given)) != null) {
       throw HttpProblem.bad(
-          "the ID in the path is a SecretID; use the AccessorID, which `discovery acl token read"
+          "the ID in the URL path is a SecretID; use the AccessorID, which `discovery acl token read"
               + " -self` shows");
     }
     return given.toLowerCase(Locale.ROOT);

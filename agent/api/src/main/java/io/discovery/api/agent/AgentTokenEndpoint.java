@@ -67,7 +67,7 @@ public record AgentTokenEndpoint() implements Endpoints {
     } catch (IOException e) {
       throw new HttpProblem(
           e instanceof StorageFull ? 507 : 500,
-          "the token was not stored in the data directory: " + FileFailure.why(e));
+          "cannot store the token in the data directory: " + FileFailure.why(e));
     }
   }
 

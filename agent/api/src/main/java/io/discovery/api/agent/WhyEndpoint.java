@@ -163,7 +163,7 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
     if (!clients.isEmpty()) {
       note.accept(
           "access.mode is permissive; an enforcing agent would refuse " + clients,
-          "grant the missing permissions that this agent's log lists, then set"
+          "grant the missing permissions (see this agent's log), then set"
               + " access.mode to enforcing");
     }
     CompletableFuture<?>[] asked =

@@ -76,7 +76,7 @@ final class TransactionBody {
         case Value.Arr list -> list.items();
         case Value.Null _ -> List.of(); // how Go writes a list without elements
         default ->
-            throw HttpProblem.bad("a transaction is a list: write its operations between [ and ]");
+            throw HttpProblem.bad("a transaction must be a JSON list: write its operations between [ and ]");
       };
     } catch (DocumentException e) {
       throw ConsulErrorTexts.refusal(List.of(e.problem()), _ -> UNPARSED);

@@ -93,7 +93,7 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
       throw HttpProblem.bad(
           "datacenter "
               + name
-              + " is declared in the configuration; remove its entry in \"datacenters\" or its"
+              + " is declared in the configuration, so it cannot be removed this way; remove its entry in \"datacenters\" or its"
               + " discovery::remote_datacenter resource. The servers then forget the datacenter at"
               + " once");
     }

@@ -246,7 +246,7 @@ public final class Authentication {
         && (settings.acls() || settings.enforcing())
         && access.isOutdated()) {
       throw HttpProblem.denied(
-          "this agent's copy of the policies has not been confirmed by a leader for "
+          "this agent's copy of the ACL policies may be outdated, because it has not been confirmed by a leader for "
               + Durations.format(access.config().maxStale())
               + "; repair the servers, or raise access.max_stale (acl.token_ttl if"
               + " acl.down_policy is \"deny\")");

@@ -69,7 +69,7 @@ public final class HttpProblem extends RuntimeException {
             case NO_SERVER -> new HttpProblem(500, message);
             case BUSY ->
                 new HttpProblem(
-                    429, "too many requests in progress (" + message + "); retry later");
+                    429, "temporary failure, retry later: " + message);
             // RFC 4918, Insufficient Storage: clients of Consul do not retry after it.
             case STORAGE_FULL -> new HttpProblem(507, message);
             case TOO_LARGE -> new HttpProblem(413, message);

@@ -47,7 +47,7 @@ public final class ListFilter implements Predicate<Record> {
     if (row.elements() == null) {
       // Without the filter, the answer would have elements that the client has excluded.
       throw HttpProblem.bad(
-          "?filter= is not available here: omit it, and filter the answer yourself");
+          "?filter= is not available on this endpoint: omit it, and filter the answer yourself");
     }
     return new ListFilter(expression, row.elements(), System::nanoTime);
   }

@@ -18,7 +18,7 @@ class TransactionBodyTest {
       quoteCharacter = '~',
       textBlock =
           """
-          {}                                            | a transaction is a list: write its operations between
+          {}                                            | a transaction must be a JSON list: write its operations between
           [null]                                        | [0] is not an operation: write {"KV"
           [{"Key": 1}]                                  | [0].KV: is missing, and so are Node, Service and Check
           [{"KV": {"Verb": "set", "Key": "a", "Value": "?"}}] | is not Base64 ("?"); encode the value

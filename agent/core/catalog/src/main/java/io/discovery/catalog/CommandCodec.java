@@ -190,7 +190,7 @@ public final class CommandCodec {
       case RESTORE_PART -> RestoreCodec.decode(entry.getRestorePart());
       case RESTORE_END -> RestoreCodec.decode(entry.getRestoreEnd());
       case COMMAND_NOT_SET ->
-          throw new IllegalArgumentException("log entry contains a command of a newer version");
+          throw new IllegalArgumentException("the change was written by a newer version of discovery");
     };
   }
 

@@ -45,7 +45,7 @@ public record GossipKeys(long version, Phase phase, String primary, String secon
 
   /** Returns the first phase of a rotation to that key. The last rotation must be complete. */
   public GossipKeys rotateTo(String key, long epochMillis) {
-    Invariant.check(phase == Phase.COMPLETE, "only one key rotation can run at a time");
+    Invariant.check(phase == Phase.COMPLETE, "only one gossip key rotation can run at a time");
     return new GossipKeys(Math.max(version + 1, epochMillis), Phase.INSTALLING, primary, key);
   }
 

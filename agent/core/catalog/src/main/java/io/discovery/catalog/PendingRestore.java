@@ -76,7 +76,7 @@ public record PendingRestore(
     long max = present.featureLevel() < FeatureLevel.LARGE_RESTORES ? FORMER_MAX_BYTES : MAX_BYTES;
     if (bytes + part.length > max) {
       throw new IllegalArgumentException(
-          "the state is larger than "
+          "the data in the snapshot is larger than "
               + max
               + " bytes, the largest that can be restored"
               + (max < MAX_BYTES ? " until all servers are upgraded" : ""));

@@ -48,7 +48,7 @@ final class Restore {
     if (c.number() != restoring.parts()) {
       return cancelled(
           at,
-          "part %d of the state was expected, but part %d arrived; start the restore again"
+          "part %d of the snapshot was expected, but part %d arrived; start the restore again"
               .formatted(restoring.parts(), c.number()));
     }
     PendingRestore next;
@@ -68,14 +68,14 @@ final class Restore {
   private static @Nullable String incompatibility(Snapshot restored, Snapshot before) {
     if (restored.featureLevel() > before.featureLevel()) {
       return ("the snapshot needs feature level %d, but this cluster is at level %d; upgrade all"
-              + " servers to the version that saved the snapshot, or a newer one")
+              + " servers to the version of discovery that saved the snapshot, or a newer one")
           .formatted(restored.featureLevel(), before.featureLevel());
     }
     if (restored.clusterTime() < 0 || restored.clusterTime() > LATEST_TIME_MILLIS) {
-      return "the state has an invalid time: %d ms after 1970".formatted(restored.clusterTime());
+      return "the snapshot has an invalid time: %d ms after 1970".formatted(restored.clusterTime());
     }
     if (restored.sessions().all().size() > Sessions.MAX_SESSIONS) {
-      return "the state has more than %d sessions, the most that a cluster can have"
+      return "the snapshot has more than %d sessions, the most that a cluster can have"
           .formatted(Sessions.MAX_SESSIONS);
     }
     return null;
@@ -87,7 +87,7 @@ final class Restore {
       return ApplyResult.refused(at, SUPERSEDED);
     }
     if (c.parts() != restoring.parts() || !c.digest().equals(restoring.digest())) {
-      return cancelled(at, "parts of the state are missing or damaged; start the restore again");
+      return cancelled(at, "parts of the snapshot are missing or damaged; start the restore again");
     }
     Snapshot restored;
     try {

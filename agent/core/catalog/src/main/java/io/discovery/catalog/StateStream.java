@@ -76,7 +76,7 @@ public final class StateStream {
         int record = in.getInt(in.position());
         if (record < 0 || record > MAX_RECORD_BYTES) {
           throw new IllegalArgumentException(
-              "a record of the state claims to be " + record + " bytes long");
+              "the snapshot contains a record with an invalid length of " + record + " bytes");
         }
         if (in.remaining() - Integer.BYTES < record) {
           break;

@@ -28,8 +28,8 @@ class FeatureLevelTest {
     String why =
         String.valueOf(
             assertThrows(IllegalStateException.class, () -> apply(before, 2)).getMessage());
-    assertTrue(why.contains("entry 2 is of feature level 1, but the cluster is at level 0"), why);
-    assertTrue(why.contains("start the same version on all servers"), why);
+    assertTrue(why.contains("entry 2 needs feature level 1, but the cluster is at level 0"), why);
+    assertTrue(why.contains("run the same version of discovery on all servers"), why);
   }
 
   @Test

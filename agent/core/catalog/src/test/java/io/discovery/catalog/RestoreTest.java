@@ -222,7 +222,7 @@ class RestoreTest {
   void anInvalidStateIsRefusedWithTheReason() {
     byte[] state = RestoreSource.bytes(saved);
     int header = 4 + state[3];
-    refused(new byte[] {-1, 0, 0, 0}, "claims to be");
+    refused(new byte[] {-1, 0, 0, 0}, "a record with an invalid length");
     refused(new byte[] {0, 0, 0, 2, 1, 1}, "damaged");
     refused(Arrays.copyOfRange(state, header, state.length), "one header");
     refused(Arrays.copyOf(state, header), "incomplete: 0 of");

@@ -145,7 +145,7 @@ public final class AclChange {
     }
     AclPolicy current = old == null ? policy : old.value();
     if (current.isFromFile() || policy.isFromFile()) {
-      return "policy \"%s\" is declared in %s on the servers; change it there"
+      return "policy \"%s\" is declared in %s on the servers; change it there, not through the API"
           .formatted(current.name(), current.file());
     }
     if (policy.id().equals(AclPolicy.MANAGEMENT_ID)
@@ -187,7 +187,7 @@ public final class AclChange {
 
   private @Nullable String check(AclGrants grants) {
     if (grants.count() > AclLimits.MAX_GRANTS) {
-      return ("%d policies, roles and identities are linked, but at most %d are allowed; combine"
+      return ("the token or role would have %d policies, roles and identities, but at most %d are allowed; combine"
               + " policies")
           .formatted(grants.count(), AclLimits.MAX_GRANTS);
     }

@@ -66,7 +66,7 @@ public final class AclCodec {
               m.getDeclare().getBrokenFilesList());
       case KIND_NOT_SET ->
           throw new IllegalArgumentException(
-              "log entry contains an ACL command of a newer version");
+              "the ACL change was written by a newer version of discovery");
     };
   }
 
@@ -123,7 +123,7 @@ public final class AclCodec {
     }
     if (header.getFeatureLevel() < FeatureLevel.ACCESS_CONTROL) {
       throw new IllegalArgumentException(
-          "snapshot has ACLs, but its feature level does not support ACLs");
+          "the snapshot is invalid: it has ACLs, but its feature level does not support ACLs");
     }
     return new AclStateBuilder(AclState.EMPTY)
         .build(header.getAclIndex(), header.getAclBootstrapIndex());
@@ -158,7 +158,7 @@ public final class AclCodec {
               m.getDeclaration().getServer(),
               versioned(record, AclModelCodec.decode(m.getDeclaration())));
       case KIND_NOT_SET ->
-          throw new IllegalArgumentException("snapshot contains an ACL record of a newer version");
+          throw new IllegalArgumentException("the snapshot contains ACL data from a newer version of discovery");
     }
     return next.build(state.index(), state.bootstrapIndex());
   }
@@ -166,7 +166,7 @@ public final class AclCodec {
   private static void requireIntact(boolean intact) {
     if (!intact) {
       throw new IllegalArgumentException(
-          "snapshot has a token twice, or a damaged built-in ACL entry");
+          "the snapshot contains a duplicate token, or a damaged built-in token or policy");
     }
   }
 }

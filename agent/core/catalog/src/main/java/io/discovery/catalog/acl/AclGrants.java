@@ -57,7 +57,7 @@ public record AclGrants(
   public @Nullable String refusalAt(int featureLevel) {
     return featureLevel < FeatureLevel.TEMPLATED_POLICIES
             && policies.contains(AclPolicy.READ_ONLY_ID)
-        ? "%s needs feature level %d, but the cluster has level %d; upgrade all servers"
+        ? "the policy %s needs feature level %d, but the cluster has level %d; upgrade all servers"
             .formatted(AclPolicy.READ_ONLY_NAME, FeatureLevel.TEMPLATED_POLICIES, featureLevel)
         : null;
   }

@@ -176,7 +176,7 @@ public final class ExternalChange {
       return Apply.CONFLICT;
     }
     if (c.findings().stream().anyMatch(each -> each.output().length() > MAX_OUTPUT)) {
-      return new Command.Result.Refused("the output of a check is too long");
+      return new Command.Result.Refused("the results of external checks were refused, because the output of one check is too long");
     }
     next = next.withRunners(next.runners().plus(name, new Runner(runner.index(), index)));
     for (Finding each : c.findings()) {
@@ -229,9 +229,9 @@ public final class ExternalChange {
         && !(replaced.value().serviceId().equals(id)
             && next.interventions().containsKey(c.key()))) {
       return new Command.Result.Refused(
-          "the check "
+          "cannot start the maintenance or drain, because the check "
               + c.check().id()
-              + " has the id that this maintenance or drain needs; deregister that"
+              + " already uses the id that is needed; deregister that"
               + " check");
     }
     next = next.withInterventions(next.interventions().plus(c.key(), c));

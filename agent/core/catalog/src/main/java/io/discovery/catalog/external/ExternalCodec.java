@@ -116,13 +116,13 @@ public final class ExternalCodec {
           new ExternalCommands.EndIntervention(
               m.getEnd().getNode(), m.getEnd().getCheckId(), m.getEnd().getUntil());
       case KIND_NOT_SET ->
-          throw new IllegalArgumentException("log entry contains a command of a newer version");
+          throw new IllegalArgumentException("the change was written by a newer version of discovery");
     };
   }
 
   private static ExternalService decode(ExternalWire.Declaration m) {
     if (!m.hasService() && m.getChecksCount() != 1) {
-      throw new IllegalArgumentException("an external service is neither a service nor one check");
+      throw new IllegalArgumentException("the declaration of an external service must contain a service or exactly one check");
     }
     return new ExternalService(
         m.getNode(),
@@ -218,7 +218,7 @@ public final class ExternalCodec {
         yield state.withInterventions(state.interventions().plus(of.key(), of));
       }
       case KIND_NOT_SET ->
-          throw new IllegalArgumentException("snapshot contains a record of a newer version");
+          throw new IllegalArgumentException("the snapshot contains data from a newer version of discovery");
     };
   }
 }

@@ -66,7 +66,7 @@ public final class ExternalEntries {
       Snapshot at, String node, Predicate<ExternalService> isTouched) {
     for (ExternalState.Entry each : at.external().servicesOn(node)) {
       if (isTouched.test(each.service()) && !ExternalState.hasAgent(at.registry(), node)) {
-        return "the external service %s is declared in %s on %s; change it there"
+        return "the external service %s is declared in %s on %s; change it there, not through the API"
             .formatted(
                 each.service(),
                 each.service().file(),

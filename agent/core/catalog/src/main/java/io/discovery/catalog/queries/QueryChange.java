@@ -102,7 +102,7 @@ public final class QueryChange {
     PSortedMap<String, String> servers = registered(next.declarationsOf(id));
     return servers.isEmpty()
         ? null
-        : "prepared query '%s' is declared in %s on %s; change it there"
+        : "prepared query '%s' is declared in %s on %s; change it there, not through the API"
             .formatted(old.value().name(), old.value().file(), String.join(", ", servers.keySet()));
   }
 

@@ -73,7 +73,7 @@ public final class QueryCodec {
               m.getDeclare().getQueriesList().stream().map(QueryCodec::decode).toList(),
               m.getDeclare().getBrokenFilesList());
       case COMMAND_NOT_SET ->
-          throw new IllegalArgumentException("log entry contains a command of a newer version");
+          throw new IllegalArgumentException("the change was written by a newer version of discovery");
     };
   }
 

@@ -308,7 +308,7 @@ public final class RegistryCodec {
     private NodeEntry on(String node) {
       NodeEntry entry = nodes.get(FoldedNames.fold(node));
       if (entry == null) {
-        throw new IllegalArgumentException("snapshot record refers to a missing node");
+        throw new IllegalArgumentException("the snapshot refers to a node that it does not contain");
       }
       return entry;
     }
