@@ -34,7 +34,7 @@ final class DialFailure {
     String reason =
         switch (why) {
           case UnknownHostException _ -> "no such host";
-          case RejectedExecutionException _ -> "too many names are being looked up";
+          case RejectedExecutionException _ -> "the agent has too many DNS lookups in progress";
           default -> why.getMessage();
         };
     return "dial tcp: lookup " + host + ": " + reason;

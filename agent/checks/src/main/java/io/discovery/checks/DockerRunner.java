@@ -98,7 +98,7 @@ final class DockerRunner {
             + socket.path()
             + ": "
             + e.getMessage()
-            + "; check that it runs and that the agent's user may use the socket";
+            + "; check that Docker is running and that the agent's user has access to the socket";
   }
 
   private static Future<String> id(EngineResponse answer) {

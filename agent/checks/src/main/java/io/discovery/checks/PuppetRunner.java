@@ -53,10 +53,10 @@ final class PuppetRunner {
     try {
       Path where = directory.isEmpty() ? defaultDirectory : Path.of(directory);
       probe.onTimeout(
-          () -> CheckResult.critical(where + " was not read in time; check its file system"));
+          () -> CheckResult.critical("timed out reading the result of the last Puppet run from " + where + "; check the file system of that directory"));
       thread.execute(() -> read(where, puppet.maxAge(), probe));
     } catch (RejectedExecutionException | InvalidPathException e) {
-      probe.end(CheckResult.critical("not run: " + e.getMessage()));
+      probe.end(CheckResult.critical("the check was not run: " + e.getMessage()));
     }
   }
 
@@ -76,14 +76,14 @@ final class PuppetRunner {
       byte[] bytes = bytes(directory.resolve("last_run_summary.yaml"), MAX_SUMMARY);
       if (bytes == null) {
         return new PuppetVerdict.Found.Unusable(
-            "it is not a regular file of at most " + MAX_SUMMARY + " bytes");
+            "it is not a regular file, or is larger than " + MAX_SUMMARY + " bytes");
       }
       String text = new String(bytes, StandardCharsets.UTF_8);
       return new PuppetVerdict.Found.Run(RunSummary.read(text));
     } catch (NoSuchFileException e) {
       return new PuppetVerdict.Found.Missing();
     } catch (AccessDeniedException e) {
-      return new PuppetVerdict.Found.Unusable("the agent's user may not read it");
+      return new PuppetVerdict.Found.Unusable("the agent's user has no permission to read it");
     } catch (IOException e) {
       return new PuppetVerdict.Found.Unusable("it cannot be read (" + e + ")");
     } catch (RunSummary.Malformed e) {

@@ -58,13 +58,11 @@ final class PuppetVerdict {
       case Found.Unusable unusable ->
           critical(
               state,
-              "the result of the last Puppet run is unknown: "
+              "the result of the last Puppet run is unknown, because "
                   + state.directory()
                   + "/"
                   + SUMMARY
-                  + ": "
-                  + unusable.why()
-                  + "; run \"puppet agent -t\" to write the file again, and see \"systemctl status"
+                  + " is unusable (" + unusable.why() + "); run \"puppet agent -t\" to write the file again, and see \"systemctl status"
                   + " discovery-puppet.service\"");
     };
   }
@@ -151,7 +149,7 @@ final class PuppetVerdict {
         when + ": " + plural(run.resources(), "resource") + ", " + run.changed() + " changed";
     RunSummary.Report report = run.report();
     if (report != null && report.held()) {
-      text += ", guarded changes held until this machine's turn (see \"discovery rolling status\")";
+      text += "; changes to guarded resources are held until this machine's turn (see \"discovery rolling status\")";
     } else if (run.noopEvents() > 0) {
       text += ", " + plural(run.noopEvents(), "change") + " held back by noop";
     }

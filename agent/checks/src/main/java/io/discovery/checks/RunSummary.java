@@ -104,7 +104,7 @@ record RunSummary(
       }
       section("", 1);
       expect(Event.ID.DocumentEnd, "it is not one document");
-      expect(Event.ID.StreamEnd, "it contains more than one document");
+      expect(Event.ID.StreamEnd, "it contains more than one YAML document");
       Long lastRun = number("time.last_run");
       if (lastRun == null) {
         throw new Malformed("it lacks the time of the run (time.last_run)");
@@ -147,7 +147,7 @@ record RunSummary(
               || (event instanceof MappingStartEvent mapping && mapping.getTag() != null);
       boolean anchored = event instanceof NodeEvent node && node.getAnchor() != null;
       if (tagged || anchored || event instanceof AliasEvent) {
-        throw new Malformed("it has tags, anchors or aliases, which Puppet never writes");
+        throw new Malformed("it has YAML tags, anchors or aliases, which Puppet never writes");
       }
       return event;
     }

@@ -128,9 +128,9 @@ class PuppetChecksTest {
   @Test
   void aSummaryThatIsNoRegularFileOrTooLargeIsRefused() throws Exception {
     Path file = Files.createDirectory(defaultDirectory.resolve("last_run_summary.yaml"));
-    assertTrue(run("").output().contains("not a regular file of at most 262144 bytes"));
+    assertTrue(run("").output().contains("not a regular file, or is larger than 262144 bytes"));
     Files.delete(file);
     Files.writeString(file, "#".repeat(300_000));
-    assertTrue(run("").output().contains("not a regular file of at most 262144 bytes"));
+    assertTrue(run("").output().contains("not a regular file, or is larger than 262144 bytes"));
   }
 }

@@ -104,7 +104,7 @@ class PuppetVerdictTest {
           agent-compile | status: failed, transaction_completed: false | CRITICAL | failed: no catalog was applied; see
           agent-ok      | status: failed, transaction_completed: true  | CRITICAL | failed: its report has the status \"failed\"; see
           failed        | status: failed, transaction_completed: true  | CRITICAL | failed: 2 of 10 resources failed; see
-          agent-ok      | status: unchanged, turn: postponed           | PASSING  | guarded changes held until this machine's turn
+          agent-ok      | status: unchanged, turn: postponed           | PASSING  | guarded resources are held until this machine's turn
           agent-ok      | status: unchanged, postrun_command: failed   | CRITICAL | failed: postrun_command failed; see
           agent-ok      |                                              | PASSING  | 0 changed; there is no report, so Puppet may have used a cached catalog
           """)
@@ -184,7 +184,7 @@ class PuppetVerdictTest {
   void aSummaryThatCannotBeReadIsCriticalAndNamesTheFile() {
     assertEquals(
         CheckResult.critical(
-            "the result of the last Puppet run is unknown: /d/last_run_summary.yaml: it is empty;"
+            "the result of the last Puppet run is unknown, because /d/last_run_summary.yaml is unusable (it is empty);"
                 + " run \"puppet agent -t\" to write the file again, and see \"systemctl status"
                 + " discovery-puppet.service\""),
         PuppetVerdict.evaluate(
@@ -207,14 +207,14 @@ class PuppetVerdictTest {
         "`time:\n  last_run: 1.5e3\n`     | time.last_run is not a whole number",
         "`time: {last_run: 1}\ntime: {}\n`| a section occurs twice",
         "`a: 1\na: 2\n`                   | a key occurs twice",
-        "`time: {last_run: 1}\n---\nx: 1` | it contains more than one document",
+        "`time: {last_run: 1}\n---\nx: 1` | it contains more than one YAML document",
         "`x: [1, 2]\n`                    | a section contains a value that is not a scalar",
         "`{a: {b: {c: {d: {e: {f: {g: {h: {i: 1}}}}}}}}}` | a section contains a value that is not"
             + " a scalar",
         "`? [a]\n: 1\n`                   | a key is not a scalar",
-        "`a: &x 1\nb: *x\n`               | it has tags, anchors or aliases",
+        "`a: &x 1\nb: *x\n`               | it has YAML tags, anchors or aliases",
         "`a: !!java.net.URL [x]\n`        | a section contains a value that is not a scalar",
-        "`a: !ruby/object:Gem {}\n`        | it has tags, anchors or aliases",
+        "`a: !ruby/object:Gem {}\n`        | it has YAML tags, anchors or aliases",
         "`time:\n  last_run: 1\n bad: [`  | it is not YAML",
         "`a: \u0007\n`                    | it is not YAML",
       })

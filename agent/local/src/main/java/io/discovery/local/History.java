@@ -128,7 +128,7 @@ final class History {
    */
   void read(DataInputStream in, long now) throws IOException {
     if (in.readInt() != MAGIC) {
-      throw new IOException("the file is not in this version's history format");
+      throw new IOException("this version of discovery does not know the file's format");
     }
     Map<String, Deque<LocalAgent.Finding>> all = new HashMap<>();
     for (int checks = in.readInt(); checks > 0; checks--) {

@@ -45,7 +45,7 @@ final class HistoryFile {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.INFO,
-          "history of checks not read, so the agent starts with an empty history: " + e);
+          "cannot load the check history from " + file + " (" + e + "); the agent starts without it");
     }
   }
 
@@ -60,7 +60,7 @@ final class HistoryFile {
       }
       Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.INFO, "history of checks not stored: " + e);
+      LOG.log(System.Logger.Level.INFO, "cannot save the check history to " + file + " (" + e + ")");
     }
   }
 }

@@ -230,10 +230,7 @@ final class AntiEntropy {
       return;
     }
     step.warn(
-        "catalog refused subject="
-            + flight.subjects()
-            + " why="
-            + why
+        "the catalog refused the update of " + flight.subjects() + ": " + why
             + "; the agent retries in 30s");
     for (SyncItem subject : flight.subjects()) {
       if (subject instanceof SyncItem.OfCheck
@@ -287,7 +284,7 @@ final class AntiEntropy {
     long longest = Math.min(MAX_PAUSE, MIN_PAUSE << Math.min(failures - 1, 10));
     long pause = longest / 2 + DeterministicJitter.below(longest / 2, commands, seed);
     if (failures == 1) {
-      step.notice("catalog not reachable why=" + why + "; retrying until it is reachable");
+      step.notice("cannot update the catalog (" + why + "); the agent keeps retrying");
     }
     timers.set(new ScheduledEvent.Retry(), step.now + pause);
   }

@@ -136,7 +136,7 @@ final class Checks {
       case ScheduledEvent.Slow slow -> schedule.markSlow(slow.run(), step.now);
       case ScheduledEvent.Overdue overdue -> overdue(overdue.run(), step);
       case ScheduledEvent.OutputShown shown -> show(active(shown.checkId()), step.now);
-      default -> throw new IllegalStateException("invariant broken: no timer of a check: " + due);
+      default -> throw new IllegalStateException("invariant broken: this timer does not belong to a check: " + due);
     }
   }
 
@@ -261,8 +261,8 @@ final class Checks {
   /** Handles a run without a result long after its timeout. */
   private void overdue(long run, StepContext step) {
     step.stop(run);
-    String why = "The check returned no result, although its timeout has passed";
-    step.warn("check run lost run=" + run + "; it is cancelled and counts as critical");
+    String why = "The check returned no result within its timeout";
+    step.warn("a check returned no result within its timeout, so the agent cancels that run and counts it as critical: run=" + run);
     finished(run, CheckStatus.CRITICAL, why, step);
   }
 

@@ -55,7 +55,7 @@ final class FileDefinitions {
     boolean ofCluster = check.id().equals(Check.SERF_HEALTH);
     String reserved = ofCluster ? Ownership.RESERVED : BuiltInChecks.reserved(check.id());
     if (reserved != null) {
-      step.warn("check ignored id=" + check.id() + " file=" + path + "; " + reserved);
+      step.warn("check " + check.id() + " in " + path + " is ignored: " + reserved);
       return;
     }
     FileCheck first = checks.putIfAbsent(check.id(), new FileCheck(path, inside, check));
@@ -68,13 +68,7 @@ final class FileDefinitions {
       String what, String id, String first, String path, StepContext step) {
     step.warn(
         what
-            + " declared twice id="
-            + id
-            + " in_force="
-            + first
-            + " ignored="
-            + path
-            + "; give one of them another id");
+            + " " + id + " is declared twice, so the agent uses the definition in " + first + " and ignores the one in " + path + "; give one of them another id");
   }
 
   @Nullable ServiceDefinition service(String id) {

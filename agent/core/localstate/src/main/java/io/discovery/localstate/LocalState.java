@@ -215,7 +215,7 @@ public final class LocalState {
               + id
               + "\" does not exist: check \""
               + check.id()
-              + "\" refers to a service that is not registered on this agent; register it first");
+              + "\" refers to a service that is not registered on this agent; register the service first");
     }
   }
 

@@ -164,7 +164,7 @@ final class Ownership {
         + id
         + " file="
         + path
-        + "; the registration made over the API is deleted";
+        + "; the definition in this file replaces the registration made over the API, which is deleted";
   }
 
   /** Puts all declarations of files in effect again. */
@@ -203,7 +203,7 @@ final class Ownership {
   private void refuseTaken(String id, StepContext step) {
     FileDefinitions.FileService file = files.services.get(id);
     if (ownServices.containsKey(id)) {
-      step.refuse(false, "service \"" + id + "\" is built into this agent; choose another id");
+      step.refuse(false, "service \"" + id + "\" cannot be registered: the agent itself uses that id; choose another id");
     } else if (file != null) {
       step.refuse(false, belongsToFile("service", id, file.path()));
     }
@@ -215,7 +215,7 @@ final class Ownership {
     if (reserved != null) {
       step.refuse(false, "check \"" + id + "\" cannot be registered: " + reserved);
     } else if (ownChecks.containsKey(id)) {
-      step.refuse(false, "check \"" + id + "\" is built into this agent; choose another id");
+      step.refuse(false, "check \"" + id + "\" cannot be registered: the agent itself uses that id; choose another id");
     } else if (file != null) {
       step.refuse(false, belongsToFile("check", id, file.path()));
     }
@@ -227,7 +227,7 @@ final class Ownership {
         + id
         + "\" is declared by "
         + path
-        + "; change that file, or remove the definition from it first";
+        + ", so it cannot be registered over the API; edit that file instead, or first remove the definition from the file";
   }
 
   /**
@@ -237,7 +237,7 @@ final class Ownership {
   void deregisterService(String id, StepContext step) {
     FileDefinitions.FileService file = files.services.get(id);
     if (ownServices.containsKey(id)) {
-      step.refuse(false, "service \"" + id + "\" is this agent's own and cannot be deregistered");
+      step.refuse(false, "service \"" + id + "\" is built into this agent and cannot be deregistered");
     } else if (service(id) == null) {
       step.refuse(true, unknownService(id));
     } else if (file != null) {
@@ -266,18 +266,18 @@ final class Ownership {
           false,
           "check \""
               + id
-              + "\" belongs to the agent, which removes it after the Puppet run; to announce the"
+              + "\" cannot be deregistered: the agent itself removes it after the Puppet run; to announce the"
               + " service now, set \"announce\": \"at_once\" in its definition");
     } else if (Intervention.Key.ofCheck(id) != null) {
       step.refuse(
           false,
           "check \""
               + id
-              + "\" represents a maintenance mode or drain; end it with"
+              + "\" cannot be deregistered, because it represents maintenance or a drain; end that with"
               + " \"discovery maint -disable\" or \"discovery drain -disable\", and add \"-service"
               + " ID\" if it applies to a service");
     } else if (ownChecks.containsKey(id) || id.equals(Check.SERF_HEALTH)) {
-      step.refuse(false, "check \"" + id + "\" is this agent's own and cannot be deregistered");
+      step.refuse(false, "check \"" + id + "\" is built into this agent and cannot be deregistered");
     } else if (check(id) == null) {
       step.refuse(true, "Unknown check \"" + id + "\"; /v1/agent/checks lists the known ids");
     } else if (file != null) {
@@ -299,12 +299,7 @@ final class Ownership {
 
   private static String hidden(String what, String id, String path) {
     return what
-        + " removed although declared id="
-        + id
-        + " file="
-        + path
-        + "; it returns after a reload, a restart or a change of its definition, unless you also"
-        + " remove it from the file";
+        + " " + id + " was deregistered, but " + path + " still declares it; unless you remove it from that file, it is registered again after a reload, a restart or a change of its definition";
   }
 
   /**
@@ -318,7 +313,7 @@ final class Ownership {
       String id = definition.service().id();
       if (ownServices.containsKey(id)) {
         step.warn(
-            "stored registration dropped service=" + id + "; the agent itself declares that id");
+            "the saved API registration of service " + id + " is deleted, because the agent itself uses that id");
         step.store(new Output.Storing.DropService(id));
       } else {
         api.register(definition, false, transientStep);

@@ -192,7 +192,7 @@ final class SyncNotices {
   void idle(StepContext step) {
     if (services + checks > 0) {
       step.notice(
-          "further changes in the catalog services="
+          "more of this node's services and checks changed in the catalog: services="
               + services
               + " checks="
               + checks

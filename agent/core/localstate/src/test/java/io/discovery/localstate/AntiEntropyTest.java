@@ -74,7 +74,7 @@ class AntiEntropyTest {
     answer(new CommandOutcome.Refused("invalid"));
     String refused = batches().getFirst().getFirst();
     answer(new CommandOutcome.Refused("invalid"));
-    assertTrue(m.warnings.getLast().contains("why=invalid"));
+    assertTrue(m.warnings.getLast().contains("]: invalid; the agent retries"));
     m.commit();
     assertEquals(1, requireNonNull(m.entry()).services().size());
     m.pass(29 * SECOND);
@@ -118,7 +118,7 @@ class AntiEntropyTest {
       declareServices(outage);
       for (int attempt = 0; attempt < 3; attempt++) {
         answer(new CommandOutcome.Failed("no leader"));
-        assertEquals(outage, m.logged("catalog not reachable why=no leader").size());
+        assertEquals(outage, m.logged("cannot update the catalog (no leader)").size());
         m.pass(SECOND);
       }
       m.commit();

@@ -60,7 +60,7 @@ class ApiRegistrationsTest {
     m.state = new LocalState(new Settings(NODE, declares(service("consul")), Duration.ZERO, 3));
     m.take(new Input.Restored(List.of(service("consul", ttl("old", "consul"))), List.of()));
     assertEquals(List.of(new Output.Storing.DropService("consul")), m.stored);
-    assertTrue(m.warnings.getLast().contains("service=consul"));
+    assertTrue(m.warnings.getLast().contains("service consul is deleted"));
     assertEquals(Set.of(), m.view.checks().keySet());
     assertEquals(Set.of(), m.view.services().keySet(), "the agent does not list its own service");
   }
@@ -108,7 +108,7 @@ class ApiRegistrationsTest {
   void aDeregisteredCheckOfAFileReturnsAfterAReload() {
     m.file("job.json", declares(ttl("job", "")));
     m.take(new Input.DeregisterCheck(m.ticket(), "job"));
-    assertEquals(1, m.logged("check removed although declared id=job file=job.json").size());
+    assertEquals(1, m.logged("check job was deregistered, but job.json still declares it").size());
     m.take(new Input.Reloaded());
     assertEquals(Set.of("job"), m.view.checks().keySet());
   }

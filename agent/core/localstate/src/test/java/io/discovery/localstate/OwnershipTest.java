@@ -188,7 +188,7 @@ class OwnershipTest {
     m.file("a.json", declares(service("web", tcp("a", "web"))));
     m.file("b.json", declares(service("web", tcp("b", "web"))));
     m.commit();
-    assertTrue(m.warnings.getLast().contains("in_force=a.json ignored=b.json"));
+    assertTrue(m.warnings.getLast().contains("in a.json and ignores the one in b.json"));
     assertNotNull(m.status("a"));
     assertNull(m.status("b"));
     m.remove("a.json");

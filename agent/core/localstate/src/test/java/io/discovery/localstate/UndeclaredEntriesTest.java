@@ -240,7 +240,7 @@ class UndeclaredEntriesTest {
     m.commit();
     assertEquals(SyncNotices.MAX_LINES + 1, m.notices.size());
     assertTrue(
-        m.notices.getLast().startsWith("further changes in the catalog services=1950 checks=0"),
+        m.notices.getLast().startsWith("more of this node's services and checks changed in the catalog: services=1950 checks=0"),
         m.notices.getLast());
   }
 

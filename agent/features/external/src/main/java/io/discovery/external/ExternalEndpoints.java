@@ -132,8 +132,7 @@ record ExternalEndpoints(
         .formatted(
             machines,
             of.isLocal()
-                ? ", or none that answers has the same declaration in its own files,"
-                    + " which a script check requires"
+                ? ", or those that answer lack the declaration; a script check runs only on a machine that has the same declaration in its own files"
                 : "");
   }
 }

@@ -95,9 +95,7 @@ public final class ExternalFeature implements Feature {
                 each ->
                     LOG.log(
                         System.Logger.Level.WARNING,
-                        "external service has no effect on this client agent file="
-                            + each.file()
-                            + "; declare it on the servers"));
+                        "an external service in " + each.file() + " has no effect, because this is a client agent; declare the service on the servers"));
       }
       updateRunner();
     }

@@ -122,7 +122,7 @@ final class ExternalKeys {
   private static boolean isRunnable(Fields fields, ServiceDefinition given) {
     if (given.announce() != AnnouncePolicy.AT_ONCE || given.service().enableTagOverride()) {
       fields.refuse(
-          "", "sets \"announce\" or \"enable_tag_override\", which need an agent", "remove it");
+          "", "sets \"announce\" or \"enable_tag_override\", which need an agent on the service's own machine", "remove that key");
     }
     String key = fields.has("checks") ? "checks" : "check";
     if (given.checks().size() > MAX_CHECKS) {
@@ -135,14 +135,13 @@ final class ExternalKeys {
       if (!runs && fields.problems().none()) {
         fields.refuse(
             key,
-            "has a " + each.kind().type() + " check, which needs an agent on that machine",
+            "has a " + each.kind().type() + " check, which needs an agent on the service's own machine",
             "use a check with \"tcp\", \"udp\", \"http\", \"grpc\", \"h2ping\" or \"args\"");
       }
       if (!each.handling().deregisterAfter().isZero()) {
         fields.refuse(
             key,
-            "sets deregister_critical_service_after, but a declared service is never deregistered",
-            "remove it");
+            "sets deregister_critical_service_after, but an external service is never deregistered while a file declares it", "remove that key");
       }
     }
     return fields.problems().none();

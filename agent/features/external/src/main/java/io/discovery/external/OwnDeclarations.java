@@ -72,8 +72,7 @@ final class OwnDeclarations {
           if (command.isEmpty() && missing > 0) {
             LOG.log(
                 System.Logger.Level.WARNING,
-                ("external services left out count=%d; a datacenter can have at most %d"
-                        + " external services")
+                "cannot register %d of the external services that this server declares, because a datacenter can have at most %d"
                     .formatted(missing, ExternalState.MAX_ENTRIES));
           }
           return new DeclarationSync.Declaration(

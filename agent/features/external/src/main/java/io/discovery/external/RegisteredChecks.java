@@ -140,8 +140,8 @@ final class RegisteredChecks {
     }
     LOG.log(
         System.Logger.Level.WARNING,
-        "registered check not run node=%s check=%s; %s"
-            .formatted(LogText.value(given.node()), LogText.value(given.id()), REFUSAL));
+        "the servers do not run the external check %s of node %s: %s"
+            .formatted(LogText.value(given.id()), LogText.value(given.node()), REFUSAL));
     return Optional.empty();
   }
 }

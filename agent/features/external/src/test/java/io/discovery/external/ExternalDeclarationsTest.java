@@ -64,7 +64,7 @@ class ExternalDeclarationsTest {
     String entry = "'node': 'db1', 'name': 'db', ";
     assertRefused("need an agent", entry + "'enable_tag_override': true");
     assertRefused(
-        "a declared service is never deregistered",
+        "an external service is never deregistered",
         entry + "'check': {'deregister_critical_service_after': '1h', " + TCP + "}");
   }
 

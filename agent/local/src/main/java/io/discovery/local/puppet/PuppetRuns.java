@@ -108,10 +108,7 @@ public final class PuppetRuns {
       if (unreadable.compareAndSet(false, true)) {
         LOG.log(
             Level.WARNING,
-            "puppet run lock not read reason=\""
-                + e
-                + "\"; let the agent's user read the lock file; otherwise new services are"
-                + " announced before a Puppet run has ended");
+            "cannot read Puppet's lock file (" + e + "), so new services may be announced before a Puppet run has ended; give the agent's user read access to the file");
       }
       return 0;
     }

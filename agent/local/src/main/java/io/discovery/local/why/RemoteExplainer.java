@@ -93,7 +93,7 @@ final class RemoteExplainer {
               ExplanationStep.Finding.STOPS,
               "datacenter "
                   + reach.name()
-                  + " has no such instance, or DNS has no permission to"
+                  + " has no such instance, or the DNS token has no permission to"
                   + " read it",
               "in that datacenter, run \"discovery why\" on the machine that should have the"
                   + " service"));

@@ -26,7 +26,7 @@ public enum AnnouncePolicy {
 
   /** Why such ids are refused in definitions, and the remedy. */
   public static final String RESERVED =
-      "ids that begin with " + CHECK_PREFIX + " are reserved for the agent; choose another id";
+      "ids that begin with \"" + CHECK_PREFIX + "\" are reserved for the agent; choose another id";
 
   private final String word;
 

@@ -16,7 +16,7 @@ public record DefinitionPermissions(boolean commands, boolean paths, String reas
       new DefinitionPermissions(
           false,
           false,
-          "commands are not accepted over the API",
+          "checks that run commands are not accepted over the API",
           "declare the check in a file, or set enable_script_checks");
 
   /**

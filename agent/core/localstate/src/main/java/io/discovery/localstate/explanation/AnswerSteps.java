@@ -96,9 +96,7 @@ final class AnswerSteps {
     if (name.contains(".") || name.getBytes(StandardCharsets.UTF_8).length > MAX_LABEL) {
       steps.add(
           Link.NAME.stops(
-              "DNS cannot be asked for \""
-                  + name
-                  + "\": the name of a service must be one label of at most "
+              "the service \"" + name + "\" cannot be looked up in DNS: its name must be one label of at most "
                   + MAX_LABEL
                   + " bytes, without a dot",
               "rename the service, or select it with a prepared query; the HTTP API accepts the"
@@ -162,7 +160,7 @@ final class AnswerSteps {
   private static ExplanationStep denied(DnsRules dns, String resource, String name) {
     return Link.ACCESS.stops(
         token(dns) + " may not read the " + resource + " \"" + name + '"',
-        "grant it "
+        "grant the token "
             + resource
             + ":read"
             + (dns.ofQuery()

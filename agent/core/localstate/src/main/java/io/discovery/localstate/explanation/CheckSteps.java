@@ -211,7 +211,7 @@ final class CheckSteps {
           : "wait for the check's first result, and ask again";
     }
     if (measured.kind() instanceof CheckKind.Refused refused) {
-      return "correct " + refused.problem().source() + "; the agent reads it at once";
+      return "correct " + refused.problem().source() + "; the agent reloads the file automatically";
     }
     if (measured.kind() instanceof CheckKind.Tcp tcp) {
       return tcp(tcp, measured);

@@ -62,7 +62,7 @@ final class DefinitionLocations {
             yield Link.DEFINITION.note(
                 "the newest version of "
                     + owner.path()
-                    + " is refused, so an older version is in force: "
+                    + " is refused, so an older version is in force; the problem is at "
                     + text(problem),
                 remedy(problem));
           }
@@ -87,7 +87,7 @@ final class DefinitionLocations {
 
   private static String remedy(Problem problem) {
     return problem.remedy().isEmpty()
-        ? "correct the file; the agent reads it at once"
+        ? "correct the file; the agent reloads it automatically"
         : problem.remedy();
   }
 
@@ -105,7 +105,7 @@ final class DefinitionLocations {
                   + " its definition from the file");
       case Owner.File file ->
           Link.DEFINITION.stops(
-              "it was removed " + when + ", when " + file.path() + " no longer declared it",
+              "it was removed " + when + ", because " + file.path() + " no longer declared it",
               "if that was a mistake, restore the file");
       case Owner.Api _, Owner.Agent _ ->
           Link.DEFINITION.stops(

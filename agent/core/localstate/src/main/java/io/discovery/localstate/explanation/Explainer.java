@@ -227,7 +227,7 @@ public final class Explainer {
         ? "write a definition file, and check it with \"discovery validate\""
         : "the agent refuses "
             + refused
-            + " of its files, where the service might be declared; check the files with"
+            + " of its files, and a refused file might declare the service; check the files with"
             + " \"discovery validate\"";
   }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Collects the steps of one instance. */
 final class InstanceSteps {
   private static final String RESERVED =
-      "correct the definition, or the policy on the servers; see \"discovery reservations\"";
+      "correct the definition, or the ACL policy on the servers; see \"discovery reservations\"";
 
   private final ExplanationRequest question;
   private final ExplanationInput evidence;
@@ -73,7 +73,7 @@ final class InstanceSteps {
             why ->
                 steps.add(
                     Link.REGISTRATION.note(
-                        "its earlier definition is still in effect, because " + why, RESERVED)));
+                        "its earlier definition is still in effect; the new one is not registered, because " + why, RESERVED)));
     MirrorSteps.of(instance, evidence.now()).ifPresent(steps::add);
     boolean external = !whole && ExternalSteps.applyTo(instance);
     if (external) {
@@ -189,7 +189,7 @@ final class InstanceSteps {
         selection.protects()
             ? Link.THRESHOLD.note(
                 share + "; because too few are healthy, unhealthy instances are returned, too",
-                "repair the unhealthy instances; to stop returning them, set protect_threshold to"
+                "repair the unhealthy instances; to keep unhealthy instances out of DNS, set protect_threshold to"
                     + " 0 in the definition of every instance")
             : Link.THRESHOLD.fine(share));
   }

@@ -43,7 +43,7 @@ final class MirrorSteps {
     }
     long age = TimeUnit.MILLISECONDS.toNanos(Math.max(0, now - since.getAsLong()));
     return Link.DEFINITION.note(
-        "%s, which was last read %s ago, at %s; the instance's health has not been updated since"
+        "%s, but Consul was last read %s ago, at %s; the instance's health has not been updated since then"
             .formatted(ORIGIN, AgeText.text(age), Instant.ofEpochMilli(since.getAsLong())),
         "the leader's log says why Consul cannot be read; if Consul is gone for good, set"
             + " consul_mirror.enabled to false on the servers, which removes the instance");

@@ -73,7 +73,7 @@ public final class QueryExplanation {
     return stopped(
         question,
         Link.CLUSTER.stops(
-            "DNS answers SERVFAIL, because this agent cannot read the query: " + why,
+            "DNS answers SERVFAIL, because this agent cannot fetch the prepared query: " + why,
             question.datacenter().isEmpty()
                 ? "check which servers are running: discovery members"
                 : "check that datacenter and its servers: discovery operator datacenters"));

@@ -124,7 +124,7 @@ public final class RemoteAgentReports {
     String service = known.question().service();
     String why =
         account instanceof Report.Unavailable silent
-            ? silent.why() + "; only that agent knows the definition files and when the checks ran"
+            ? silent.why() + "; definition files and check times are not shown, because only that agent knows them"
             : "its agent was not asked, because this command asks at most "
                 + MAX_AGENTS
                 + " agents; to ask that agent, run: "

@@ -39,7 +39,7 @@ final class CheckKindReader {
         fields.refuse(
             "",
             "the check has no key that selects its kind",
-            "write one of " + CheckKindTable.selectorKeyNames());
+            "add one of the keys " + CheckKindTable.selectorKeyNames());
       }
       return null;
     }
@@ -79,7 +79,7 @@ final class CheckKindReader {
         return key.name();
       }
     }
-    throw new IllegalStateException("no key is set for the kind " + kind.name());
+    throw new IllegalStateException("internal error: no key is set for the kind " + kind.name());
   }
 
   private static void known(Fields fields) {

@@ -79,7 +79,7 @@ final class CheckReader {
     }
     NameRules.refuseReserved(fields, fields.has("id") ? "id" : "name", id);
     ids.claim(DeclaredId.check(id), fields);
-    noticeWithoutEffect(fields, CheckKeys.TOKEN.name(), "tokens have no effect in this version");
+    noticeWithoutEffect(fields, CheckKeys.TOKEN.name(), "a token in a definition has no effect");
     refuseTenancy(fields);
     String notes = CheckKeys.NOTES.text(fields);
     CheckStatus status = status(fields);
@@ -146,7 +146,7 @@ final class CheckReader {
     } else if (!key.given(fields)) {
       key.refuse(fields, "must be greater than zero", "write \"interval\": \"10s\"");
     } else if (!interval.isZero() && interval.compareTo(MIN_INTERVAL) < 0) {
-      fields.notice(key.name(), "is less than the minimum and is raised to 1s", "write 1s or more");
+      fields.notice(key.name(), "the minimum of 1s is used instead of this value", "write 1s or more");
       return MIN_INTERVAL;
     }
     return interval;

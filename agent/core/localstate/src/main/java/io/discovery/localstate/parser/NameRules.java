@@ -41,9 +41,7 @@ final class NameRules {
     if (AnnouncePolicy.isCheckId(checkId)) {
       fields.refuse(
           key,
-          "begins with "
-              + AnnouncePolicy.CHECK_PREFIX
-              + ", which is reserved for the agent's own checks",
+          "the prefix \"" + AnnouncePolicy.CHECK_PREFIX + "\" is reserved for the agent's own checks, so this id is not allowed",
           "choose another id");
     }
     if (Intervention.Key.ofCheck(checkId) != null) {

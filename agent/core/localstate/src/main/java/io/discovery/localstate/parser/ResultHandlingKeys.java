@@ -81,13 +81,13 @@ final class ResultHandlingKeys {
     if (warning > critical) {
       WARNING.refuse(
           fields,
-          "is more than failures_before_critical, which is " + critical,
+          "must not exceed failures_before_critical (" + critical + "), but is higher",
           "write at most " + critical);
     }
     int output = OUTPUT.whole(fields, 0);
     if (output > ResultHandling.MAX_OUTPUT) {
       fields.notice(
-          OUTPUT.name(), "is more than the maximum, so 4096 bytes are kept", "no change is needed");
+          OUTPUT.name(), "the maximum of 4096 bytes is used instead of this value", "no change is needed");
     }
     return new ResultHandling(
         SUCCESSES.whole(fields, 0),
@@ -106,7 +106,7 @@ final class ResultHandlingKeys {
     high = high == 0 ? ResultHandling.Flaps.DEFAULT.high() : high;
     if (low > high) {
       LOW_FLAPS.refuse(
-          fields, "is more than high_flap_threshold, which is " + high, "write at most " + high);
+          fields, "must not exceed high_flap_threshold (" + high + "), but is higher", "write at most " + high);
     }
     low = low == 0 ? Math.min(high, ResultHandling.Flaps.DEFAULT.low()) : low;
     return new ResultHandling.Flaps(low, high, HOLD.bool(fields));
@@ -127,7 +127,7 @@ final class ResultHandlingKeys {
       }
     }
     if (kind.equals(AliasKeys.KIND.name()) && HOLD.bool(fields)) {
-      String reason = "has no effect on an alias check, which follows other checks";
+      String reason = "has no effect on an alias check, which mirrors the status of other checks";
       fields.notice(HOLD.name(), reason, "set it on those checks");
     }
   }
@@ -144,7 +144,7 @@ final class ResultHandlingKeys {
     }
     if (end.compareTo(MIN_DEREGISTER_AFTER) < 0) {
       fields.notice(
-          DEREGISTER.name(), "is less than the minimum and is raised to 1m", "write 1m or more");
+          DEREGISTER.name(), "the minimum of 1m is used instead of this value", "write 1m or more");
       return MIN_DEREGISTER_AFTER;
     }
     return end;

@@ -62,7 +62,7 @@ final class ServiceReader {
     String id = given.isEmpty() ? name : given;
     ids.claim(DeclaredId.service(id), fields);
     CheckReader.noticeWithoutEffect(
-        fields, ServiceKeys.TOKEN.name(), "tokens have no effect in this version");
+        fields, ServiceKeys.TOKEN.name(), "a token in a definition has no effect");
     List<String> tags = tags(fields, origin);
     String address = address(fields);
     int port = port(fields, overApi);
@@ -298,7 +298,7 @@ final class ServiceReader {
           "rename it");
     } else if (key.startsWith(RESERVED_META)) {
       META.refuse(
-          fields, "has a key beginning with " + RESERVED_META + ", which is reserved", "rename it");
+          fields, "has a key with the reserved prefix \"" + RESERVED_META + "\"", "rename it");
     } else if (value.length() > ServiceKeys.MAX_META_VALUE) {
       META.refuse(
           fields,

@@ -162,7 +162,7 @@ class ExplainerTest {
             "again"),
         unanswered(
             fixture().gone(new Owner.File(ExplanationFixture.FILE), false),
-            "it was removed 60s ago, when /etc/discovery/web.json no longer declared it",
+            "it was removed 60s ago, because /etc/discovery/web.json no longer declared it",
             "restore the file"));
   }
 

@@ -195,12 +195,11 @@ class DefinitionParserTest {
         List.of(
             "f:1:22: service.name: cannot be looked up in DNS, because it is not a valid DNS label"
                 + " (\"my.web\"); use my-web",
-            "f:1:41: service.token: tokens have no effect in this version; no change is needed",
-            "f:2:72: service.check.output_max_size: is more than the maximum, so 4096 bytes are"
-                + " kept (5000); no change is needed",
+            "f:1:41: service.token: a token in a definition has no effect; no change is needed",
+            "f:2:72: service.check.output_max_size: the maximum of 4096 bytes is used instead of this value (5000); no change is needed",
             "f:3:13: service.check.method: has no effect on a check of the kind script;"
                 + " no change is needed",
-            "f:2:15: service.check.interval: is less than the minimum and is raised to 1s"
+            "f:2:15: service.check.interval: the minimum of 1s is used instead of this value"
                 + " (\"100ms\"); write 1s or more"),
         notices);
     assertEquals(
@@ -272,7 +271,7 @@ class DefinitionParserTest {
   void commandsOverTheApiNeedPermission() {
     byte[] check = bytes("{\"Name\": \"m\", \"Args\": [\"/bin/true\"], \"Interval\": \"10s\"}");
     assertEquals(
-        "body:1:23: args: commands are not accepted over the API ([…]); declare the check in a"
+        "body:1:23: args: checks that run commands are not accepted over the API ([…]); declare the check in a"
             + " file, or set enable_script_checks",
         refuse(DefinitionParser.check("body", check, false)).problems().getFirst().toString());
     accept(DefinitionParser.check("body", check, true));

@@ -90,8 +90,7 @@ class RefusedDefinitionsTest {
               "service.announce: is not a known value (\"later\"); write at_once or after_run"),
           new Refused(
               service("\"check\": {\"id\": \"announce:web\", \"ttl\": 5}"),
-              "service.check.id: begins with announce:, which is reserved for the agent's own"
-                  + " checks (\"announce:web\"); choose another id"),
+              "service.check.id: the prefix \"announce:\" is reserved for the agent's own checks, so this id is not allowed (\"announce:web\"); choose another id"),
           new Refused(
               service("\"ports\": [{\"name\": \"a\", \"port\": 1}]"),
               "service.ports: has 0 default ports ([…]); write \"default\": true in"
@@ -115,7 +114,7 @@ class RefusedDefinitionsTest {
               "check.id: is the id of the cluster's own check (\"serfHealth\"); choose another id"),
           new Refused(
               check("\"notes\": \"\""),
-              "check: the check has no key that selects its kind; write one of alias_service, args,"
+              "check: the check has no key that selects its kind; add one of the keys alias_service, args,"
                   + " docker_container_id, grpc, h2ping, http, os_service, puppet, resolver, tcp,"
                   + " ttl or udp"),
           new Refused(
@@ -191,11 +190,11 @@ class RefusedDefinitionsTest {
                   + " write [100]"),
           new Refused(
               check("\"tcp\": \"x:1\", \"interval\": 5, \"failures_before_warning\": 2"),
-              "check.failures_before_warning: is more than failures_before_critical, which is 0"
+              "check.failures_before_warning: must not exceed failures_before_critical (0), but is higher"
                   + " (2); write at most 0"),
           new Refused(
               check("\"tcp\": \"x:1\", \"interval\": 5, \"low_flap_threshold\": 40"),
-              "check.low_flap_threshold: is more than high_flap_threshold, which is 30 (40); write"
+              "check.low_flap_threshold: must not exceed high_flap_threshold (30), but is higher (40); write"
                   + " at most 30"),
           new Refused(
               check("\"puppet\": {\"max_age\": \"0s\"}, \"interval\": 60"),
