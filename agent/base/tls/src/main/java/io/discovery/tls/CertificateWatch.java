@@ -67,8 +67,7 @@ public final class CertificateWatch implements AutoCloseable {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          ("certificates not watched reason=\"%s\"; the files are read every %d s instead; raise"
-                  + " fs.inotify.max_user_instances")
+          "cannot watch the certificate files for changes (%s), so they are read every %d s instead; raise fs.inotify.max_user_instances"
               .formatted(e.getMessage(), READ_SECONDS));
       return null;
     }
@@ -129,7 +128,7 @@ public final class CertificateWatch implements AutoCloseable {
       if (!why.equals(failures.put(files, why))) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "certificates not renewed: " + why + "; the previous certificates stay in effect");
+            "cannot reload the certificates, so the previous ones stay in effect: " + why);
       }
     }
   }

@@ -110,7 +110,7 @@ public final class HostAuthorities extends X509ExtendedTrustManager {
         }
         LOG.log(
             System.Logger.Level.WARNING,
-            "no certificate authority in file=%s; TLS checks trust %s instead"
+            "%s contains no valid CA certificate, so the agent trusts %s instead"
                 .formatted(
                     found.file(),
                     before == null

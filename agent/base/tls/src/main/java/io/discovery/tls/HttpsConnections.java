@@ -46,7 +46,7 @@ public final class HttpsConnections extends SSLSocketFactory {
       }
     }
     throw new IOException(
-        "This host has no file of trusted authorities; specify such a file with"
+        "Cannot find the system's CA certificates; specify a CA file with"
             + " -ca-file or ca_file.");
   }
 

@@ -57,8 +57,7 @@ public final class ProtectedKey {
     if (prctl.call(PR_SET_DUMPABLE, 0) != 0
         || prctl.call(PR_CAP_AMBIENT, PR_CAP_AMBIENT_LOWER, CAP_NET_BIND_SERVICE) != 0) {
       throw new IOException(
-          ("the key in %s cannot be protected: prctl fails with errno %d;"
-                  + " allow that system call in the systemd unit")
+          ("cannot protect the private key %s from other processes: the system call prctl failed with errno %d; allow prctl in the systemd unit")
               .formatted(file(), prctl.errno()));
     }
   }

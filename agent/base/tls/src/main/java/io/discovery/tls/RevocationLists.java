@@ -48,7 +48,7 @@ record RevocationLists(List<X509CRL> lists) {
     List<X509CRL> received = parse(download).signedBy(authorities);
     if (received.isEmpty()) {
       throw new IOException(
-          "the download contains no list that an authority in ca_file has signed");
+          "the download contains no revocation list signed by an authority in ca_file");
     }
     Map<X500Principal, X509CRL> newest = new LinkedHashMap<>();
     signedBy(authorities).forEach(each -> newest.put(each.getIssuerX500Principal(), each));
@@ -85,7 +85,7 @@ record RevocationLists(List<X509CRL> lists) {
               .map(X509CRL.class::cast)
               .toList());
     } catch (GeneralSecurityException e) {
-      throw new IOException("it contains no valid revocation lists (" + e.getMessage() + ")", e);
+      throw new IOException("the file contains no valid revocation lists (" + e.getMessage() + ")", e);
     }
   }
 

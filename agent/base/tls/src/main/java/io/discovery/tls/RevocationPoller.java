@@ -79,7 +79,7 @@ public final class RevocationPoller implements AutoCloseable {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "stored revocation lists ignored file=%s: %s; the next download replaces them"
+          "cannot use the revocation lists saved in %s: %s; the next download replaces them"
               .formatted(file, e.getMessage()));
     }
   }
@@ -108,7 +108,7 @@ public final class RevocationPoller implements AutoCloseable {
       if (!why.equals(failure)) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "revocation lists not updated " + why + "; the previous lists stay in effect");
+            "revocation lists not updated: " + why + "; the lists loaded last stay in effect");
       }
       failure = why;
     }
@@ -133,14 +133,14 @@ public final class RevocationPoller implements AutoCloseable {
         ask(source);
       } catch (IOException e) {
         failed.add(source);
-        reasons.add("crl_url=" + source + ": " + reason(e));
+        reasons.add("the download from " + source + " failed " + reason(e));
         current = (current + 1) % sources.size();
         continue;
       }
       for (int j = 0; j < failed.size(); j++) {
         warn(
             failed.get(j),
-            "revocation lists come from another address because the download failed at "
+            "the agent uses another address in crl_url for revocation lists, because "
                 + reasons.get(j));
       }
       store();
@@ -151,8 +151,8 @@ public final class RevocationPoller implements AutoCloseable {
 
   private static String reason(IOException failure) {
     return failure instanceof UnknownHostException
-        ? "its host name cannot be resolved; correct crl_url"
-        : failure.getMessage() + "; check that server";
+        ? "(the host name cannot be resolved); correct crl_url"
+        : "(" + failure.getMessage() + "); check the server that failed";
   }
 
   private void ask(RevocationSource source) throws IOException {
@@ -166,7 +166,7 @@ public final class RevocationPoller implements AutoCloseable {
           if (lists.isOlderThan(inFiles)) {
             warn(
                 source,
-                "revocations may be missed crl_url=%s: the downloaded list is older than the list in crl_file; %s"
+                "revoked certificates may still be accepted: the revocation list from %s is older than the list in crl_file; %s"
                     .formatted(source, INFRA_CRL));
           } else {
             problems.remove(source);
@@ -210,7 +210,7 @@ public final class RevocationPoller implements AutoCloseable {
       try {
         PrivateFile.replace(file, lists.pem());
       } catch (IOException e) {
-        throw new IOException("file=" + file + ": " + e.getMessage(), e);
+        throw new IOException("cannot save them to " + file + " (" + e.getMessage() + ")", e);
       }
       stored = lists;
     }

@@ -100,10 +100,10 @@ final class RevocationSource {
     for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
       body.write(buffer, 0, length);
       if (body.size() > TlsFiles.MAX_BYTES) {
-        throw new IOException("the answer has more than " + TlsFiles.MAX_BYTES + " bytes");
+        throw new IOException("the response is larger than " + TlsFiles.MAX_BYTES + " bytes");
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new IOException("the answer takes more than " + TIMEOUT_MILLIS + " ms");
+        throw new IOException("the response took longer than " + TIMEOUT_MILLIS + " ms");
       }
     }
     in.close();

@@ -219,9 +219,9 @@ public final class Tls {
       case CertPathValidatorException path when path.getReason() == PKIXReason.NO_TRUST_ANCHOR ->
           "its certificate was not issued by an authority in ca_file";
       case CertificateExpiredException _ ->
-          "its certificate has expired (" + root.getMessage() + "); renew it";
+          "the peer's certificate has expired (" + root.getMessage() + "); renew it";
       case CertificateNotYetValidException _ ->
-          "its certificate is not valid yet (" + root.getMessage() + "); compare the clocks";
+          "the peer's certificate is not valid yet (" + root.getMessage() + "); compare the clocks of both machines";
       case ClosedChannelException _ -> "the peer closed the connection during the TLS handshake";
       default -> String.valueOf(root.getMessage());
     };

@@ -102,7 +102,7 @@ public final class Poller {
       return Outcome.NOTHING;
     }
     if (updates.size() != poll.topics().size()) {
-      return failed(poll, "the answer does not match the request", now);
+      return failed(poll, "internal error: the server's answer does not match the request", now);
     }
     inProgress = null;
     notBefore = urgent ? sentAt : sentAt + BUSY_NANOS;

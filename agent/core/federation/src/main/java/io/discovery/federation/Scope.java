@@ -50,8 +50,8 @@ public enum Scope {
 
   /** Returns the reason for which a topic is not followed if it has outgrown an answer. */
   public String tooLarge() {
-    return "the answer has more than "
+    return "the result is too large to cache (more than "
         + (maxAnswerBytes >> 20)
-        + " MiB; use the HTTP API without ?stale";
+        + " MiB); request it through the HTTP API without ?stale";
   }
 }

@@ -42,7 +42,7 @@ public final class ClientDatacenters implements Datacenters, AutoCloseable {
                 .map(
                     each ->
                         new Reachability(
-                            each.name(), false, "", "no server of this datacenter can be reached"))
+                            each.name(), false, "", "this agent cannot reach any server of its own datacenter"))
                 .toList());
     for (String name : List.copyOf(catalogs.keySet())) {
       FollowedCatalog gone = known.find(name) == null ? catalogs.remove(name) : null;

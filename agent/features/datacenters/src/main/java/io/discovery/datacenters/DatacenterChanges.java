@@ -69,7 +69,7 @@ public final class DatacenterChanges implements ConnectedDatacenters.Changes {
       case REMOVE -> local.remove(change.getRemove());
       case WHAT_NOT_SET ->
           throw new IllegalArgumentException(
-              "this server is too old for that change of the datacenters; upgrade it");
+              "cannot change the list of datacenters: this server's version of discovery does not support the requested change; upgrade this server");
     };
   }
 }

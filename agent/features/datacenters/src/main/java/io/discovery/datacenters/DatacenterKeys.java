@@ -87,13 +87,13 @@ public final class DatacenterKeys {
     if (!tls && (!caFile.isEmpty() || !certnames.isEmpty())) {
       fields.refuse(
           "tls",
-          "is false, but the entry configures certificates",
+          "this datacenter's entry configures certificates, but turns TLS off",
           "remove \"tls\" to use TLS, or else remove ca_file and server_certnames");
     }
     if (caFile.isEmpty() && !crlFile.isEmpty()) {
       fields.refuse(
           "crl_file",
-          "is set without ca_file",
+          "ca_file must also be set to use this revocation list",
           "add ca_file, or remove crl_file to use the revocation lists of the local datacenter");
     }
     return new DatacenterSettings(

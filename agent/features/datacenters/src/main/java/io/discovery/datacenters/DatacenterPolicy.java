@@ -79,8 +79,7 @@ final class DatacenterPolicy {
     try {
       if (own == null) {
         throw new IOException(
-            "the datacenter's entry sets ca_file, but this server has no certificate"
-                + " or no CA of its own; set the server's cert_file, key_file and ca_file");
+            "its entry in \"datacenters\" sets ca_file, but this server has no certificate or no CA of its own; set cert_file, key_file and ca_file for the server itself");
       }
       TlsSettings base = own.settings();
       TlsFiles files =
@@ -147,7 +146,7 @@ final class DatacenterPolicy {
     if (authority == null || authority.tls() == null) {
       throw new IllegalArgumentException(
           authority == null
-              ? "the ca_file for that datacenter is still being read"
+              ? "the server has not yet loaded the ca_file for datacenter " + datacenter
               : authority.problem());
     }
     return authority.tls();
@@ -160,7 +159,7 @@ final class DatacenterPolicy {
     Set<String> certnames = peer.certnames();
     if (directory.names().size() >= Directory.MAX_DATACENTERS
         && !directory.names().contains(name)) {
-      return "%s already knows the maximum of %d datacenters; remove one of them"
+      return "the servers of %s cannot add another datacenter, because they already know the maximum of %d datacenters; remove one first"
           .formatted(directory.own(), Directory.MAX_DATACENTERS);
     }
     if (certnames == null) {

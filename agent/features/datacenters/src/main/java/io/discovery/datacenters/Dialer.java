@@ -120,7 +120,7 @@ final class Dialer {
       attempts.logged = why;
       LOG.log(
           System.Logger.Level.WARNING,
-          "server of another datacenter not reached address=" + target.address() + ": " + why);
+          "cannot connect to a server of another datacenter at " + target.address() + ": " + why);
     }
   }
 

@@ -34,11 +34,7 @@ final class DirectoryFile {
     } catch (IOException | IllegalArgumentException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "known datacenters not read file="
-              + file
-              + ": "
-              + e.getMessage()
-              + "; if you joined datacenters with \"discovery join -wan\", join them again");
+          "cannot read the list of known datacenters from " + file + " (" + e.getMessage() + "); if you joined datacenters with \"discovery join -wan\", join them again");
       return configured;
     }
   }
@@ -55,7 +51,7 @@ final class DirectoryFile {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "known datacenters not saved file=" + file + ": " + e.getMessage());
+          "cannot save the list of known datacenters to " + file + " (" + e.getMessage() + ")");
     }
   }
 }

@@ -90,7 +90,7 @@ final class FollowedCatalog implements CatalogAccess {
     } else if (!now.reachable()) {
       fail(result, now.noPath());
     } else if (!canHold(topics)) {
-      fail(result, "the requested data cannot be kept in memory: " + Scope.REMOTE.tooLarge());
+      fail(result, "the lookup in datacenter " + now.name() + " failed: " + Scope.REMOTE.tooLarge());
     } else {
       CompletableFuture<CachedTopic.Content> fetched = follower.fetch(topic);
       var _ = result.whenComplete((_, _) -> fetched.cancel(false));
@@ -116,7 +116,7 @@ final class FollowedCatalog implements CatalogAccess {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - content.currentAt());
     fail(
         result,
-        "the data of datacenter %s is %d s old, more than dns_config.max_stale (%d s): %s"
+        "the cached data of datacenter %s is not used because it is %d s old, more than dns_config.max_stale (%d s); it cannot be refreshed: %s"
             .formatted(
                 now.name(),
                 seconds,
@@ -166,7 +166,7 @@ final class FollowedCatalog implements CatalogAccess {
     return CompletableFuture.failedStage(
         new CommandFailure(
             CommandFailure.Kind.REFUSED,
-            "this server has only a read-only copy of the other datacenter's catalog"));
+            "cannot serve a write or an up-to-date read: this agent has only a read-only copy of the other datacenter's catalog"));
   }
 
   @Override

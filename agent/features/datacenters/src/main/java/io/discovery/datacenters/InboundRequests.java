@@ -21,7 +21,7 @@ final class InboundRequests {
     ForwardedRequest request = ForwardingCodec.decodeRequest(call.body());
     if (!(request.caller() instanceof Caller.Remote client) || !request.about().isEmpty()) {
       throw new IllegalArgumentException(
-          "the request does not come from a client in another datacenter");
+          "the forwarded request is refused: another datacenter may forward only the requests of its HTTP clients");
     }
     Permissions.BuiltIn permissions = client.permissions();
     if (readOnly && permissions == Permissions.BuiltIn.ALL) {

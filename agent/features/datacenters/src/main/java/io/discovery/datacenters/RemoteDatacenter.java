@@ -110,11 +110,7 @@ final class RemoteDatacenter {
       problem = "server " + connection.peer().node() + ": " + why;
       LOG.log(
           System.Logger.Level.WARNING,
-          "datacenter unreachable name="
-              + name
-              + "; names that were looked up before are answered with the last known"
-              + " data; cause: "
-              + problem);
+          "datacenter " + name + " is unreachable (" + problem + "); DNS uses the last known data for names that were looked up before");
     }
   }
 

@@ -277,9 +277,7 @@ public final class ServerDatacenters
                 CompletableFuture.failedFuture(
                     new CommandFailure(
                         CommandFailure.Kind.NO_SERVER,
-                        address
-                            + " is not joined yet, and the server keeps trying: "
-                            + Failures.reason(failure))));
+                        "cannot join " + address + " yet (" + Failures.reason(failure) + "); the local servers keep trying")));
   }
 
   CompletableFuture<?> remove(String datacenter) {

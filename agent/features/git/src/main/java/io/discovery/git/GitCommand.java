@@ -164,7 +164,7 @@ public final class GitCommand extends VerbGroup {
     @Parameters(
         index = "0",
         paramLabel = "COMMIT",
-        description = "At least 7 digits of the commit id.")
+        description = "The commit id, or at least its first 7 characters.")
     private String commit = "";
 
     @Parameters(

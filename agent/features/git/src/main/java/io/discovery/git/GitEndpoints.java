@@ -111,8 +111,7 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
     String commit = exchange.query().text("commit").toLowerCase(Locale.ROOT);
     if (!commit.matches("[0-9a-f]{7,40}")) {
       throw HttpProblem.bad(
-          "Invalid commit: set the parameter \"commit\" to at least 7 digits of the id"
-              + " that \"discovery git status\" shows");
+          "Invalid commit: set the parameter \"commit\" to at least the first 7 characters of the commit id that \"discovery git status\" shows");
     }
     onLeader(
         exchange,
@@ -200,8 +199,7 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
       }
     }
     throw HttpProblem.notFound(
-        ("key \"%s\" is not below the prefix of a Git source, and only Git keeps earlier"
-                + " values; \"discovery git status\" lists the prefixes")
+        ("key \"%s\" has no history, because it is not below the prefix of a Git source; \"discovery git status\" lists the prefixes")
             .formatted(key));
   }
 
@@ -215,7 +213,7 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
     if (source.settings() != null) {
       throw new HttpProblem(
           CONFLICT,
-          "Git source %s is still configured; remove it from git_sync on all servers first"
+          "cannot forget the Git source %s, because it is still configured; remove it from git_sync on all servers first"
               .formatted(source.name()));
     }
     exchange.write(agent.catalog(), new GitCommands.Forget(source.name()), HttpProblem::bad);
@@ -232,7 +230,7 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
     GitStatus source = git().status(name);
     if (source == null) {
       throw HttpProblem.notFound(
-          "no Git source \"" + name + "\"; \"discovery git status\" lists the sources");
+          "there is no Git source \"" + name + "\"; \"discovery git status\" lists the sources");
     }
     return source;
   }

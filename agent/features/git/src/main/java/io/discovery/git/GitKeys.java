@@ -58,7 +58,7 @@ public final class GitKeys {
     if (!Pattern.matches(NAME, name)) {
       fields.refuse(
           "name",
-          name.isEmpty() ? "is missing" : "is not the name of a Git source",
+          name.isEmpty() ? "is missing" : "is not a valid name for a Git source",
           "write at most 64 letters, digits, \"-\", \"_\" and \".\", with a letter or digit first");
     }
     Duration interval = fields.duration("interval", INTERVAL);
@@ -97,7 +97,7 @@ public final class GitKeys {
     } else if (Pattern.matches(OVER_SSH, url)) {
       if (key == null) {
         fields.refuse(
-            "source", "uses SSH, and ssh_key_file is missing", "add the path of a private key");
+            "source", "uses SSH, and ssh_key_file is missing", "set ssh_key_file to the path of a private key");
       }
     } else if (!Pattern.matches(OTHER_URL, url)) {
       fields.refuse(
@@ -113,7 +113,7 @@ public final class GitKeys {
     String username = fields.text("username", "");
     Secret password = SecretFields.text(fields, "password");
     if (username.isEmpty() != password.isEmpty()) {
-      fields.refuse("username", "and password must be set together", "set both, or neither");
+      fields.refuse("username", "\"password\" must be set together with a user name", "set both, or neither");
     }
     Path knownHosts = file(fields, "known_hosts_file", KNOWN_HOSTS);
     return new GitSettings.Remote(

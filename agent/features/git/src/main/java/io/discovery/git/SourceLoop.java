@@ -151,7 +151,7 @@ final class SourceLoop implements LeaderTask.Work {
     if (commit.isEmpty() || repository.commit(commit) == null) {
       throw new SyncFailure(
           SyncFailure.Kind.CLONE,
-          "no commit is applied yet, or the leader has not fetched the applied"
+          "the key's history is not available: no commit has been applied yet, or the leader has not fetched the applied"
               + " commit; \"discovery git status\" shows why");
     }
     return KeyHistory.of(repository, settings.mapping(), commit, key, limit);
@@ -198,7 +198,7 @@ final class SourceLoop implements LeaderTask.Work {
       each.result()
           .completeExceptionally(
               new CommandFailure(
-                  CommandFailure.Kind.BUSY, "the settings of the Git source have changed"));
+                  CommandFailure.Kind.BUSY, "the Git source was reconfigured or stopped while the request was waiting"));
     }
   }
 
@@ -225,7 +225,7 @@ final class SourceLoop implements LeaderTask.Work {
     if (!election && !why.equals(warning)) {
       LOG.log(
           Level.WARNING,
-          "git synchronisation failed and will be retried name=%s: %s"
+          "the synchronisation of Git source %s failed and will be retried: %s"
               .formatted(settings.name(), why));
     }
     warning = why;
@@ -309,7 +309,7 @@ final class SourceLoop implements LeaderTask.Work {
         TemporaryDirectory.remove(directory);
       }
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "git clone cannot be removed: " + FileFailure.why(e));
+      LOG.log(Level.WARNING, "cannot remove the local clone of a Git source: " + FileFailure.why(e));
     }
   }
 

@@ -193,7 +193,7 @@ final class Synchronizer {
     } else if (changed && problem != null) {
       LOG.log(
           Level.WARNING,
-          "git source is not updated, its keys stay as they are name=%s problem=%s%s: %s"
+          "a Git source cannot be updated, so its keys stay unchanged: name=%s problem=%s%s: %s"
               .formatted(
                   settings.name(),
                   problem.kind(),
@@ -218,11 +218,11 @@ final class Synchronizer {
       CatalogAccess.Applied _ = submit(new GitCommands.Reset(settings.name()));
       LOG.log(
           Level.WARNING,
-          "edits of keys from git reverted " + keys + "; change these keys in Git instead");
+          "keys that were edited by hand have been reset to their values in Git: " + keys + "; change these keys in Git instead");
     } else {
       LOG.log(
           Level.WARNING,
-          "keys differ from git %s; commit the change, or undo it with: %s"
+          "keys differ from git %s: they were edited by hand; commit the change, or undo it with: %s"
               .formatted(keys, ShellWords.of("discovery", "git", "reset", settings.name())));
     }
   }
@@ -241,8 +241,7 @@ final class Synchronizer {
     if (!plan.links().isEmpty()) {
       LOG.log(
           Level.WARNING,
-          ("symbolic links and submodules yield no keys name=%s paths=%s; use regular files,"
-                  + " or add them to \"exclude\"")
+          ("Git source %s creates no keys for symbolic links and submodules (%s); replace them with regular files, or add their paths to \"exclude\"")
               .formatted(settings.name(), LogText.value(CommitPlan.examples(plan.links()))));
     }
   }

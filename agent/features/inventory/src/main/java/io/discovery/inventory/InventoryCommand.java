@@ -71,8 +71,7 @@ public final class InventoryCommand extends ApiVerb {
             each.node()
                 + "/"
                 + each.id()
-                + " is left out: its node is named like localhost, which Ansible treats as"
-                + " the control machine; rename the node");
+                + " is left out: Ansible would treat its node name as localhost, the control machine; rename the node");
       } else if (Member.isHost(each.node()) && Member.isHost(each.nodeAddress())) {
         members.add(each);
       } else {

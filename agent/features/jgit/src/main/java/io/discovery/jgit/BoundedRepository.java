@@ -52,7 +52,7 @@ final class BoundedRepository extends FileRepository {
       collectionFailed = true;
       LOG.log(
           System.Logger.Level.WARNING,
-          "git clone not compacted directory=%s: %s; check the disk, then restart the agent"
+          "cannot compact the Git clone in %s (%s); check the disk, then restart the agent"
               .formatted(directory, e));
     }
   }

@@ -70,7 +70,7 @@ public final class ConsulMirror implements LeaderTask.Work, Feature.Running {
     } catch (CompletionException e) {
       LOG.log(System.Logger.Level.DEBUG, "mirror of Consul waits for an election", e);
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.ERROR, "mirror of Consul has failed, and will be retried", e);
+      LOG.log(System.Logger.Level.ERROR, "an unexpected error interrupted the update of the mirror of Consul; the leader will try again", e);
       return IDLE;
     }
     return settings == null && term == null && termNumber == published.term() ? IDLE : TICK;

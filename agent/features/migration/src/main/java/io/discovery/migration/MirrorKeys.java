@@ -64,7 +64,7 @@ public final class MirrorKeys {
         && !addresses.stream().allMatch(HttpUrl::tls)) {
       fields.refuse(
           "addresses",
-          "has an address without TLS, although certificates are set",
+          "has an address without TLS, although ca_file or cert_file is set",
           "write https://HOST:PORT");
     }
     return new MirrorSettings(

@@ -95,7 +95,7 @@ final class QueuedHandler extends Handler {
               Level.WARNING,
               "log lines dropped count="
                   + missing
-                  + ": the agent's log output was not being read; check that journald works");
+                  + ": nothing was reading the agent's log output; check that journald works");
       gap.setLoggerName("io.discovery.agent");
       lines.append(getFormatter().format(gap));
     }

@@ -23,7 +23,7 @@ public enum Metric implements MetricFamily {
   RAFT_APPLIED(
       "discovery_raft_applied_index",
       Kind.GAUGE,
-      "Index of the last log entry that this server applied."),
+      "Index of the last Raft log entry that this server applied."),
   RAFT_READ_CONFIRMATIONS(
       "discovery_raft_read_confirmations_total",
       Kind.COUNTER,
@@ -36,7 +36,7 @@ public enum Metric implements MetricFamily {
   RAFT_LAG(
       "discovery_raft_lag_seconds",
       Kind.GAUGE,
-      "Time for which a committed entry has waited to be applied on this server."),
+      "Time for which a committed Raft log entry has waited to be applied on this server."),
   LOG_WAIT(
       "discovery_log_wait_seconds",
       Kind.GAUGE,
@@ -199,12 +199,12 @@ public enum Metric implements MetricFamily {
   RPC_FAILURES(
       "discovery_rpc_call_failures_total",
       Kind.COUNTER,
-      "Unanswered calls from this agent to servers.",
+      "Unanswered RPC requests from this agent to servers.",
       "method"),
   RPC_SERVED(
       "discovery_rpc_served_total",
       Kind.COUNTER,
-      "Calls from other agents to this server.",
+      "RPC requests from other agents to this server.",
       "method"),
   RPC_CONNECTIONS(
       "discovery_rpc_connections",

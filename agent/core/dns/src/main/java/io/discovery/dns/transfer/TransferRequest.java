@@ -64,7 +64,7 @@ public final class TransferRequest {
     if (type() == Type.AXFR && transport == Transport.UDP) {
       refuse(Rcode.NOTIMP, "AXFR needs TCP; check the client");
     } else if (type() == Type.IXFR && clientSerial < 0) {
-      refuse(Rcode.FORMERR, "IXFR needs the SOA record of the client; check the client");
+      refuse(Rcode.FORMERR, "the IXFR request contains no SOA record; check the client");
     }
   }
 
@@ -129,7 +129,7 @@ public final class TransferRequest {
    */
   public void transfer(Registry visible, int serial, Consumer<byte[]> out) {
     if (!needsZone(serial)) {
-      throw new IllegalStateException("this request does not need a zone transfer");
+      throw new IllegalStateException("internal error: a zone transfer was started for a request that needs none");
     }
     Consumer<ResourceRecord> each =
         record -> {

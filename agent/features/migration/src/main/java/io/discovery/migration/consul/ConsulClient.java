@@ -164,7 +164,7 @@ public final class ConsulClient {
       body.write(piece, 0, length);
       if (body.size() > limits.bytes()) {
         throw new ConsulFailure(
-            "an answer of Consul at %s has more than %d MiB"
+            "a response from Consul at %s exceeds the limit of %d MiB"
                 .formatted(address(), limits.bytes() >> 20));
       }
       if (System.nanoTime() - end > 0) {

@@ -149,7 +149,7 @@ final class AclImport {
     if (!secret.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
       String why =
           secret.equals("<hidden>")
-              ? "Consul hides the secret; give a management token with -consul-token-file"
+              ? "Consul hides the token's SecretID; give a management token with -consul-token-file"
               : "the secret is not a UUID; create a new token instead. If this is a"
                   + " management token, you can keep its secret by setting"
                   + " acl.tokens.initial_management to it";

@@ -27,8 +27,8 @@ final class ConsulState {
     QUERIES
   }
 
-  static final String INTENTIONS = "intentions: there is no service mesh";
-  static final String CONFIG_ENTRIES = "configuration entries: there is no service mesh";
+  static final String INTENTIONS = "intentions: discovery has no service mesh";
+  static final String CONFIG_ENTRIES = "configuration entries: discovery has no service mesh";
   static final String AUTH_METHODS =
       "auth methods with their binding rules: discovery grants access by certificate,"
           + " without a login; see docs/operate/policies.md";

@@ -109,7 +109,7 @@ final class ConsulStateReader {
     } catch (ConsulFailure e) {
       if (e.status() == 403 && parts.contains(ConsulState.Part.ACLS)) {
         throw new ApiException(
-            "Nothing was imported: Consul has ACLs, and does not let this token read them. Give a"
+            "Nothing was imported: the token for Consul lacks permission to read Consul's ACLs. Give a"
                 + " management token with -consul-token-file.");
       } else if (e.status() == 403) {
         run.note(

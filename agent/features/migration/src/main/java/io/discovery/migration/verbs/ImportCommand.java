@@ -12,6 +12,6 @@ public final class ImportCommand extends Verb {
 
   @Override
   protected void run() {
-    throw usageError("The source is missing; run: discovery import consul");
+    throw usageError("Specify what to import from; run: discovery import consul");
   }
 }

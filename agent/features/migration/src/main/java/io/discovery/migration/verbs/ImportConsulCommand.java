@@ -50,7 +50,7 @@ final class ImportConsulCommand extends ApiVerb {
           "Parts to import, separated by commas: keys, nodes, queries, acls. Default: all.")
   private List<String> only = List.of();
 
-  @Option(names = "-detailed", description = "Names each entry that is written or left out.")
+  @Option(names = "-detailed", description = "Lists each entry that is written or left out.")
   private boolean detailed;
 
   @Override

@@ -106,7 +106,7 @@ final class NodeImport {
             new Part(each.id(), service, outcome, theirs),
             ourChecks);
       } else {
-        run.omitted("proxies and gateways: there is no service mesh", name + "/" + each.id());
+        run.omitted("proxies and gateways: discovery has no service mesh", name + "/" + each.id());
       }
     }
     if (found != null) {
