@@ -30,8 +30,7 @@ final class AgentCommand extends Verb {
       names = "-config-file",
       paramLabel = "<file>",
       description =
-          "Configuration file in JSON, YAML or HCL; may be repeated. A file overrides the files and"
-              + " directories before it.")
+          "Configuration file in JSON, YAML or HCL; may be repeated. A file overrides the files and directories that come earlier on the command line.")
   private List<Path> configFiles = new ArrayList<>();
 
   @Option(
@@ -47,7 +46,7 @@ final class AgentCommand extends Verb {
   @Option(
       names = "-hcl",
       paramLabel = "<text>",
-      description = "Configuration keys in HCL, which override files and options; may be repeated.")
+      description = "Configuration in HCL, which overrides configuration files and other options; may be repeated.")
   private List<String> hcl = new ArrayList<>();
 
   @Option(
@@ -142,7 +141,7 @@ final class AgentCommand extends Verb {
 
   @Option(
       names = "-rejoin",
-      description = "Remembers the members even after leaving, and rejoins them at the next start.")
+      description = "Rejoins the known members at the next start, even if the agent has left the cluster.")
   private @Nullable Boolean rejoin;
 
   @Option(

@@ -16,9 +16,9 @@ final class UnsupportedCommands {
                   + " or declare a watch of type \"event\" with a fixed handler, and trigger"
                   + " it with \"discovery event\".";
           case "connect", "intention", "config", "peering", "troubleshoot" ->
-              "there is no service mesh.";
+              "discovery has no service mesh.";
           case "login", "logout" ->
-              "there are no auth methods. Nodes are identified by their certificates,"
+              "discovery has no auth methods. Nodes are identified by their certificates,"
                   + " other clients by tokens: see \"discovery acl\".";
           case "tls" ->
               "agents use Puppet's certificates, or certificates from any other CA; see"

@@ -20,7 +20,7 @@ final class VersionCommand extends Verb {
 
   @Option(
       names = "-v",
-      description = "Also prints the Java version and whether the start cache is used.")
+      description = "Also prints the Java version and whether Java's AOT cache, which speeds up the start, is in use.")
   private boolean verbose;
 
   @Override

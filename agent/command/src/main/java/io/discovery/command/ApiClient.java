@@ -260,7 +260,7 @@ public final class ApiClient {
       return true;
     } catch (IOException e) {
       throw new ApiException(
-          "The response of the agent at %s ends early: %s. The output is incomplete; retry."
+          "The response of the agent at %s was cut off (%s). The output is incomplete; run the command again."
               .formatted(address(), e.getMessage()));
     }
   }
@@ -329,7 +329,7 @@ public final class ApiClient {
       byte[] body = in.readNBytes(MAX_RESPONSE_BYTES);
       if (body.length == MAX_RESPONSE_BYTES) {
         throw new ApiException(
-            "The agent's response is larger than 1 GiB; request less data at once.");
+            "The agent's response is larger than 1 GiB, which this command cannot read; request less data at once.");
       }
       return response.with(body);
     }
@@ -355,7 +355,7 @@ public final class ApiClient {
             + address()
             + " does not answer: "
             + (e instanceof UnknownHostException ? "unknown host name" : why)
-            + ". Check that it runs, or specify another address with -http-addr"
+            + ". Check that the agent is running, or specify another address with -http-addr"
             + " (https:// for TLS).");
   }
 }

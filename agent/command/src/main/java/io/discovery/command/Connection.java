@@ -92,7 +92,7 @@ public record Connection(
       if (!next.isSameOrigin(before) && !(anonymous && next.tls() == before.tls())) {
         throw new ApiException(
             ("The server at %s redirects to %s, but this command does not follow that"
-                    + " redirect%s; if the agent is at that address, specify it with -http-addr.")
+                    + " redirect%s; if the agent is at the new address, specify it with -http-addr.")
                 .formatted(
                     url.shown(),
                     next.origin(),

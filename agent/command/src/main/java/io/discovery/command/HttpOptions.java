@@ -28,7 +28,7 @@ public final class HttpOptions {
             + DEFAULT_ADDRESS
             + ". Environment: DISCOVERY_HTTP_ADDR or CONSUL_HTTP_ADDR.",
         "https://host:port uses TLS, as does DISCOVERY_HTTP_SSL=true or CONSUL_HTTP_SSL=true in the"
-            + " environment. unix:///path names a Unix domain socket."
+            + " environment. unix:///path connects to a Unix domain socket."
       })
   private @Nullable String address;
 
@@ -42,14 +42,14 @@ public final class HttpOptions {
       names = "-token-file",
       paramLabel = "<file>",
       description =
-          "File with the token, which keeps it out of the process list. Environment:"
+          "File with the token. Unlike -token, this keeps the token out of the process list. Environment:"
               + " DISCOVERY_HTTP_TOKEN_FILE or CONSUL_HTTP_TOKEN_FILE.")
   private @Nullable String tokenFile;
 
   @Option(
       names = "-datacenter",
       paramLabel = "<name>",
-      description = "Datacenter of the request, default that of the agent.")
+      description = "Datacenter to send the request to. Default: the agent's datacenter.")
   private @Nullable String datacenter;
 
   @Option(
@@ -83,7 +83,7 @@ public final class HttpOptions {
       names = "-client-key",
       paramLabel = "<file>",
       description =
-          "TLS: key of the client certificate. Environment: DISCOVERY_CLIENT_KEY or"
+          "TLS: private key of the client certificate. Environment: DISCOVERY_CLIENT_KEY or"
               + " CONSUL_CLIENT_KEY.")
   private @Nullable String clientKey;
 
@@ -91,7 +91,7 @@ public final class HttpOptions {
       names = "-tls-server-name",
       paramLabel = "<name>",
       description = {
-        "TLS: host name in the agent's certificate, default that of -http-addr.",
+        "TLS: host name in the agent's certificate. Default: the host in -http-addr.",
         "Environment: DISCOVERY_TLS_SERVER_NAME or CONSUL_TLS_SERVER_NAME."
       })
   private @Nullable String serverName;

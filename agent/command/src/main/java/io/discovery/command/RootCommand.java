@@ -105,7 +105,7 @@ public final class RootCommand extends Verb {
       status = line.execute(Arguments.normalized(line, args));
     } catch (OutOfMemoryError e) {
       err.println(
-          "The command needs more than its %d MiB of memory; request less at once, or raise -Xmx in"
+          "The command ran out of memory (its limit is %d MiB); request less data at once, or raise -Xmx in"
                   .formatted(Runtime.getRuntime().maxMemory() >> 20)
               + " DISCOVERY_JAVA_OPTS.");
       return FAILED;

@@ -76,8 +76,7 @@ public final class AclCommand {
             // The value is not shown: it is the secret if the arguments were swapped.
             default ->
                 throw new ApiException(
-                    "Unknown token type; write \"default\", \"agent\", \"dns\" or \"recovery\""
-                        + " before the token.");
+                    "Unknown token type; write \"default\", \"agent\", \"dns\" or \"recovery\" as the first argument, and the token as the second.");
           };
       new AclBody().set("Token", text(token).strip()).put(client(), "/v1/agent/token/" + kind);
       println("ACL token \"" + type + "\" set successfully");

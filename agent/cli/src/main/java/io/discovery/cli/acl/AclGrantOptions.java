@@ -53,7 +53,7 @@ final class AclGrantOptions {
   @Option(
       names = "-templated-policy-file",
       paramLabel = "<file>",
-      description = "Grants the templated policies of a file in HCL or JSON.")
+      description = "Grants the templated policies that are listed in an HCL or JSON file.")
   private @Nullable String templateFile;
 
   @Option(

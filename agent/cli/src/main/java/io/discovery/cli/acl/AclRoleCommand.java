@@ -32,7 +32,7 @@ final class AclRoleCommand {
       Grants given = grants.given(client());
       if (given.equals(Grants.NONE)) {
         throw new ApiException(
-            "A role needs -policy-name, -policy-id, -service-identity, -node-identity or"
+            "A role needs at least one of -policy-name, -policy-id, -service-identity, -node-identity or"
                 + " -templated-policy.");
       }
       AclBody body =

@@ -12,7 +12,7 @@ final class AclSelection {
   @Option(names = "-id", description = "The ID, or a unique prefix of the ID.")
   private String id = "";
 
-  @Option(names = "-name", description = "The name. In an update with -id, this is the new name.")
+  @Option(names = "-name", description = "Name of the policy or role. With \"update -id\", this is its new name.")
   private @Nullable String name;
 
   String id(AclKind kind, ApiClient client) {

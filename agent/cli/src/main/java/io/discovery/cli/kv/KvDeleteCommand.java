@@ -21,7 +21,7 @@ final class KvDeleteCommand extends ApiVerb {
 
   @Option(
       names = "-cas",
-      description = "Deletes the key only if its index still equals -modify-index.")
+      description = "Deletes the key only if its ModifyIndex still equals -modify-index.")
   private boolean cas;
 
   @Option(names = "-modify-index", description = "Index of the key, for -cas.")

@@ -39,8 +39,7 @@ final class KvGetCommand extends ApiVerb {
   @Option(
       names = "-separator",
       description =
-          "With -keys: lists one level, like a directory. This text separates the"
-              + " levels; default \"/\".")
+          "With -keys: the text that separates the levels of a key; default \"/\". Only one level is listed, as in a directory.")
   private String separator = "/";
 
   private boolean first = true;

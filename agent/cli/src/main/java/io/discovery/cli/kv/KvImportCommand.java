@@ -76,7 +76,7 @@ final class KvImportCommand extends ApiVerb {
       client().put(path, entry.value());
     } catch (ApiException e) {
       throw new ApiException(
-          "Error! Failed writing data for key %s%s, after %d of %d keys: %s"
+          "Error! Failed writing data for key %s%s, after %d of %d keys were imported: %s"
               .formatted(entry.key(), source(), stored, total, e.getMessage()));
     }
     stored++;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     name = "put",
     description = {
       "Stores a value under a key.",
-      "DATA may be @FILE to read it from a file, or - to read standard input."
+      "DATA is the value itself, @FILE to read a file, or - to read standard input."
     })
 final class KvPutCommand extends ApiVerb {
 
@@ -32,7 +32,7 @@ final class KvPutCommand extends ApiVerb {
   @Option(
       names = "-cas",
       description =
-          "Stores the value only if the index of the key still equals -modify-index."
+          "Stores the value only if the key's ModifyIndex still equals -modify-index."
               + " With -modify-index=0, the key must not exist yet.")
   private boolean cas;
 

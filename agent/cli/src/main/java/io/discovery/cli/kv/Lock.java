@@ -167,7 +167,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
     Response answer =
         client.withReadTimeout(RESPONSE_TIMEOUT).send("PUT", "/v1/session/renew/" + session);
     if (answer.status() == 404) {
-      throw new PermanentFailure("the session has ended");
+      throw new PermanentFailure("the lock's session has ended");
     }
     answer.ok();
     renewedAt = sentAt;
@@ -181,7 +181,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
             ("Existing key does not match lock use: %s was created with a different value of"
                         + " -n, or by another program. ")
                     .formatted(each.key())
-                + "If it is no longer used, delete it: "
+                + "If the key is no longer used, delete it: "
                 + ShellWords.of("discovery", "kv", "delete", each.key()));
       }
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     name = "lock",
     description = {
       "Runs a command while holding a cluster-wide lock.",
-      "The command runs on one machine at a time, or with -n on several.",
+      "The command runs on one machine at a time; -n allows more than one.",
       "If the lock is lost, the command gets SIGTERM, and SIGKILL 5 s later."
     })
 public final class LockCommand extends ApiVerb {
@@ -44,7 +44,7 @@ public final class LockCommand extends ApiVerb {
   @Option(
       names = "-n",
       paramLabel = "<number>",
-      description = "Number of holders at a time, default 1. All holders must use the same number.")
+      description = "How many commands may hold the lock at the same time; default 1. All of them must use the same -n.")
   private int limit = 1;
 
   @Option(
@@ -68,8 +68,7 @@ public final class LockCommand extends ApiVerb {
   @Option(
       names = "-child-exit-code",
       description =
-          "Exits with 2 if COMMAND fails. Without this option, a failed COMMAND gives"
-              + " exit status 0.")
+          "Exits with 2 if COMMAND fails. Without this option, the exit status is 0 even if COMMAND fails.")
   private boolean childExitCode;
 
   @Option(names = "-pass-stdin", description = "Passes standard input on to the command.")

@@ -64,7 +64,7 @@ final class LockedProcess {
     // After the process has ended, the lock is released as well: that is no loss.
     if (running.isAlive()) {
       lost = true;
-      err.println("The lock is lost, stopping the command: " + why);
+      err.println("The lock is lost, so the command is being stopped. Cause: " + why);
       stop(running);
     }
   }

@@ -60,7 +60,7 @@ final class Semaphore extends Lock {
     }
     if (stored.limit() != limit) {
       throw new ApiException(
-          "semaphore limit conflict (lock: %s, local: %s); use the same -n for all commands"
+          "semaphore limit conflict (lock: %s, local: %s); use the same -n for all commands that share this lock"
               .formatted(stored.limit(), limit));
     }
     Set<String> holders = new LinkedHashSet<>(stored.holders().keySet());

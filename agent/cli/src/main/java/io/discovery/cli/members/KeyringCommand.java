@@ -23,8 +23,7 @@ import picocli.CommandLine.Option;
     description = {
       "Lists or changes the keys of the gossip encryption on all members.",
       "If the servers manage the key, -rotate replaces it.",
-      "To replace a key that you manage yourself, run -install and then -use with"
-          + " the new key, then -remove with the old key."
+      "To replace a key that you manage yourself, run this command three times: with -install NEW, with -use NEW, and with -remove OLD."
     })
 public final class KeyringCommand extends ApiVerb {
   private static final String PATH = "/v1/operator/keyring";
@@ -53,7 +52,7 @@ public final class KeyringCommand extends ApiVerb {
     @Option(
         names = "-rotate",
         arity = "0..1",
-        description = "Replaces the key that the servers manage, in about ten seconds.")
+        description = "Replaces the gossip key if the servers manage it. Takes about ten seconds.")
     private boolean rotate;
 
     @Option(
@@ -71,13 +70,13 @@ public final class KeyringCommand extends ApiVerb {
     @Option(
         names = "-remove",
         paramLabel = "<key>",
-        description = "Removes a key that no member encrypts with.")
+        description = "Removes a key from all members. It must not be the primary key.")
     private @Nullable String remove;
   }
 
   @Option(
       names = "-force",
-      description = "With -use: proceeds even if some members lack the key; they are disconnected.")
+      description = "With -use: proceeds even if some members lack the key; those members are disconnected.")
   private boolean force;
 
   @Option(
@@ -124,7 +123,7 @@ public final class KeyringCommand extends ApiVerb {
           () -> client().get(ROTATION).as(RotationJson.class).phase().equals("complete"))) {
         throw new ApiException(
             "The key rotation did not finish within a minute, and continues in the"
-                + " background. See the log of the leader.");
+                + " background. See the agent's log on the leader.");
       }
     } while (answer.status() == 409);
     println("The new key is in use, and the old one is no longer accepted.");

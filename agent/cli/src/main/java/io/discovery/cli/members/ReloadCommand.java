@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
           + " names added to server_certnames. Changed definitions and watches also"
           + " take effect without this command.",
       "Prints the configuration changes that need a restart.",
-      "If a file is refused, the command names it and exits with 1; the other"
+      "If a file is refused, the command prints its name and exits with 1; the other"
           + " definition files still take effect."
     })
 public final class ReloadCommand extends ApiVerb {

@@ -134,15 +134,13 @@ final class AgentProcess {
   void start(boolean safe) throws IOException {
     if (!systemd.isAvailable()) {
       throw new ApiException(
-          "The agent does not answer, and systemd does not run on this host; start the agent the"
+          "The agent does not answer, and this command cannot start it because systemd does not run on this host; start the agent the"
               + " way it was started before.");
     }
     if (safe && runsAsServer()) {
       throw new ApiException(
           ("Not restarted: this server runs but does not answer at %s, so it is unknown"
-                  + " whether the other servers have a quorum without it. Specify its address"
-                  + " with -http-addr. If the server hangs or its address was changed, restart"
-                  + " one server at a time with: %s")
+                  + " whether the other servers have a quorum without it. If this server listens at another address, specify that address with -http-addr. If it hangs or its address was changed, restart it directly, one server at a time, with: %s")
               .formatted(client.address(), ShellWords.of("systemctl", "restart", unit)));
     }
     systemd.run("restart", unit);

@@ -109,15 +109,14 @@ final class OperatorAutopilotCommand extends VerbGroup {
         names = "-last-contact-threshold",
         paramLabel = "<duration>",
         description =
-            "How long a server may be without contact to the leader before it is unhealthy, such as"
-                + " 200ms.")
+            "A server is unhealthy if it has no contact with the leader for longer than this time, such as 200ms.")
     private @Nullable String lastContactThreshold;
 
     @Option(
         names = "-max-trailing-logs",
         paramLabel = "<number>",
         description =
-            "How many log entries a server may be behind the leader before it is unhealthy.")
+            "A server is unhealthy if it is more than this number of Raft log entries behind the leader.")
     private @Nullable Integer maxTrailingLogs;
 
     @Option(

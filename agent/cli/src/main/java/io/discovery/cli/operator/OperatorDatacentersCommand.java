@@ -78,7 +78,7 @@ final class OperatorDatacentersCommand extends ApiVerb {
             : "This server did not know the datacenter " + remove + ".");
     if (!unconfirmed.isEmpty()) {
       throw new ApiException(
-          "These servers did not answer: "
+          "These servers did not confirm the removal: "
               + String.join(", ", unconfirmed)
               + ". Repeat the command when they are running.");
     }

@@ -27,8 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "recover",
     description = {
       "Rebuilds the cluster with one server after most servers are permanently lost.",
-      "Stop the agent on this machine, then name its data directory, followed by copies of the data"
-          + " directories of other servers, if there are any. The command shows the state of each,"
+      "First stop the agent on this machine. Pass its data directory as the first argument. If you have copies of other servers' data directories, pass them as further arguments. The command shows the state of each directory,"
           + " selects the most complete one, and asks before it changes anything.",
       "The first directory becomes the data directory of the new cluster. Its old"
           + " Raft log is kept; the other directories are only read.",
@@ -74,7 +73,7 @@ final class OperatorRecoverCommand extends Verb {
       out.println();
     }
     if (found.isEmpty()) {
-      throw new IOException("none of the directories has a usable log");
+      throw new IOException("none of the directories has a usable Raft log");
     }
     ClusterRecovery recovery =
         ClusterRecovery.of(found.stream().map(SurvivingDataDirectory::survivor).toList());
@@ -91,7 +90,7 @@ final class OperatorRecoverCommand extends Verb {
     RecoveredCluster rebuilt = RecoveredCluster.in(directories.getFirst(), recovery, best, state);
     out.println();
     out.println("Cluster " + rebuilt.identity().cluster() + " is ready. Start the agent now.");
-    rebuilt.kept().ifPresent(kept -> out.println("The old log is kept in " + kept + "."));
+    rebuilt.kept().ifPresent(kept -> out.println("The old Raft log is kept in " + kept + "."));
   }
 
   private static void show(SurvivingDataDirectory survivor, PrintWriter out) {
@@ -133,12 +132,11 @@ final class OperatorRecoverCommand extends Verb {
           ("Nothing that was acknowledged is lost: a majority of the servers (%d of"
                   + " %d) has complete data.")
               .formatted(complete, voters));
-      out.println("This is only true if the copies were made after the servers stopped.");
+      out.println("This is only true if each data directory was copied after its server had stopped.");
     } else {
       out.println(
           ("The last acknowledged writes may be lost: only %d of %d servers %s a"
-                  + " complete data directory here, and the others may have had newer"
-                  + " entries. Usually only writes just before the failure are affected.")
+                  + " complete data directory here, and the others may have stored later writes. Usually only writes just before the failure are affected.")
               .formatted(complete, voters, complete == 1 ? "has" : "have"));
       out.println(
           "If you can still read the data directory of one of these servers, copy it here and"
@@ -151,14 +149,13 @@ final class OperatorRecoverCommand extends Verb {
       long more = each.survivor().lastIndex() - recovery.best().lastIndex();
       if (more > 0) {
         out.println(
-            ("%s has %d more log entries than the selected directory, but from an earlier"
-                    + " Raft term. They were never acknowledged and are dropped.")
+            ("%s was not selected, although its Raft log has %d more entries. Those entries come from an earlier Raft term and were never acknowledged, so they are dropped.")
                 .formatted(each.directory(), more));
       }
     }
     out.println();
     out.println(
-        ("A new cluster with one server will be created in %s, using this state. The"
+        ("A new cluster with one server will be created in %s, from the most complete state shown above. The"
                 + " other servers of the old cluster do not belong to the new cluster.")
             .formatted(directories.getFirst()));
     out.println(

@@ -22,8 +22,7 @@ import picocli.CommandLine.Option;
           + " restart itself. Does nothing if the agent would fail to start with its"
           + " current configuration; this check is skipped if the running version"
           + " differs from the installed one.",
-      "With -safe, a server restarts only while enough other servers are healthy to"
-          + " form a quorum. A leader first transfers leadership. So this command can be"
+      "With -safe, a server restarts only if the other healthy servers form a quorum without it. A leader first transfers leadership. So this command can be"
           + " run on all servers at once."
     })
 public final class RestartCommand extends ApiVerb {
@@ -39,8 +38,7 @@ public final class RestartCommand extends ApiVerb {
       defaultValue = "2m",
       description = {
         "How long to wait for the other servers, and then for the restart; default 2m.",
-        "With -safe and systemd, a server that is still waiting after this time goes"
-            + " on waiting in the background, and restarts later."
+        "With -safe and systemd: if the server cannot restart safely within this time, a background job keeps waiting and restarts it later."
       })
   private Duration wait;
 
@@ -88,7 +86,7 @@ public final class RestartCommand extends ApiVerb {
           "Restarted, but after %s the agent %s. Check its log.%s"
               .formatted(
                   Durations.format(wait),
-                  agent.answers() ? "has not caught up" : "does not answer",
+                  agent.answers() ? "has not caught up with the cluster" : "does not answer",
                   exclusive ? " Do not restart other servers until this one is healthy." : ""));
     }
     lock.end();
@@ -109,7 +107,7 @@ public final class RestartCommand extends ApiVerb {
     try {
       client().put("/v1/agent/reload");
     } catch (ApiException e) {
-      warn("The agent has not reloaded all its files: " + e.getMessage());
+      warn("The restart has to wait, so this command asked the agent to reload its files. Not all files were reloaded: " + e.getMessage());
     }
   }
 

@@ -44,7 +44,7 @@ public final class DrainCommand extends ApiVerb {
   @Option(
       names = "-node",
       paramLabel = "<name>",
-      description = "Node of the instance, which may be an external node; default this node.")
+      description = "Node of the instance; may be an external node. Default: this node.")
   private String node = "";
 
   @Override

@@ -23,7 +23,7 @@ public final class HistoryCommand extends ApiVerb {
   @Option(
       names = "-node",
       paramLabel = "<name>",
-      description = "Node that runs the check; default the node of the agent.")
+      description = "Node that runs the check. Default: the agent's node.")
   private String node = "";
 
   @Parameters(

@@ -104,7 +104,7 @@ final class InterventionEffect {
       CheckJson check = local(other);
       if (check != null) {
         found.add(
-            "Still in force for the %s: %s. To end it, use \"discovery %s\" with -disable."
+            "A drain or maintenance is still in force for the %s (%s). To end it, use \"discovery %s\" with -disable."
                 .formatted(
                     other.serviceId().isEmpty() ? "node" : "service",
                     check.output(),
@@ -129,7 +129,7 @@ final class InterventionEffect {
     if (Math.ceilDiv(weight, HAPROXY_STEP) == Math.ceilDiv(highest, HAPROXY_STEP)) {
       return ("HAProxy divides SRV weights by %d and rounds up, so it cannot distinguish the"
               + " weight %d from the weight %d of other instances. For HAProxy, use multiples of"
-              + " %1$d, such as 25600 in the \"weights\" of the definitions and 2560 here.")
+              + " %1$d, such as 25600 for \"weights\" in the service's definitions and 2560 for -weight.")
           .formatted(HAPROXY_STEP, weight, highest);
     }
     return "";

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     name = "services",
     description = {
       "Registers services with the local agent or deregisters them.",
-      "Permanent services need no command: put a definition file into a directory"
+      "For a permanent service, you do not need this command: put a definition file into a directory"
           + " that the agent reads with -config-dir."
     },
     subcommands = {ServicesCommand.Deregister.class, ServicesCommand.Register.class})
@@ -99,7 +99,7 @@ public final class ServicesCommand extends VerbGroup {
       name = "register",
       description = {
         "Registers the services in the given files, or one service that the options describe.",
-        "They stay registered until \"discovery services deregister\"."
+        "They stay registered until you run \"discovery services deregister\"."
       })
   static final class Register extends ApiVerb {
 
@@ -115,7 +115,7 @@ public final class ServicesCommand extends VerbGroup {
     @Option(names = "-port", description = "The service's port.")
     private int port;
 
-    @Option(names = "-address", description = "The service's address, default that of the node.")
+    @Option(names = "-address", description = "The service's address. Default: the node's address.")
     private String address = "";
 
     @Option(names = "-tag", paramLabel = "<tag>", description = "A tag; may be repeated.")

@@ -30,9 +30,7 @@ import picocli.CommandLine.Parameters;
       "Checks definition and configuration files with the rules of the agent.",
       "Prints the errors and warnings that the agent would report at startup. Exits with 1 if a"
           + " file is invalid.",
-      "Without -strict, two kinds of problem count as warnings: those that"
-          + " depend on this host, and those that the agent's options or other files"
-          + " could resolve."
+      "Without -strict, a problem is only a warning if it depends on this host, or if other files or the agent's command-line options could resolve it."
     })
 public final class ValidateCommand extends Verb {
 
@@ -55,7 +53,7 @@ public final class ValidateCommand extends Verb {
   @Option(
       names = "-whole",
       description = {
-        "With -as-configuration: the file is the complete configuration, so"
+        "With -as-configuration: treats the file as the complete configuration, so"
             + " incomplete TLS settings are errors, too."
       })
   private boolean whole;

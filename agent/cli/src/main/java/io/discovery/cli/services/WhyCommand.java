@@ -66,8 +66,7 @@ public final class WhyCommand extends ApiVerb {
                 : " is answered: " + answered + " of " + instances.size() + " instances."));
     if (explanation.service().equals(Risk.SERVICE)) {
       println(
-          "This service exists only while an agent reports a fault of discovery, so it is normally"
-              + " absent. To list the faults, run: discovery doctor");
+          "This service is normally absent: it exists only while an agent reports a fault in discovery itself. To list the faults, run: discovery doctor");
     }
     // These steps concern all instances.
     explanation.steps().forEach(this::printCause);

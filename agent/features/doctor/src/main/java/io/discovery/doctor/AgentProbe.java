@@ -37,7 +37,7 @@ final class AgentProbe {
       found.add(
           Finding.problem(
               name + " runs, but " + lack,
-              "see the probes \"servers\" and \"certificate\"; a majority of the servers must"
+              "see the probes \"servers\" and \"certificate\" in this report; a majority of the servers must"
                   + " run and reach each"
                   + " other"));
     }
@@ -51,7 +51,7 @@ final class AgentProbe {
     if (!running.equals(version)) {
       found.add(
           Finding.warning(
-              "version " + running + " runs, but " + version + " is installed",
+              "the agent runs version " + running + ", but " + version + " is installed",
               "run discovery restart -safe"));
     }
     if (found.isEmpty()) {
@@ -68,7 +68,7 @@ final class AgentProbe {
           ? ""
           : "its cluster has no leader";
     } catch (ApiException e) {
-      return "no server answers it";
+      return "it gets no answer from any server";
     }
   }
 
@@ -79,8 +79,8 @@ final class AgentProbe {
           Finding.unknown(
               "no agent answers at the default address "
                   + address
-                  + ", and the configured address is unknown",
-              "see the probe \"configuration\", or specify the address with -http-addr"));
+                  + ", and this command cannot get the agent's address from the configuration",
+              "see the probe \"configuration\" in this report, or specify the address with -http-addr"));
     }
     List<Finding> found = new ArrayList<>();
     found.add(
@@ -90,8 +90,7 @@ final class AgentProbe {
                 "run \"systemctl start discovery\", or specify the agent's address with"
                     + " -http-addr")
             : Finding.problem(
-                ("%s answers with status %d, but the answer does not come from a running"
-                        + " agent")
+                ("%s answers with status %d, but does not seem to be a running discovery agent")
                     .formatted(address, agent.answer()),
                 "if Consul or another program uses the port, stop that program or"
                     + " change ports.http"));

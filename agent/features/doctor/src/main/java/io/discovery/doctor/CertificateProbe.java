@@ -78,7 +78,7 @@ final class CertificateProbe {
       return Finding.of(
           Finding.Status.PROBLEM,
           "other agents would refuse " + file + ": " + Failures.rootCause(e).getMessage(),
-          "get a new certificate from the authority in ca_file");
+          "get a new certificate from the CA whose certificate is in ca_file");
     } catch (IOException e) {
       if (Failures.rootCause(e) instanceof AccessDeniedException denied) {
         throw denied;
@@ -93,7 +93,7 @@ final class CertificateProbe {
       return Optional.of(
           Finding.problem(
               name + " is not valid before " + validity.from(),
-              "correct the clock of this host or of the authority"));
+              "correct the clock of this host, or of the CA that issued the certificate"));
     }
     if (now.isAfter(validity.until())) {
       return Optional.of(Finding.problem(name + " expired on " + validity.until(), RENEW));

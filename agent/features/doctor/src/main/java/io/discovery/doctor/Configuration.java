@@ -45,8 +45,8 @@ record Configuration(@Nullable AgentConfig config, Path directory, List<Finding>
       return failed(
           directory,
           Finding.problem(
-              "the options of the agent are invalid",
-              "correct DISCOVERY_OPTS in /etc/default/discovery, or ExecStart of the unit"));
+              "the command-line options of the agent are invalid",
+              "correct DISCOVERY_OPTS in /etc/default/discovery, or ExecStart in discovery.service"));
     }
     options.configFiles.replaceAll(directory::resolve);
     try {
@@ -123,7 +123,7 @@ record Configuration(@Nullable AgentConfig config, Path directory, List<Finding>
       validate.addAll(paths);
       shown.add(
           Finding.warning(
-              distinct.size() - MAX_FINDINGS + " further findings",
+              distinct.size() - MAX_FINDINGS + " further findings are not shown",
               "run " + ShellWords.of(validate)));
     }
     return shown;

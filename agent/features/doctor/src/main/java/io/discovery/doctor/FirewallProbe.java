@@ -143,7 +143,7 @@ final class FirewallProbe {
     String chain = obstacle.decision().chain();
     String name = obstacle.program() + " chain " + chain;
     String remedy =
-        "allow this traffic in the chain, and in the file or manifest that creates the chain";
+        "add a rule that allows this traffic to the chain, and also to the file or Puppet manifest that creates the chain";
     IptablesRules table =
         chain.startsWith("filter ")
                 && rulesets.get(obstacle.program()) instanceof IptablesRules rules
@@ -163,8 +163,8 @@ final class FirewallProbe {
     return obstacle.decision().verdict() == Ruleset.Verdict.DROPPED
         ? Finding.problem(name + " blocks " + traffic, remedy)
         : Finding.unknown(
-            name + " has rules for " + traffic + " that this probe cannot evaluate",
-            "read the rules, or see the probe \"ports\"");
+            "this probe cannot evaluate the rules of " + name + " for " + traffic,
+            "read the rules yourself, or see the probe \"ports\", which tests whether the servers reach this host");
   }
 
   private String firewalld(List<Node.Port> ports) {

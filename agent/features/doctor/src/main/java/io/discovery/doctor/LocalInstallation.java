@@ -175,7 +175,7 @@ record LocalInstallation(
   ApiClient running() throws NotExamined {
     if (self == null) {
       throw answer == FORBIDDEN
-          ? new NotExamined("the agent refuses this user", WITH_TOKEN)
+          ? new NotExamined("the agent denies access to the user who runs this command", WITH_TOKEN)
           : new NotExamined("no agent answers", "start the agent");
     }
     return client;

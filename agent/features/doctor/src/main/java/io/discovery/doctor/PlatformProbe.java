@@ -35,7 +35,7 @@ final class PlatformProbe {
     } catch (NotExamined e) {
       found.add(
           Finding.problem(
-              "programs, such as those of script checks, cannot be run: " + e.getMessage(),
+              "discovery cannot start other programs, such as script checks: " + e.getMessage(),
               "correct that error; if nothing is wrong with the host, report this output as a"
                   + " bug"));
     }

@@ -130,12 +130,12 @@ record ProbeEndpoint(AgentParts agent) implements Feature.Running {
     if (response.status() == OK) {
       return Json.readList(response.body().content(), ProbeJson.class).stream()
           .findFirst()
-          .orElse(ProbeJson.failed(server, "the server has the same name as the node"));
+          .orElse(ProbeJson.failed(server, "the server has the same node name as the host to probe"));
     }
     return ProbeJson.failed(
         server,
         response.status() == NOT_FOUND
-            ? "the server runs an older version"
+            ? "the server runs an older version of discovery"
             : "the server answers with status " + response.status());
   }
 }

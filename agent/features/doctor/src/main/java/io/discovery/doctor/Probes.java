@@ -77,7 +77,7 @@ final class Probes {
       case ApiException e ->
           Finding.unknown(String.valueOf(e.getMessage()), "see the probe \"agent\"");
       // Its message may quote what the probe has read.
-      default -> Finding.unknown(place(failure), "report this bug");
+      default -> Finding.unknown("internal error (" + place(failure) + ")", "report this bug");
     };
   }
 

@@ -77,19 +77,19 @@ final class PuppetProbe {
     if (used.size() > 1) {
       result =
           Finding.warning(
-              "Puppet uses %s, but %s are left over from %s; an old lock or certificate there can mislead the agent"
+              "Puppet uses %s, but the directories %s are left over from %s; discovery may read an outdated Puppet lock file or certificate from them"
                   .formatted(
                       current.name(),
                       existing(used.getLast().layout()),
                       used.getLast().layout().name()),
-              "remove the leftovers, or apply the class \"discovery\", which configures"
+              "remove the leftover directories, or apply the Puppet class \"discovery\", which configures"
                   + " the right directories");
     }
     return outdatedCopy(current).orElse(result);
   }
 
   private Finding named(Layout named, List<Used> used) throws IOException {
-    String remedy = "run Puppet with the class \"discovery\", or correct that file";
+    String remedy = "run Puppet with the class \"discovery\", or correct " + SETTINGS;
     for (List<String> directories : List.of(named.ssl(), named.state())) {
       if (!directories.isEmpty() && existing(new Layout("", directories, List.of())).isEmpty()) {
         return Finding.problem(
@@ -110,7 +110,7 @@ final class PuppetProbe {
                   .formatted(SETTINGS, existing(named), existing(other.layout())),
               remedy);
         }
-        text += "; left over and not read: " + existing(other.layout());
+        text += "; they ignore these leftover directories: " + existing(other.layout());
       }
     }
     return outdatedCopy(named).orElse(Finding.ok(text));

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 final class ResolverProbe {
   private static final int OK = 200;
   private static final String FORWARD =
-      "forward DNS queries for the domain to the agent, for instance with the class"
+      "forward DNS queries for the agent's domain to the agent, for instance with the Puppet class"
           + " discovery::forwarder";
 
   /** The members of {@code /v1/agent/checks} that are needed here. */
@@ -65,8 +65,7 @@ final class ResolverProbe {
     // The class configures the resolver, but does not change resolv.conf.
     return Finding.warning(
         found.text(),
-        "if programs on this host must resolve service names, include discovery::forwarder,"
-            + " and list this machine's resolver first in /etc/resolv.conf");
+        "if programs on this host must resolve service names, include discovery::forwarder in Puppet, and list this host's local resolver first in /etc/resolv.conf");
   }
 
   private static Finding finding(Check check) {

@@ -59,7 +59,7 @@ final class SelinuxProbe {
     return denials.isEmpty()
         ? List.of(
             Finding.ok(
-                "enforcing; the end of the audit log has no recent denial that concerns the agent"))
+                "SELinux is enforcing; the last part of the audit log shows no denial for the agent within the last hour"))
         : denials;
   }
 
@@ -69,7 +69,7 @@ final class SelinuxProbe {
         .orElseThrow(
             () ->
                 new NotExamined(
-                    "SELinux is enforcing, and " + LOG + " does not exist",
+                    "SELinux is enforcing, but its denials cannot be read because " + LOG + " does not exist",
                     "search the output of \"journalctl -k\" for denials"));
   }
 

@@ -62,8 +62,7 @@ final class ServersProbe {
     Finding.Status status =
         failures.size() == servers.size() ? Finding.Status.PROBLEM : Finding.Status.WARNING;
     String remedy =
-        "run \"discovery doctor\" on that server, and check retry_join and the firewalls"
-            + " on the network path";
+        "run \"discovery doctor\" on that server; also check retry_join on this host, and the firewalls between the two";
     return failures.stream().map(each -> new Finding(status, each, remedy)).toList();
   }
 

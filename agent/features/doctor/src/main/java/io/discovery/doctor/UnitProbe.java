@@ -67,7 +67,7 @@ final class UnitProbe {
     if ("yes".equals(unit.get("NeedDaemonReload"))) {
       found.add(
           Finding.warning(
-              "the files of " + AGENT + " have changed since systemd read them",
+              "the unit files of " + AGENT + " have changed since systemd read them",
               "run systemctl daemon-reload"));
     }
     return found;
@@ -79,7 +79,7 @@ final class UnitProbe {
     if (!"active".equals(path.get("ActiveState"))) {
       return List.of(
           Finding.warning(
-              state(name + ".path", path) + ", so the agent misses changes of Puppet's files",
+              state(name + ".path", path) + ", so the agent does not notice when Puppet's files change",
               "run " + ShellWords.of("systemctl", "enable", "--now", name + ".path")));
     }
     Map<String, String> service = show(machine, name + ".service");

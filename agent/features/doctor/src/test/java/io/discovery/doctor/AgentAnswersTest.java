@@ -114,20 +114,20 @@ class AgentAnswersTest {
   @Test
   void consulIsNotTakenForTheAgent() throws IOException {
     answers.put(SELF, OLDER.replace("\"pid\"", "\"goroutines\""));
-    assertFinding(agent(), PROBLEM, "does not come from a running agent", "Consul");
+    assertFinding(agent(), PROBLEM, "does not seem to be a running discovery agent", "Consul");
   }
 
   @Test
   void aRefusalIsNotTakenForAStoppedAgent() {
     otherwise = 403;
-    assertFinding(notExamined(this::agent), UNKNOWN, "refuses this user", "-token-file");
+    assertFinding(notExamined(this::agent), UNKNOWN, "denies access to the user", "-token-file");
   }
 
   @Test
   void anOlderAgentIsNamedAndItsPortsAreNotPassed() throws IOException {
     answers.put(SELF, OLDER);
     answers.put("/v1/status/leader", "\"10.0.0.1:8300\"");
-    assertFinding(agent(), WARNING, "version 0.2.0 runs, but 0.3.0 is installed", "restart");
+    assertFinding(agent(), WARNING, "runs version 0.2.0, but 0.3.0 is installed", "restart");
     assertFinding(
         notExamined(() -> ServerReports.ask(find())), UNKNOWN, "older version", "upgrade");
   }
