@@ -89,7 +89,7 @@ final class DuplicateIds {
             .sorted()
             .limit(NAMES_SHOWN)
             .collect(Collectors.joining(","));
-    return ("duplicate node id %s is used by %d nodes (%s), because a data directory or node_id was copied. While these nodes share an id, the failure of one looks like a"
+    return ("duplicate node id=%s: %d nodes have this id (%s), because a data directory or node_id was copied. While these nodes share an id, the failure of one looks like a"
             + " rename and raises no alarm. On each machine with a copy, stop the"
             + " agent, empty data_dir, remove node_id from the configuration, and start"
             + " the agent")
