@@ -219,11 +219,11 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     } else if (server.isEmpty() && ++failures == FAILURES_BEFORE_WARNING) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "no server reached yet tried="
+          "no server reached yet: this agent tried "
               + directory.servers()
-              + " why="
+              + " ("
               + why
-              + "; if no server runs at these addresses, correct retry_join, or start an agent with"
+              + "); if no server runs at these addresses, correct retry_join, or start an agent with"
               + " \"server\": true there");
     }
     follower.evict();
@@ -331,7 +331,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   public CompletionStage<Applied> submit(Command command, String token) {
     return left
         ? CompletableFuture.failedStage(
-            new CommandFailure(CommandFailure.Kind.REFUSED, "this agent has left the cluster"))
+            new CommandFailure(CommandFailure.Kind.REFUSED, "the write was refused, because this agent has left the cluster"))
         : send(command, token)
             .thenCompose(
                 applied -> {

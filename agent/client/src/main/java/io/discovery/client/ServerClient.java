@@ -382,7 +382,7 @@ final class ServerClient {
         answer.completeExceptionally(
             new CommandFailure(
                 CommandFailure.Kind.INDETERMINATE,
-                "the server did not answer: " + Failures.cause(failure)));
+                "the server did not answer: " + Failures.reason(failure)));
       } else if (tried.size() > 2 * order().size()) {
         // The servers tell their state, but do not answer this call.
         answer.completeExceptionally(noServer());

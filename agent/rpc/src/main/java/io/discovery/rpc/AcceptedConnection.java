@@ -145,7 +145,7 @@ final class AcceptedConnection {
             && writer.write(call.frame(id, self.get().datacenter()));
     if (!sent) {
       answer.completeExceptionally(
-          new CallFailure(true, "too many calls to that agent are in progress"));
+          new CallFailure(true, "too many requests to that agent are in progress"));
       return;
     }
     reverseCalls.put(id, answer);
@@ -171,7 +171,7 @@ final class AcceptedConnection {
 
   /** Closes the connection in favor of a new one, because it has not sent its hello yet. */
   void evict() {
-    refusals.add(address(), "closed to make room for new connections; the peer sent no hello");
+    refusals.add(address(), "the peer had not sent its handshake yet, so its connection was closed to make room for new connections");
     closeNow();
   }
 
@@ -213,7 +213,7 @@ final class AcceptedConnection {
 
   private void hello(Frame frame) {
     if (!frame.hasHello()) {
-      throw new IllegalArgumentException("the first frame is not a hello");
+      throw new IllegalArgumentException("the peer did not begin with discovery's handshake");
     }
     ConnectionPurpose wanted = ConnectionPurpose.of(frame.getHello().getPurpose());
     PeerIdentity peer = PeerIdentity.of(frame.getHello()).withCaller(caller());
@@ -300,7 +300,7 @@ final class AcceptedConnection {
   private static @Nullable String clientRejectionReason(ConnectionPurpose purpose) {
     return purpose == ConnectionPurpose.CALLS
         ? null
-        : "a client agent cannot take part in the consensus";
+        : "a client agent cannot take part in Raft";
   }
 
   /** Sends the reason to the peer and closes the connection. */
@@ -324,27 +324,27 @@ final class AcceptedConnection {
 
   private void consensusMessage(PeerIdentity from, Frame frame) {
     if (purpose == ConnectionPurpose.CALLS) {
-      throw new IllegalArgumentException("a consensus message arrived on a connection for calls");
+      throw new IllegalArgumentException("a Raft message arrived on a connection that is only for RPC requests");
     }
     Message message = MessageCodec.decode(frame.getRaft());
     if (!message.from().equals(from.server())) {
       throw new IllegalArgumentException(
-          "a consensus message names the wrong sender " + message.from());
+          "the peer sent a Raft message under the id of another server, " + message.from());
     }
     handler.received(message);
   }
 
   private void request(PeerIdentity from, Request request) {
     if (purpose != ConnectionPurpose.CALLS) {
-      throw new IllegalArgumentException("a call arrived on a connection for consensus messages");
+      throw new IllegalArgumentException("an RPC request arrived on a connection that is only for Raft messages");
     }
     if (calls.containsKey(request.getId())) {
-      throw new IllegalArgumentException("a call reuses the id of a call in progress");
+      throw new IllegalArgumentException("an RPC request reuses the id of a request in progress");
     }
     if (calls.size() >= MAX_CALLS) {
       answer(
           request.getId(),
-          Reply.of(Reply.Status.BUSY, "too many calls are in progress; try again"));
+          Reply.of(Reply.Status.BUSY, "the server is handling too many requests from this agent"));
       return;
     }
     Call call;
@@ -359,7 +359,7 @@ final class AcceptedConnection {
     if (!registry.hasCapacityFor(call.body().length)) {
       answer(
           request.getId(),
-          Reply.of(Reply.Status.BUSY, "the calls in progress use too much memory; try again"));
+          Reply.of(Reply.Status.BUSY, "the requests in progress on the server use too much memory"));
       return;
     }
     // Client agents poll the state, so one that the members have forgotten is admitted again.

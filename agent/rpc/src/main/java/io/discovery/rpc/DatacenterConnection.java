@@ -83,7 +83,7 @@ public final class DatacenterConnection {
     }
     if (sent.size() >= MAX_CALLS || !writer.write(call.frame(id, peer.datacenter()))) {
       answer.completeExceptionally(
-          new CallFailure(false, "too many calls to that server are in progress"));
+          new CallFailure(false, "too many requests to that server are in progress"));
       return;
     }
     sent.put(id, answer);
@@ -141,10 +141,10 @@ public final class DatacenterConnection {
     long id = request.getId();
     int bytes = request.getBody().size();
     if (answering.containsKey(id)) {
-      throw new IllegalArgumentException("a call reuses the id of a call in progress");
+      throw new IllegalArgumentException("an RPC request reuses the id of a request in progress");
     }
     if (answering.size() >= MAX_CALLS || answeringBytes + bytes > ConnectionRegistry.MAX_BYTES) {
-      answer(id, Reply.of(Reply.Status.BUSY, "too many calls are in progress; try again"));
+      answer(id, Reply.of(Reply.Status.BUSY, "the server of the other datacenter is handling too many requests"));
       return;
     }
     CompletableFuture<Reply> answer;

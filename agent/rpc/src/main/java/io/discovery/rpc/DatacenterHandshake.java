@@ -106,7 +106,7 @@ final class DatacenterHandshake {
     // Older versions take the first byte for a part of a length.
     fail(
         why.startsWith("a frame has the length")
-            ? "its version supports only one datacenter; upgrade it"
+            ? "it runs a version of discovery that supports only one datacenter; upgrade it"
             : "it refused: " + why);
     return null;
   }

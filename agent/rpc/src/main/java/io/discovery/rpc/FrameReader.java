@@ -82,7 +82,7 @@ final class FrameReader implements Handler<Buffer> {
     try {
       frames.accept(Frame.parseFrom(bytes));
     } catch (InvalidProtocolBufferException | RuntimeException | StackOverflowError e) {
-      stop("a frame is invalid: " + e.getMessage());
+      stop("an RPC message is invalid: " + e.getMessage());
     }
   }
 

@@ -30,7 +30,7 @@ final class HelloTimer {
     if (waited > addedMillis) {
       timer = vertx.setTimer(waited - addedMillis, _ -> expired(waited));
     } else {
-      refuse.accept("no hello was received within %d ms".formatted(limit.toMillis()));
+      refuse.accept("no handshake was received within %d ms".formatted(limit.toMillis()));
     }
   }
 

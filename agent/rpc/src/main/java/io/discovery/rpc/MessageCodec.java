@@ -137,7 +137,7 @@ public final class MessageCodec {
       }
       case TIMEOUT_NOW -> new Message.TimeoutNow(from, to, term);
       case WHAT_NOT_SET ->
-          throw new IllegalArgumentException("unknown message from a newer version");
+          throw new IllegalArgumentException("unknown Raft message from a newer version of discovery");
     };
   }
 

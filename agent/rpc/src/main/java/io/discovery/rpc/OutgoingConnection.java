@@ -63,7 +63,7 @@ final class OutgoingConnection {
             HELLO_MILLIS,
             _ -> {
               if (!helloReceived) {
-                failed("it sent no hello within %d ms".formatted(HELLO_MILLIS));
+                failed("it did not answer the handshake within %d ms".formatted(HELLO_MILLIS));
               }
             });
   }

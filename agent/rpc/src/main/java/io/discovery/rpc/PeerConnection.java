@@ -111,7 +111,7 @@ final class PeerConnection {
       Call call, String datacenter, CompletableFuture<Reply> answer, @Nullable Runnable onLate) {
     OutgoingConnection to = ready();
     if (calls.size() >= MAX_CALLS) {
-      answer.completeExceptionally(new CallFailure(false, "too many calls are in progress"));
+      answer.completeExceptionally(new CallFailure(false, "too many requests to that server are in progress"));
       return;
     }
     long id = ++lastCall;
@@ -261,7 +261,7 @@ final class PeerConnection {
   /** Answers a reverse call of the server. */
   private void reverseCall(OutgoingConnection from, Request request) {
     if (!from.isHelloReceived()) {
-      throw new IllegalArgumentException("a call arrived before the hello");
+      throw new IllegalArgumentException("an RPC request arrived before the handshake");
     }
 
     // If too much data is waiting, the reply is dropped and the server's call times out.

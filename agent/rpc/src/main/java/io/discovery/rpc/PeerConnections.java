@@ -39,7 +39,7 @@ public final class PeerConnections implements MetricValues.Source {
   private static final System.Logger LOG = System.getLogger("io.discovery.rpc");
 
   private static final CompletionStage<Reply> NOT_READY =
-      Reply.of(Reply.Status.BUSY, "this agent does not answer calls yet").now();
+      Reply.of(Reply.Status.BUSY, "this agent is not ready for requests yet").now();
 
   /**
    * Maximum number of batches of consensus messages that wait for the event loop. Beyond it,
@@ -341,7 +341,7 @@ public final class PeerConnections implements MetricValues.Source {
     refusals.put(address, why);
     @Nullable String before = loggedRefusals.put(address, why);
     if (!why.equals(before)) {
-      LOG.log(System.Logger.Level.WARNING, "server not used address=" + address + ": " + why);
+      LOG.log(System.Logger.Level.WARNING, "this agent does not use the server at " + address + ": " + why);
     }
   }
 

@@ -244,7 +244,7 @@ class ProtectedPortTest {
       socket.setSoTimeout(30_000);
       socket.getOutputStream().write(bytes.getBytes());
       String reply = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertTrue(reply.contains("a client agent cannot take part in the consensus"), reply);
+      assertTrue(reply.contains("a client agent cannot take part in Raft"), reply);
     }
     assertEquals(List.of(), List.copyOf(reached));
   }

@@ -68,7 +68,7 @@ final class AddressBook {
     } catch (NumberFormatException e) {
       // reported below
     }
-    throw new IOException("\"" + address + "\" has no port after its colon");
+    throw new IOException("\"" + address + "\" has no valid port after its colon");
   }
 
   /** Whether an address is one of this member itself. */

@@ -131,9 +131,9 @@ final class BackgroundWriter {
 
         LOG.log(
             System.Logger.Level.WARNING,
-            "members and keys not stored for the next start: "
+            "cannot save the member list or the gossip keys for the next start ("
                 + FileFailure.why(e)
-                + "; the agent tries again at the next change");
+                + "); the agent tries again at the next change");
         return e;
       }
     }

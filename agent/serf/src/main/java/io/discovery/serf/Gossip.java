@@ -323,7 +323,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
               return without.isEmpty()
                   ? keys(use, relayFactor)
                   : failed(
-                      "these members do not have this key, or did not answer: "
+                      "the primary gossip key was not changed, because these members do not have this key, or did not answer: "
                           + String.join(", ", without)
                           + "; install the key on them first, or use -force, which disconnects"
                           + " members that lack it");

@@ -66,7 +66,7 @@ public final class GossipEncryption {
       if (!configured.isEmpty() && !kept.keys().contains(new Key(configured))) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "the key in \"encrypt\" is ignored, because it is not among the stored keys;"
+            "the key in \"encrypt\" is ignored, because it is not in the agent's stored keyring;"
                 + " use `discovery"
                 + " keyring -install` to add it, or remove serf/local.keyring from the data"
                 + " directory");

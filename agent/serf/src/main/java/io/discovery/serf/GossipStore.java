@@ -68,7 +68,7 @@ final class GossipStore {
       return new Keyring(keys);
     } catch (IOException | DocumentException | IllegalArgumentException e) {
       throw new IOException(
-          "the keys in "
+          "the gossip keys in "
               + file
               + " cannot be used: "
               + FileFailure.why(e)
@@ -105,7 +105,7 @@ final class GossipStore {
       System.getLogger("io.discovery.gossip")
           .log(
               System.Logger.Level.WARNING,
-              ("addresses of members cannot be read file=%s why=%s; set a member's address"
+              ("cannot read the saved addresses of members from %s (%s); if this agent does not rejoin, put a member's address"
                       + " in retry_join")
                   .formatted(file, FileFailure.why(e)));
     }
@@ -135,7 +135,7 @@ final class GossipStore {
     try {
       return Files.exists(file) ? GossipKeys.decode(Files.readAllBytes(file)) : GossipKeys.NONE;
     } catch (IOException | IllegalArgumentException e) {
-      warnUnreadable(file, "the agent fetches the keys from a server");
+      warnUnreadable(file, "the agent fetches the gossip keys from a server");
       return GossipKeys.NONE;
     }
   }
@@ -144,7 +144,7 @@ final class GossipStore {
     System.getLogger("io.discovery.gossip")
         .log(
             System.Logger.Level.WARNING,
-            "file is damaged or unreadable file=%s; %s".formatted(file, consequence));
+            "the file %s is damaged or unreadable, so %s".formatted(file, consequence));
   }
 
   private static Value read(Path file) throws IOException, DocumentException {

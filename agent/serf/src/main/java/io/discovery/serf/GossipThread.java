@@ -135,7 +135,7 @@ final class GossipThread implements AutoCloseable {
                 step(new Input.Rekey(keyring));
                 LOG.log(
                     System.Logger.Level.INFO,
-                    "keys read again from their file number=" + keyring.keys().size());
+                    "gossip keys read again from their file: number=" + keyring.keys().size());
               }
             });
   }

@@ -39,8 +39,7 @@ final class MalformedMessageLog {
       LOG.log(
           System.Logger.Level.WARNING,
           ("%s dropped from=%s times=%d why=%s; if the sender is a member, compare"
-                  + " \"encrypt\" on both agents, or look in the sender's log for why it gets no"
-                  + " gossip key from the servers")
+                  + " \"encrypt\" on both agents, or look in the sender's log to see why the servers give it no gossip key")
               .formatted(what, from, number, why));
     }
   }

@@ -46,7 +46,7 @@ public final class ConnectedAgents implements RequestForwarder {
   private static final ResponsePart.Continuation NO_CONTINUATION =
       () ->
           CompletableFuture.failedStage(
-              new IllegalStateException("the response has only one part"));
+              new IllegalStateException("internal error: the response has only one part"));
 
   private final ClusterSettings settings;
   private final PeerConnections connections;

@@ -61,7 +61,7 @@ final class LeaderOperations {
       return switch (call.method()) {
         case JOIN -> join(Wire.parse("join request", Join::parseFrom, call.body()));
         case OPERATE -> operate(Wire.parse("operation", Operation::parseFrom, call.body()));
-        default -> throw new IllegalArgumentException("this method is not a leader-only operation");
+        default -> throw new IllegalArgumentException("internal error: the leader cannot handle this kind of request");
       };
     } catch (IllegalArgumentException e) {
       return Reply.refused(e.getMessage()).now();
@@ -75,7 +75,7 @@ final class LeaderOperations {
       case TRANSFER -> transfer(m.getTransfer().isEmpty() ? null : RpcBodies.id(m.getTransfer()));
       case HEALTH -> reportHealth();
       case WHAT_NOT_SET ->
-          throw new IllegalArgumentException("unknown operation from a newer version");
+          throw new IllegalArgumentException("the leader does not know this operation, which comes from a newer version of discovery; upgrade the servers");
     };
   }
 
@@ -126,7 +126,7 @@ final class LeaderOperations {
     if (!copy.equals(lastCopy.getAndSet(copy))) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "server refused: " + refusal.text() + "; empty the data directory of the copy");
+          "the leader refused to add a server: " + refusal.text() + "; empty the data directory of the copy");
     }
     return refusal.now();
   }
@@ -178,7 +178,7 @@ final class LeaderOperations {
     UUID to = wanted == null ? mostRecentVoter() : wanted;
     if (to == null || !log.status().configuration().voters().contains(to)) {
       return Reply.refused(
-              to == null ? "no other voter answers" : "server " + to + " is not a voter")
+              to == null ? "cannot transfer the leadership: no other voter answers" : "server " + to + " is not a voter")
           .now();
     }
     log.transfer(to);

@@ -346,7 +346,7 @@ public final class ServerCluster
   public void formed(FormedCluster formed) throws IOException {
     ReplicatedCatalog opening = catalog;
     if (opening == null) {
-      throw new IllegalStateException("the cluster was formed before start() was called");
+      throw new IllegalStateException("internal error: the cluster was formed before start() was called");
     }
     cluster = formed.cluster();
     InitialState initialState =
@@ -361,9 +361,8 @@ public final class ServerCluster
             machine -> Consensus.open(directory, initialState, machine, transport, fatal));
     if (!opened.identity().equals(initialState.ifNew())) {
       throw new IOException(
-          ("data directory %s: raft/forming names server %s of cluster %s, but"
-                  + " raft/identity names %s")
-              .formatted(directory.path(), self, formed.cluster(), opened.identity()));
+          ("data directory %s cannot be used: raft/forming belongs to server %s of cluster %s, but raft/identity belongs to server %s of cluster %s")
+              .formatted(directory.path(), self, formed.cluster(), opened.identity().server(), opened.identity().cluster()));
     }
     AutopilotLoop loop =
         new AutopilotLoop(opened, opening, connections, serverMembers, joinRequest, settings);
@@ -386,7 +385,7 @@ public final class ServerCluster
 
   @Override
   public String replacedBy(UUID successor) {
-    return ("cluster %s was rebuilt as %s from a surviving log (discovery operator recover), and"
+    return ("cluster %s was rebuilt as %s with \"discovery operator recover\", but"
             + " %s contains the state from before the rebuild; to have this server join, stop its"
             + " agent, move the directory \"raft\" out of its data directory, and start the agent")
         .formatted(cluster, successor, directory.path());

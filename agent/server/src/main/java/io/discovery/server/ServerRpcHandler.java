@@ -187,7 +187,7 @@ final class ServerRpcHandler implements RpcHandler {
       return Reply.refused(rejectionReason).now();
     }
     if (from.client() && !FOR_CLIENTS.contains(call.method())) {
-      return Reply.refused("only servers may call this method").now();
+      return Reply.refused("only servers may send this kind of request").now();
     }
     if (call.method() == Call.Method.SERVER_STATE && from.client()) {
       cluster.heard().called(from, call.body());
@@ -206,7 +206,7 @@ final class ServerRpcHandler implements RpcHandler {
       case RENEW -> SessionRenewals.renewed(cluster.renewals(), call.body());
       case OPERATE ->
           from.cluster() == null
-              ? Reply.refused("only members of this cluster may change it").now()
+              ? Reply.refused("the operation was refused, because the requesting server has not joined the cluster yet").now()
               : cluster.leader().call(call);
     };
   }
@@ -230,7 +230,7 @@ final class ServerRpcHandler implements RpcHandler {
   private CompletionStage<Reply> submitted(PeerIdentity from, Call call) {
     ReplicatedCatalog catalog = cluster.catalog();
     if (catalog == null || from.cluster() == null) {
-      return Reply.refused("only members of this cluster may write").now();
+      return Reply.refused("the write was refused, because the forwarding or the receiving server has not joined the cluster yet").now();
     }
     try {
       return (call.method() == Call.Method.RELAY

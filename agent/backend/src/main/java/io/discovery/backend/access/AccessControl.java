@@ -159,8 +159,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (caller instanceof Caller.Remote remote) {
       return "run the command as root on a server of "
           + remote.datacenter()
-          + "; writes are refused even then if the receiving servers set read_only for that"
-          + " datacenter in \"datacenters\"";
+          + "; if the receiving servers set read_only for that datacenter in \"datacenters\", even root cannot write";
     }
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser
@@ -171,8 +170,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (via instanceof Caller.Host) {
       return "give that agent a certificate, or add its address to access.trusted_addresses";
     }
-    return "by default a machine may only read the catalog and write the node that matches its"
-        + " certname; run the command on a server, or grant the permission with discovery::policy";
+    return "by default a machine may read the catalog, but may change only its own node (the node named like its certname); run the command on a server, or grant the permission with discovery::policy";
   }
 
   private void record(

@@ -130,7 +130,7 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
     if (!searches.tryAcquire()) {
       return CompletableFuture.failedStage(
           new CommandFailure(
-              CommandFailure.Kind.BUSY, "other clients are searching the audit log"));
+              CommandFailure.Kind.BUSY, "the audit log cannot be searched now, because too many other searches are running"));
     }
     return CompletableFuture.supplyAsync(
         () -> search(key, index), Threads.forFiles("audit-search"));
@@ -173,7 +173,7 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
         dropped.add(batch.size());
         LOG.log(
             failing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-            "audit log not written file=%s: %s; make it writable, or change audit.path"
+            "cannot write the audit log %s (%s); make the file writable, or change audit.path"
                 .formatted(file, FileFailure.why(e)));
         failing = true;
       }

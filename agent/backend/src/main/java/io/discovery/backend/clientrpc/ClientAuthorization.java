@@ -141,7 +141,7 @@ public final class ClientAuthorization {
     if (CommandRequirements.isReservedForServers(command)) {
       throw new CommandFailure(
           CommandFailure.Kind.REFUSED,
-          AccessControl.DENIED + ": only servers may submit this command");
+          AccessControl.DENIED + ": only servers may make this kind of change");
     }
     Grant grant = Grants.ofAgent(access.settings(), identity(peer, call.token()));
     Snapshot state = catalog.published().snapshot();

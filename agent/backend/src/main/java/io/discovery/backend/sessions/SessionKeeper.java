@@ -111,7 +111,7 @@ public final class SessionKeeper implements Renewals {
 
   private void renew(Waiting renewal) {
     if (waiting.size() >= MAX_WAITING) {
-      renewal.fail(CommandFailure.Kind.BUSY, "too many renewals are waiting");
+      renewal.fail(CommandFailure.Kind.BUSY, "too many session renewals are waiting");
     } else {
       long ticket = tickets++;
       waiting.put(ticket, renewal);
@@ -160,7 +160,7 @@ public final class SessionKeeper implements Renewals {
       case NOT_LEADING -> renewal.fail(NO_LEADER, NO_LEADER_TEXT);
       case UNDECIDED ->
           renewal.fail(
-              CommandFailure.Kind.INDETERMINATE, "the session may have ended in the meantime");
+              CommandFailure.Kind.INDETERMINATE, "the renewal is not confirmed, because the session may have ended in the meantime");
     }
   }
 
@@ -178,7 +178,7 @@ public final class SessionKeeper implements Renewals {
     } else {
       LOG.log(
           failing ? Level.DEBUG : Level.WARNING,
-          "session not ended id=%s why=%s; retrying, no action needed"
+          "cannot end the expired session %s (%s); the leader tries again, so no action is needed"
               .formatted(expiry.command().session(), failure.getMessage()));
       failing = true;
     }

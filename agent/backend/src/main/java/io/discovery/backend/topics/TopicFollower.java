@@ -226,7 +226,7 @@ public final class TopicFollower {
     take(
         cache.evict(System.nanoTime(), reachable.getAsBoolean()),
         scope == Scope.LOCAL
-            ? new CommandFailure(CommandFailure.Kind.BUSY, "too many topics are requested at once")
+            ? new CommandFailure(CommandFailure.Kind.BUSY, "this agent is asked for more different data at once than its cache can hold")
             : null);
   }
 
@@ -257,7 +257,7 @@ public final class TopicFollower {
               } else if (why.startsWith(TopicCache.INVALID)) {
                 LOG.log(
                     System.Logger.Level.WARNING,
-                    "invalid response of a server topic="
+                    "a server sent an invalid response for "
                         + topic
                         + ": "
                         + why.substring(TopicCache.INVALID.length()));

@@ -152,7 +152,7 @@ public final class GossipCore {
             new Output.Event.KeysAnswered(
                 id, response.from(), Payloads.keyAnswer(response.payload())));
       } catch (MalformedMessage e) {
-        serf.notice(true, "node=" + response.from() + " sent a malformed answer to a key request");
+        serf.notice(true, "member " + response.from() + " sent a malformed answer to a keyring request");
       }
     }
 

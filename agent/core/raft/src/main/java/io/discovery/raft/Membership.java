@@ -46,7 +46,7 @@ final class Membership {
       server.effects.outcomes.add(
           new Output.Resolved(
               id,
-              new Outcome.Rejected(Outcome.Reason.MEMBERS, "change of members refused: " + why)));
+              new Outcome.Rejected(Outcome.Reason.MEMBERS, "cannot change the Raft peers: " + why)));
       return;
     }
     Entry entry = append(changed(change));
@@ -97,7 +97,7 @@ final class Membership {
           yield "server %s is a member already".formatted(c.id());
         }
         yield member == null && server.configuration().members().size() >= Configuration.MAX_MEMBERS
-            ? "the cluster has %d members already; remove one first"
+            ? "the cluster already has the maximum of %d servers; remove one first"
                 .formatted(Configuration.MAX_MEMBERS)
             : address(c.address());
       }
@@ -115,7 +115,7 @@ final class Membership {
   }
 
   private static String notMember(UUID id) {
-    return "server %s is not a member; check the list of members".formatted(id);
+    return "server %s is not a member; see \"discovery operator raft list-peers\"".formatted(id);
   }
 
   private static @Nullable String address(String address) {
@@ -131,12 +131,12 @@ final class Membership {
       return "server %s is a voter already".formatted(id);
     }
     if (server.voters().size() >= Configuration.MAX_VOTERS) {
-      return "the cluster has %d voters already; remove one first"
+      return "the cluster already has the maximum of %d voters; remove one first"
           .formatted(Configuration.MAX_VOTERS);
     }
     int level = server.configuration().featureLevel();
     if (followers.features(id) < level) {
-      return "server %s is not known to support the cluster's feature level %d; upgrade it"
+      return "server %s is not known to support the cluster's feature level %d; upgrade discovery on that server"
           .formatted(id, level);
     }
     Progress progress = followers.find(id);
@@ -148,7 +148,7 @@ final class Membership {
                 .isDone(progress.match(), server.log.lastIndex(), server.now, election);
     return server.rules.mayPromote(caughtUp)
         ? null
-        : "server %s has not caught up with the log yet".formatted(id) + RETRY;
+        : "server %s has not caught up with the leader yet".formatted(id) + RETRY;
   }
 
   /** Makes an automatic change, at most one in each step. Called at the end of every step. */

@@ -45,7 +45,7 @@ final class PendingReads {
                 id,
                 new Outcome.Rejected(
                     Outcome.Reason.BUSY,
-                    "read refused: %d reads are in progress already; try again later"
+                    "the read was refused, because %d reads are in progress already"
                         .formatted(count))));
         continue;
       }

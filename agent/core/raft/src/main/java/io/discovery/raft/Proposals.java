@@ -49,7 +49,7 @@ final class Proposals {
     if (waiting.size() + inLog.size() >= MAX_COUNT || bytes + length > MAX_BYTES) {
       return new Outcome.Rejected(
           Outcome.Reason.BUSY,
-          "write refused: %d writes (%d bytes) are in progress already; try again later"
+          "the write was refused, because %d writes (%d bytes) are in progress already"
               .formatted(waiting.size() + inLog.size(), bytes));
     }
     bytes += length;

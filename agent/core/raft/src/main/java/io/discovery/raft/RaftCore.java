@@ -24,7 +24,7 @@ public final class RaftCore {
 
   private static final Outcome.Failure TRANSFERRING =
       new Outcome.Rejected(
-          Outcome.Reason.BUSY, "write refused: leadership is being transferred; try again later");
+          Outcome.Reason.BUSY, "leadership is being transferred to another server");
 
   private final ServerState server;
   private boolean started;

@@ -9,7 +9,7 @@ public final class UnsupportedFeatureLevel extends IllegalStateException {
 
   UnsupportedFeatureLevel(int level, int supported) {
     super(
-        "the cluster is at feature level %d, but this program supports levels up to %d,"
+        "the cluster is at feature level %d, but this version of discovery supports levels up to %d,"
                 .formatted(level, supported)
             + " so this server stops; its data is undamaged; upgrade discovery on this server");
   }

@@ -1,5 +1,6 @@
 package io.discovery.server.consensus;
 
+import io.discovery.os.Failures;
 import io.discovery.os.FileFailure;
 import io.discovery.raft.Input;
 import io.discovery.raft.MemberChange;
@@ -132,8 +133,8 @@ public final class Consensus<R> implements AutoCloseable {
       throw new IOException("data directory " + directory.path() + ": " + FileFailure.why(e), e);
     } catch (RuntimeException e) {
       throw new IOException(
-          "data directory %s: an entry of its log cannot be applied: %s; start the version that"
-                  .formatted(directory.path(), e)
+          "the Raft log in data directory %s cannot be applied (%s); start the version of discovery that"
+                  .formatted(directory.path(), Failures.reason(e))
               + " wrote it, or a newer one",
           e);
     }
@@ -203,9 +204,9 @@ public final class Consensus<R> implements AutoCloseable {
 
   private void writerFailed(Throwable why) {
     observer.failed(why);
-    LOG.log(System.Logger.Level.ERROR, "log cannot be written", why);
+    LOG.log(System.Logger.Level.ERROR, "the Raft log cannot be written", why);
     inputQueue.fail(
-        "the log cannot be written any more: "
+        "the Raft log cannot be written any more: "
             + why
             + "; acknowledged writes are safe; check the disk and start again");
   }
@@ -335,7 +336,7 @@ public final class Consensus<R> implements AutoCloseable {
    */
   public CompletionStage<ProposalResult<R>> propose(byte[] payload) {
     if (payload.length == 0) {
-      throw new IllegalArgumentException("the payload of an entry must not be empty");
+      throw new IllegalArgumentException("internal error: the payload of an entry must not be empty");
     }
     observer.proposed(payload);
     CompletableFuture<ProposalResult<R>> answer = new CompletableFuture<>();
@@ -376,7 +377,7 @@ public final class Consensus<R> implements AutoCloseable {
       case FULL ->
           new Outcome.Rejected(
               Outcome.Reason.BUSY,
-              "%s refused: too many %ss are waiting; try again a little later"
+              "the %s was refused, because too many %ss are waiting"
                   .formatted(what, what));
       case CLOSED -> new Outcome.NotLeader(null);
     };
@@ -396,7 +397,7 @@ public final class Consensus<R> implements AutoCloseable {
       }
       LOG.log(
           System.Logger.Level.WARNING,
-          "log not closed in time; acknowledged writes are safe; check the disk if this happens"
+          "the Raft log was not closed in time during shutdown; acknowledged writes are safe; check the disk if this happens"
               + " again");
 
     } catch (IOException e) {

@@ -187,7 +187,7 @@ final class RaftThread<R> {
       observer.failed(e);
       LOG.log(System.Logger.Level.ERROR, "raft stopped", e);
       fail(
-          "the replicated log cannot be applied any further: "
+          "the Raft log cannot be applied any further: "
               + e
               + "; acknowledged writes are safe; restart the agent, and report this if it happens"
               + " again");
@@ -358,7 +358,7 @@ final class RaftThread<R> {
         && stored.term() > message.term()) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "this server lacks entries that it has acknowledged, for example because its disk"
+          "this server has lost Raft log entries that it had acknowledged, for example because its disk"
               + " was reverted; it"
               + " votes again when it has caught up; keep the other servers running until then");
     }

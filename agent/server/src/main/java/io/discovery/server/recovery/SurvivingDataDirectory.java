@@ -23,7 +23,7 @@ public record SurvivingDataDirectory(
     DataDirectory.mustBeFree(directory);
     if (!Files.isDirectory(directory.resolve("raft"))) {
       throw new IOException(
-          directory + " contains no log (directory \"raft\"); specify the data_dir of a server");
+          directory + " contains no Raft log (directory \"raft\"); specify the data_dir of a server");
     }
     try {
       SurvivingLog survivingLog = SurvivingLog.read(DataDirectory.toRead(directory));

@@ -1,6 +1,7 @@
 package io.discovery.server.replica;
 
 import io.discovery.catalog.Snapshot;
+import io.discovery.os.Failures;
 import io.discovery.raft.log.LogTasks;
 import io.discovery.raft.log.StoredSnapshot;
 import io.discovery.raft.log.SurvivingLog;
@@ -45,8 +46,8 @@ public final class SurvivingState {
       }
     } catch (RuntimeException e) {
       throw new IOException(
-          "entry %d cannot be applied: %s; use the version that wrote the entry, or a newer one"
-              .formatted(entry.index(), e),
+          "Raft log entry %d cannot be applied (%s); use the version of discovery that wrote the entry, or a newer one"
+              .formatted(entry.index(), Failures.reason(e)),
           e);
     }
   }

@@ -133,10 +133,10 @@ final class MemberUpdates {
     if (context.members.isFull()) {
       context.delegate.notice(
           true,
-          "members="
+          "a new member is ignored, because the member list is full ("
               + MemberTable.MAX_MEMBERS
-              + ": the member list is full; remove dead members with `discovery force-leave"
-              + " -prune`, or divide the pool");
+              + " members); remove dead members with `discovery force-leave"
+              + " -prune`, or split the datacenter");
       return false;
     }
     int member = context.members.add(claim);

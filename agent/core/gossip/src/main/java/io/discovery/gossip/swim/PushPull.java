@@ -111,7 +111,7 @@ final class PushPull {
               }
             });
     if (!opened) {
-      ended.accept("too many connections are open; try again a little later");
+      ended.accept("this agent has too many gossip connections open; try again a little later");
     }
   }
 

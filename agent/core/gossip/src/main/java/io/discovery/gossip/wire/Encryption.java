@@ -57,11 +57,11 @@ final class Encryption {
       throws MalformedMessage {
     int text = at + 1 + NONCE;
     if (text + TAG > end) {
-      throw new MalformedMessage("the message is too short to be encrypted");
+      throw new MalformedMessage("the message is shorter than any valid encrypted message");
     }
     int version = bytes[at];
     if (version != PADDED && version != PLAIN) {
-      throw new MalformedMessage("the version of the encryption is unknown");
+      throw new MalformedMessage("the message has an unknown encryption format");
     }
     for (Key key : keyring.keys()) {
       try {

@@ -60,7 +60,7 @@ public final class Payloads {
   /** Decodes a coordinate. Its numbers may be infinite or not a number. */
   public static Coordinate coordinate(byte[] payload) throws MalformedMessage {
     if (payload.length == 0 || payload[0] != COORDINATE_VERSION) {
-      throw new MalformedMessage("the version of the coordinate is unknown");
+      throw new MalformedMessage("the network coordinate has an unknown format");
     }
     Fields fields = new Fields(payload, 1, payload.length);
     MessagePackReader dimensions = fields.get("Vec");

@@ -54,7 +54,7 @@ public final class Bootstrap {
   public Bootstrap(Settings settings, BootstrapState found) {
     if (!settings.self().equals(found.self())) {
       throw new IllegalArgumentException(
-          "the stored state belongs to another server than the settings");
+          "internal error: the stored bootstrap state has the id of another server");
     }
     this.settings = settings;
     rules = settings.rules();

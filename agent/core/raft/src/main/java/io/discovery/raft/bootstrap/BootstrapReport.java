@@ -166,7 +166,7 @@ final class BootstrapReport {
     List<String> at = promise.members().stream().map(Member::address).toList();
     parts.add(
         (gone.isEmpty()
-                    ? "if one of them never returns, and none of %s belongs to a cluster"
+                    ? "if a missing server never returns, and none of the servers at %s belongs to a cluster"
                     : String.join(", ", gone)
                         + ": its data directory was created again, so this cluster cannot"
                         + " form. If none of %s belongs to a cluster")
@@ -187,7 +187,7 @@ final class BootstrapReport {
           }
         });
     if (each.isEmpty()) {
-      return "no server, because retry_join names no other server";
+      return "no server, because retry_join lists no other server";
     }
     int more = outcomes.size() - MAX_SHOWN;
     return String.join(", ", each) + (more > 0 ? " and %d more".formatted(more) : "");
@@ -211,7 +211,7 @@ final class BootstrapReport {
                 .formatted(status.address(), status.expect(), settings.expect()));
       } else if (status.address().equals(settings.address())) {
         parts.add(
-            "server %s has the address %s, which is this server's own: set a different"
+            "server %s has the same address as this server (%s): set a different"
                     .formatted(status.self(), status.address())
                 + " advertise_addr for each");
       }

@@ -52,7 +52,7 @@ public record BootstrapState(
     replaces = Collections.unmodifiableSet(new TreeSet<>(replaces));
     check(replaces.size() <= MAX_REPLACED, "at most 8 clusters replaced");
     check(refused.size() <= MAX_REFUSED, "at most 32 proposers refused");
-    check(promise == null || promise.names(self), "a promise only to a plan that names it");
+    check(promise == null || promise.names(self), "a promise only to a plan that includes this server");
     check(
         cluster == null || promise == null || promise.cluster().equals(cluster),
         "no promise to a plan of another cluster");
@@ -66,7 +66,7 @@ public record BootstrapState(
 
   private static void check(boolean holds, String what) {
     if (!holds) {
-      throw new IllegalArgumentException("a server has " + what);
+      throw new IllegalArgumentException("invalid bootstrap state: expected " + what);
     }
   }
 

@@ -77,7 +77,7 @@ public record PeerStatus(
 
   private static void check(boolean holds, String what) {
     if (!holds) {
-      throw new IllegalArgumentException("a peer status has " + what);
+      throw new IllegalArgumentException("a peer status must have " + what);
     }
   }
 

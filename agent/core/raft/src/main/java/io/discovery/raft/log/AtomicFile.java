@@ -83,7 +83,7 @@ final class AtomicFile {
           name,
           FileHeader.BYTES,
           "the file has " + b.remaining() + " bytes, not " + expected,
-          "It was truncated or extended after it had been written.",
+          "The file was truncated or extended after it had been written.",
           LogCorruption.RESTORE);
     }
     byte[] content = new byte[length];
@@ -93,7 +93,7 @@ final class AtomicFile {
           name,
           FileHeader.BYTES + FRAME_BYTES,
           "the checksum is wrong",
-          "It was changed after it had been written.",
+          "The file was changed after it had been written.",
           LogCorruption.RESTORE);
     }
     return ByteBuffer.wrap(content);

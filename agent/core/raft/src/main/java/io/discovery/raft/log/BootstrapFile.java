@@ -99,7 +99,7 @@ public final class BootstrapFile {
         ("it belongs to server %s of cluster %s, but the log in the same directory"
                 + " belongs to server %s of cluster %s")
             .formatted(state.self(), state.cluster(), identity.server(), identity.cluster()),
-        "One of the two is from another server, or from an older backup.",
+        "Either this file or the Raft log is from another server, or from an older backup.",
         LogCorruption.RESTORE);
   }
 }

@@ -117,8 +117,7 @@ public final class DataDirectory implements Closeable {
     String found = Files.readString(file).strip();
     if (!found.equals(FORMAT)) {
       throw new IOException(
-          ("data directory %s has format \"%s\", but this program supports only %s: a newer version"
-                  + " has used it; start that version, or use another directory (data_dir)")
+          ("data directory %s has format \"%s\", but this program supports only %s: a newer version of discovery has used the directory; start that version, or use another directory (data_dir)")
               .formatted(path, found, FORMAT));
     }
   }

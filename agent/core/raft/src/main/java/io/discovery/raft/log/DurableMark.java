@@ -49,7 +49,7 @@ final class DurableMark {
           FileNames.MARK,
           file.size(),
           "the file has " + file.size() + " bytes, not " + FILE_BYTES,
-          "It was truncated or extended after it had been written.",
+          "The file was truncated or extended after it had been written.",
           LogCorruption.RESTORE);
     }
     DurableMark mark = new DurableMark(disk, file);

@@ -63,7 +63,7 @@ record FileHeader(int magic, UUID cluster, long first, long second, int flags) {
       throw damage(name, "the header's checksum is wrong");
     }
     if (b.getInt() != magic) {
-      throw damage(name, "the kind of file does not match its name");
+      throw damage(name, "the file type in the header does not match the file name");
     }
     int version = b.getInt();
     if (version != VERSION) {
@@ -71,7 +71,7 @@ record FileHeader(int magic, UUID cluster, long first, long second, int flags) {
           name,
           Integer.BYTES,
           "the file has format version " + version + ", but this program supports " + VERSION,
-          "The file was written by another version of the program.",
+          "The file was written by another version of discovery.",
           version > VERSION ? "Start that version, or a newer one." : OLDER);
     }
     return new FileHeader(
@@ -100,7 +100,7 @@ record FileHeader(int magic, UUID cluster, long first, long second, int flags) {
 
   private static LogCorruption damage(String name, String what) {
     return new LogCorruption(
-        name, 0, what, "It was changed or lost after it had been written.", LogCorruption.RESTORE);
+        name, 0, what, "The file's content was changed or lost after it had been written.", LogCorruption.RESTORE);
   }
 
   private static int crc(byte[] header) {

@@ -16,7 +16,7 @@ public final class LogCorruption extends IOException {
       "Check the disk (its kernel messages, SMART). Then move this data directory away and start"
           + " with an empty one. If the other servers have a leader, this server gets the data"
           + " back from that leader. If this is the only server, restore a backup with \"discovery"
-          + " snapshot restore\" to get keys and tokens back; services and checks register"
+          + " snapshot restore\" to get KV data and tokens back; services and checks register"
           + " themselves again.";
 
   /**

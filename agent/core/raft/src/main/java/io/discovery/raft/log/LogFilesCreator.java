@@ -42,7 +42,7 @@ final class LogFilesCreator {
     if (inUse) {
       throw LogCorruption.missing(
           FileNames.IDENTITY,
-          "Without this file, it is unknown which server and cluster the log belongs to.");
+          "Without this file, it is unknown which server and cluster the Raft log belongs to.");
     }
   }
 

@@ -74,7 +74,7 @@ final class LogRecovery {
   }
 
   private DurableMark openMark() throws IOException {
-    mustExist(FileNames.MARK, "Without it the server cannot detect a truncated log.");
+    mustExist(FileNames.MARK, "Without it the server cannot detect a truncated Raft log.");
     return DurableMark.open(disk, identity.cluster());
   }
 
@@ -93,7 +93,7 @@ final class LogRecovery {
   private LogStore finish() throws IOException {
     List<String> segments = FileNames.segments(names);
     if (segments.isEmpty()) {
-      throw LogCorruption.missing(FileNames.segment(base + 1), "The log has been removed.");
+      throw LogCorruption.missing(FileNames.segment(base + 1), "The Raft log has been removed.");
     }
     try {
       StoredSnapshot newest = snapshot;
@@ -144,7 +144,7 @@ final class LogRecovery {
     installation.end(segments, FileNames.snapshotsNewestFirst(names));
     repair(tail);
     notices.add(
-        "leader's snapshot installed index=%d; the process had stopped during the installation;"
+        "finished installing the leader's snapshot (index %d); the agent had stopped during the installation;"
                 .formatted(base)
             + " nothing to do");
     List<String> closed = rest.isEmpty() ? rest : rest.subList(0, rest.size() - 1);
@@ -182,7 +182,7 @@ final class LogRecovery {
         0,
         "entries are missing between this file and the newest snapshot, which ends with index "
             + base,
-        "Files of the log or a snapshot have been removed.",
+        "A snapshot or some Raft log files have been removed.",
         LogCorruption.RESTORE);
   }
 
@@ -191,7 +191,7 @@ final class LogRecovery {
       throw new LogCorruption(
           tail.name(),
           tail.end(),
-          "the log ends with index %d, but entries up to index %d had been synced to disk"
+          "the Raft log ends with index %d, but entries up to index %d had been synced to disk"
               .formatted(tail.lastIndex(), Math.max(mark.index(), base)),
           "Acknowledged entries have been lost after they had been written.",
           LogCorruption.RESTORE);
@@ -203,7 +203,7 @@ final class LogRecovery {
       throw new LogCorruption(
           FileNames.HARD_STATE,
           FileHeader.BYTES,
-          "it contains term %d, but the log has entries of term %d"
+          "it contains term %d, but the Raft log has entries of term %d"
               .formatted(hardState.term(), term),
           "The file is older than the log: it was restored or copied without the log.",
           LogCorruption.RESTORE);
@@ -218,8 +218,7 @@ final class LogRecovery {
     }
     for (String name : damagedSnapshots) {
       notices.add(
-          ("damaged snapshot removed file=raft/%s; nothing is lost, because the log"
-                      + " still has the entries that the snapshot covered;")
+          ("the damaged snapshot raft/%s was removed; nothing is lost, because the Raft log still has the entries that the snapshot covered;")
                   .formatted(name)
               + " check the disk (its kernel messages, SMART)");
       disk.delete(name);
@@ -231,7 +230,7 @@ final class LogRecovery {
       notices.add(
           "torn tail cut "
               + where(tail)
-              + "; these entries were being written when the process stopped, and none was"
+              + "; the agent removed incomplete entries from the end of the Raft log; they were being written when the process stopped, and none was"
               + " acknowledged; nothing to do");
     } else if (tail.torn()) {
       // The hard state is written before the tail is cut: without the tail, a restart could not
@@ -242,8 +241,8 @@ final class LogRecovery {
       notices.add(
           "torn tail cut "
               + where(tail)
-              + "; these entries were being written when the machine stopped; if this is the only"
-              + " server, nothing is lost; otherwise it votes again once it has caught up with a"
+              + "; the agent removed incomplete entries from the end of the Raft log; they were being written when the machine stopped; if this is the only"
+              + " server, nothing is lost; otherwise this server votes again once it has caught up with a"
               + " leader; nothing to do");
     }
     tail.makeDurable();

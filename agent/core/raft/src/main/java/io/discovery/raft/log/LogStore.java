@@ -101,7 +101,7 @@ public final class LogStore implements Closeable {
   public RestoredState takeRestored() {
     RestoredState found = restored;
     if (found == null) {
-      throw new IllegalStateException("the restored state is returned only once");
+      throw new IllegalStateException("internal error: the restored state is returned only once");
     }
     restored = null;
     return found;
@@ -152,9 +152,9 @@ public final class LogStore implements Closeable {
     }
     if (atBound()) {
       throw new StorageFull(
-          "the log has reached its limit of %d MiB, because no snapshot could be taken; see the"
+          "the Raft log has reached its limit of %d MiB, because no snapshot could be taken; see the"
                   .formatted(sizes.totalBytes() >> 20)
-              + " log messages about snapshots");
+              + " messages about snapshots in the agent's log");
     }
     long before = active.end();
     try {
@@ -336,7 +336,7 @@ public final class LogStore implements Closeable {
       installation.begin(mark, segments);
       installation.end(segments, files.snapshots());
     } catch (StorageFull e) {
-      throw new IOException("the log could not be replaced: " + e.getMessage(), e);
+      throw new IOException("the Raft log could not be replaced by the leader's snapshot: " + e.getMessage(), e);
     }
     active.close();
     active = active.empty(beginning, file.index() + 1);

@@ -158,7 +158,7 @@ public final class LogTasks {
   private void begin(Job.Save wanted) {
     Output.SnapshotWanted what = wanted.wanted();
     if (saved != null) {
-      throw new IllegalStateException("snapshots are saved one at a time");
+      throw new IllegalStateException("internal error: a snapshot was started while another was being saved");
     }
     if (what.index() < store.newestSnapshot()) {
       // Requested while a leader's snapshot was being installed.
@@ -210,7 +210,7 @@ public final class LogTasks {
 
   private void notSaved(Job.Save source, Exception why) {
     problems.accept(
-        "snapshot failed index="
+        "cannot save the Raft snapshot at index "
             + source.wanted().index()
             + "; writes continue, and the snapshot is tried again later; check the disk",
         why);
@@ -269,7 +269,7 @@ public final class LogTasks {
   private void notStored(Output.ChunkToStore chunk, Exception why) throws IOException {
     dropReceived();
     problems.accept(
-        "leader's snapshot not stored index="
+        "cannot store the leader's Raft snapshot at index "
             + chunk.index()
             + "; the leader sends it again; check the disk if this happens repeatedly",
         why);
@@ -304,9 +304,9 @@ public final class LogTasks {
               wanted.to(), wanted.index(), wanted.offset(), part.bytes(), part.last()));
     } catch (IOException e) {
       problems.accept(
-          "snapshot not readable index="
+          "cannot read the Raft snapshot at index "
               + wanted.index()
-              + "; another one is taken for the server that needs it; check the disk if this"
+              + "; a new snapshot is taken for the server that has to catch up; check the disk if this"
               + " happens repeatedly",
           e);
       answers.accept(new Input.ChunkUnreadable(wanted.to(), wanted.index()));

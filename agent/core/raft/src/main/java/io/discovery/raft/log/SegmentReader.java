@@ -76,7 +76,7 @@ final class SegmentReader {
               name,
               position,
               "an intact record has the unknown type " + type,
-              "It was written by a newer version of the program.",
+              "The file was written by a newer version of discovery.",
               "Start that version.");
     };
   }

@@ -53,7 +53,7 @@ final class SnapshotReader extends InputStream {
 
   private Configuration configuration(SnapshotFormat.Chunk first) throws LogCorruption {
     if (first.type() != SnapshotFormat.TYPE_CONFIGURATION) {
-      throw SnapshotFormat.damage(name, FileHeader.BYTES, "the configuration is missing");
+      throw SnapshotFormat.damage(name, FileHeader.BYTES, "the list of Raft peers is missing");
     }
     try {
       return Configuration.decode(first.content());
@@ -61,8 +61,8 @@ final class SnapshotReader extends InputStream {
       throw new LogCorruption(
           name,
           FileHeader.BYTES,
-          "the configuration cannot be read: " + e.getMessage(),
-          "It was written by a newer version of the program.",
+          "the list of Raft peers cannot be read: " + e.getMessage(),
+          "The file was written by a newer version of discovery.",
           "Start that version.");
     }
   }

@@ -55,7 +55,7 @@ public final class SurvivingLog {
   /** Reads the server and the cluster of the log. Two files contain them, and one is enough. */
   private BootstrapState readState() throws IOException {
     if (!names.contains(FileNames.IDENTITY) && FileNames.segments(names).isEmpty()) {
-      throw new IOException("no log found: this server never belonged to a cluster");
+      throw new IOException("no Raft log found: this server never belonged to a cluster");
     }
     BootstrapState formed = null;
     ServerIdentity identity = null;
@@ -75,7 +75,7 @@ public final class SurvivingLog {
     }
     if (formed == null || formed.cluster() == null) {
       throw new IOException(
-          "the server and the cluster of this log cannot be determined: " + findings);
+          "cannot determine which server and cluster this Raft log belongs to: " + findings);
     }
     return formed;
   }
@@ -83,7 +83,7 @@ public final class SurvivingLog {
   private UUID cluster() {
     UUID cluster = memory.cluster();
     if (cluster == null) {
-      throw new IllegalStateException("a log belongs to a cluster");
+      throw new IllegalStateException("internal error: the Raft log has no cluster id");
     }
     return cluster;
   }
@@ -99,7 +99,7 @@ public final class SurvivingLog {
       if (state.tailCut()) {
         whole = false;
         findings.add(
-            "the end of the log was cut at an earlier start, and this server has not caught up with"
+            "the end of the Raft log was cut at an earlier start, and this server has not caught up with"
                 + " a leader since");
       }
       return state;
@@ -150,7 +150,7 @@ public final class SurvivingLog {
     if (end < durable) {
       whole = false;
       findings.add(
-          "the log can be read up to entry %d, but it once reached at least entry %d"
+          "the Raft log can be read up to entry %d, but it once reached at least entry %d"
               .formatted(end, durable));
     }
   }
