@@ -36,7 +36,7 @@ public final class RestartLock {
   private final PrintWriter out;
   private String session = "";
   private long renewedAt;
-  private String waitsFor = "";
+  private String waitsFor = "the requests to the agent keep failing";
 
   public RestartLock(ApiClient client, Deadline deadline, PrintWriter out) {
     this.client = client;

@@ -43,7 +43,7 @@ public final class AclCommand {
       String secret = file.isEmpty() ? "" : text(file.equals("-") ? file : "@" + file).strip();
       if (secret.isEmpty() && !file.isEmpty()) {
         throw new ApiException(
-            file + " is empty; write a UUID to it, or omit the file to get a random secret.");
+            (file.equals("-") ? "Standard input" : file) + " is empty; write a UUID to it, or omit the file to get a random secret.");
       }
       output.token(new AclBody().set("BootstrapSecret", secret).put(client(), "/v1/acl/bootstrap"));
     }

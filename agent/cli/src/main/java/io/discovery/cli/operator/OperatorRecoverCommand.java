@@ -1,5 +1,6 @@
 package io.discovery.cli.operator;
 
+import io.discovery.os.FileFailure;
 import io.discovery.catalog.Snapshot;
 import io.discovery.command.ApiException;
 import io.discovery.command.Verb;
@@ -87,7 +88,10 @@ final class OperatorRecoverCommand extends Verb {
     if (!confirmed(out)) {
       return;
     }
-    RecoveredCluster rebuilt = RecoveredCluster.in(directories.getFirst(), recovery, best, state);
+    RecoveredCluster rebuilt;
+try { rebuilt = RecoveredCluster.in(directories.getFirst(), recovery, best, state); } catch (IOException e) {
+// The new log may already be in place, so "nothing was changed" could be false.
+throw new ApiException("The recovery has failed: %s. No Raft log was deleted. Correct the error, and run this command again.".formatted(FileFailure.why(e))); }
     out.println();
     out.println("Cluster " + rebuilt.identity().cluster() + " is ready. Start the agent now.");
     rebuilt.kept().ifPresent(kept -> out.println("The old Raft log is kept in " + kept + "."));

@@ -69,6 +69,6 @@ final class TurnFile {
 
   /** The failure for a command whose step could not be stored. */
   RuntimeException failure(IOException cause) {
-    return new HttpProblem(500, "the turn cannot be stored: " + FileFailure.why(cause, file));
+    return new HttpProblem(500, "the turn cannot be stored: " + FileFailure.why(cause));
   }
 }

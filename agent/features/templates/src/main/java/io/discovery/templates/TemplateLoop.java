@@ -129,7 +129,7 @@ final class TemplateLoop {
     try {
       helper.keepOnly(templates.stream().map(Template::id).toList());
     } catch (IOException e) {
-      warn(e, helper.rendered());
+      warn(e);
     }
     return true;
   }
@@ -143,7 +143,7 @@ final class TemplateLoop {
     try {
       names.store();
     } catch (IOException e) {
-      warn(e, helper.rendered());
+      warn(e);
     }
   }
 
@@ -184,12 +184,12 @@ final class TemplateLoop {
     try {
       helper.trigger();
     } catch (IOException e) {
-      warn(e, helper.socket());
+      warn(e);
     }
   }
 
-  private void warn(IOException e, Path of) {
-    LOG.log(System.Logger.Level.WARNING, "cannot pass updates to the template helper (discovery-templates): " + FileFailure.why(e, of));
+  private void warn(IOException e) {
+    LOG.log(System.Logger.Level.WARNING, "cannot pass updates to the template helper (discovery-templates): " + FileFailure.why(e));
   }
 
   private void publish(List<Follower.State> next, long now) {
