@@ -195,7 +195,7 @@ public final class ConfigReader {
                 Position.START,
                 "ports.https",
                 String.valueOf(values.get(ListenerKeys.GIVEN_HTTPS_PORT)),
-                "the port stays closed, because the agent has no certificate to serve HTTPS on this port",
+                "the port stays closed: without a certificate, the agent cannot serve HTTPS there",
                 "set cert_file and key_file, or set ports.https to -1"));
       }
       List<Path> sources = List.copyOf(options.configFiles);

@@ -44,7 +44,7 @@ final class HclOption {
         at,
         key,
         "",
-        "is read from files only",
+        "is read from files only, not from the -hcl option",
         "move it to a file in a -config-dir directory");
   }
 }

@@ -61,7 +61,7 @@ public final class LastGoodConfiguration {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "cannot save a copy of the working configuration to " + file + " (" + FileFailure.why(e) + "); without this copy, the agent cannot restart while its configuration is broken;"
+          "cannot save a copy of the working configuration to " + file + " (" + FileFailure.why(e) + "); the agent needs this copy to restart if the configuration breaks later;"
               + " check that the agent can write the file");
     }
   }

@@ -38,7 +38,7 @@ public final class LastGoodDefinitions {
     } catch (IOException | DocumentException | InvalidPathException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "cannot read the last good definitions, so a refused definition file cannot fall back to its earlier content; delete the unreadable copy " + file);
+          "cannot read the copy of the last good definitions in " + file + "; if a definition file is broken now, the agent has no earlier version to use; delete the copy");
     }
     return wanted;
   }

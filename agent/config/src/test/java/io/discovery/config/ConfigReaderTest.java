@@ -261,7 +261,7 @@ class ConfigReaderTest {
   void aKeyThatEnablesMissingProtectionIsRefused(String key) {
     String message = refusal(", " + key);
     assertTrue(message.contains("agent.json:1:"), message);
-    assertTrue(message.contains("enables protection that Consul has, but discovery does not provide"), message);
+    assertTrue(message.contains("enables protection in Consul, but discovery does not support this setting"), message);
   }
 
   @ParameterizedTest

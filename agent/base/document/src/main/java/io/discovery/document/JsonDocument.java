@@ -97,7 +97,7 @@ public final class JsonDocument {
         value.at(),
         DisplayText.withoutContent(value),
         "the top level is " + DisplayText.sort(value) + ", not an object",
-        "wrap it in {\"KEY\": ...}");
+        "put it under a key, in the form {\"KEY\": ...}");
   }
 
   static DocumentException refuse(

@@ -210,7 +210,7 @@ final class ObjectMembers {
     }
     if (member.suspectKey()) {
       remedy =
-          "write a space after the colon of a key, and quote a value that contains a comma; if the key is still unknown, "
+          "this may be part of a value: look for a colon without a space after it, or a comma in an unquoted value; if it really is a key, "
               + remedy;
     }
     problems.add(member.keyAt(), shown, "", "unknown key", remedy);

@@ -130,7 +130,7 @@ final class SyntaxProblems {
       return new MessageParts("JSON has no comments", remedies.comment(), true);
     }
     if (found == '\'') {
-      return new MessageParts("the string is in single quotes", "use double quotes", true);
+      return new MessageParts("the string is in single quotes", "use double quotes", false);
     }
     if ((found == '}' || found == ']') && previous(text, offset) == ',') {
       return new MessageParts(
@@ -139,14 +139,14 @@ final class SyntaxProblems {
     if (found == '}' || found == ']') {
       String open = context.inArray() ? "a list" : context.inObject() ? "an object" : "nothing";
       return new MessageParts(
-          "unexpected closing bracket while " + open + " is open", "check the brackets", true);
+          open + " is open here, so this closing bracket does not match", "check the brackets", true);
     }
     if (message.contains("comma to separate")) {
       return new MessageParts(
           "a comma is missing before this character", "write a comma between two entries", true);
     }
     if (message.contains("colon to separate")) {
-      return new MessageParts("a colon is missing after the key", "write \"key\": value", true);
+      return new MessageParts("a colon must follow the key, but is missing before this character", "write \"key\": value", true);
     }
     if (context.inObject() && message.contains("double-quote to start")) {
       return new MessageParts("a key must be in double quotes", "write \"key\": value", false);

@@ -28,7 +28,7 @@ final class Utf8 {
       throw JsonDocument.refuse(
           source,
           Position.START,
-          bytes.length + " bytes",
+          "it has " + bytes.length + " bytes",
           "larger than " + maxBytes + " bytes",
           "split the file, or move data that is not a definition out of it");
     }

@@ -167,7 +167,7 @@ final class YamlDocument {
       throw refuse(
           alias,
           "",
-          "this alias refers to an anchor that is not fully defined before it",
+          "this YAML alias (*NAME) refers to an anchor that is not yet fully defined",
           "define the anchor (&NAME) first, or put text that begins with * in quotes");
     }
     count(alias, anchored.values());
@@ -191,8 +191,8 @@ final class YamlDocument {
       throw refuse(
           event,
           "",
-          "tags are not supported",
-          "remove the YAML tag, or put text that begins with ! in quotes");
+          "YAML tags (!NAME) are not supported",
+          "remove the tag, or put text that begins with ! in quotes");
     }
   }
 

@@ -25,7 +25,7 @@ class YamlDocumentTest {
           new Refused(
               "- a\n",
               "f.yaml:1:1: the top level is a list, not an object ([…]);"
-                  + " wrap it in {\"KEY\": ...}"),
+                  + " put it under a key, in the form {\"KEY\": ...}"),
           new Refused(
               "a: 1\na: 2\n",
               "f.yaml:2:1: a: the key is repeated in this object; it is first set in line 1; keep"
@@ -35,15 +35,15 @@ class YamlDocumentTest {
               "f.yaml:2:1: a second document begins here; put it into a file of its own"),
           new Refused(
               "a: !!java.lang.ProcessBuilder [x]\n",
-              "f.yaml:1:4: tags are not supported; remove the YAML tag, or put text that begins"
+              "f.yaml:1:4: YAML tags (!NAME) are not supported; remove the tag, or put text that begins"
                   + " with ! in quotes"),
           new Refused(
               "a: *b\n",
-              "f.yaml:1:4: this alias refers to an anchor that is not fully defined before it;"
+              "f.yaml:1:4: this YAML alias (*NAME) refers to an anchor that is not yet fully defined;"
                   + " define the anchor (&NAME) first, or put text that begins with * in quotes"),
           new Refused(
               "a: &b [*b]\n",
-              "f.yaml:1:8: this alias refers to an anchor that is not fully defined before it;"
+              "f.yaml:1:8: this YAML alias (*NAME) refers to an anchor that is not yet fully defined;"
                   + " define the anchor (&NAME) first, or put text that begins with * in quotes"),
           new Refused(
               "a: 1\nb:\u00a02\n",

@@ -69,7 +69,7 @@ final class NotifySocket {
               address.byteSize());
     }
     if (sent < 0 && sendto.errno() != EAGAIN) {
-      throw new IOException("errno " + sendto.errno());
+      throw new IOException("sending failed with errno " + sendto.errno());
     }
     return sent >= 0;
   }

@@ -122,7 +122,7 @@ public final class ServiceManager {
           System.Logger.Level.WARNING,
           "service manager not notified socket="
               + address
-              + ": the agent cannot send its status to this socket (" + e.getMessage() + "); set Type=notify in the systemd unit, or unset NOTIFY_SOCKET");
+              + ": the agent cannot send its status to this socket (" + e.getMessage() + "); under systemd, set Type=notify in the unit; otherwise unset the environment variable NOTIFY_SOCKET");
     }
     return Loop.UNTIL_WOKEN;
   }

@@ -35,8 +35,8 @@ final class FileStates {
   /** For files without a visible command; a command that is hidden behind escapes is refused. */
   private static final DefinitionPermissions NO_VISIBLE_COMMAND =
       DefinitionPermissions.withoutCommands(
-          "commands are not accepted under a key whose name contains escape sequences",
-          "write \"args\" without escapes");
+          "the name of this key is written with backslash escapes, so the agent refuses its command",
+          "write the name in plain letters, as in \"args\"");
 
   /** Differs from the attributes of every file. */
   private static final FileProbe.Stat NO_ATTRIBUTES =
@@ -241,7 +241,7 @@ final class FileStates {
         : DefinitionPermissions.withoutCommands(
             "commands are accepted only from files that no other user may write, but "
                 + others.reason(),
-            others.remedy());
+            "run: " + others.remedy());
   }
 
   private void gone(Path path, SortedMap<String, PathState> changes) {

@@ -45,8 +45,8 @@ final class UnreadFiles {
           if (found.size() == MAX_FILES) {
             put(
                 root.path(),
-                "contains further files that the agent does not read",
-                "move them to another directory",
+                "contains more ignored files; only the first " + MAX_FILES + " are reported",
+                "move the ignored files to another directory",
                 found);
             return found;
           }

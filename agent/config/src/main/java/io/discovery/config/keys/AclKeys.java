@@ -120,8 +120,8 @@ final class AclKeys {
       case "allow" ->
           fields.notice(
               key,
-              "has no effect: while there is no leader, the agent applies the last known ACL policies despite this value",
-              "write \"extend-cache\"");
+              "has no effect: the agent does not support this value",
+              "write \"extend-cache\", which keeps the last known ACL policies in force while there is no leader");
       default -> fields.refuse(key, "is not a valid value", "write \"extend-cache\" or \"deny\"");
     }
     return before;
@@ -138,7 +138,7 @@ final class AclKeys {
       fields.refuse(
           key,
           "is not the secret of a token",
-          "write the token's SecretID, which is a UUID in the format that uuidgen prints");
+          "write the SecretID of an ACL token, which is a UUID");
     }
     return secret.isEmpty() || secret.equals(AclToken.ANONYMOUS_SECRET)
         ? before

@@ -37,12 +37,11 @@ public final class MemberKeys {
               "Number of members that receive gossip messages in each round. Default: 3.")
           .describe(
               "gossip_lan.suspicion_mult",
-              "Factor for how long the agent waits for a sign of life from a member that may have"
-                  + " failed. A higher factor tolerates longer pauses, and finds failures later."
+              "Scales how long the agent waits before it declares a silent member failed. A higher value tolerates longer pauses, and finds failures later."
                   + " Default: 4.")
           .describe(
               "gossip_lan.retransmit_mult",
-              "Factor for how often each member repeats a gossip message. A higher factor reaches"
+              "Scales how often each member repeats a gossip message. A higher value reaches"
                   + " all members more reliably, and costs more packets. Default: 4.");
 
   /** Upper bound of multipliers; a larger one would fill the network with gossip. */
@@ -102,8 +101,7 @@ public final class MemberKeys {
       SECTION
           .integer("retry_max", 0, 0, Integer.MAX_VALUE)
           .doc(
-              "The agent exits if retry_join has not succeeded within retry_max multiplied by"
-                  + " retry_interval. Default: 0, no limit.");
+              "Time limit for retry_join, as a multiple of retry_interval. The agent exits if it has not joined by then. Default: 0, no limit.");
 
   public static final ConfigKey<Boolean> REJOIN_AFTER_LEAVE =
       SECTION

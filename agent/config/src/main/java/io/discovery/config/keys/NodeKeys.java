@@ -51,7 +51,7 @@ public final class NodeKeys {
       SECTION
           .text("node_id", "")
           .check(NodeKeys::id)
-          .doc("UUID of this node. Default: generated with the data directory.");
+          .doc("UUID of this node. Default: generated at the first start and kept in data_dir.");
 
   public static final ConfigKey<Map<String, String>> META =
       SECTION.map("node_meta", Fields::textMap).doc("Arbitrary key/value pairs of this node.");
@@ -110,8 +110,7 @@ public final class NodeKeys {
               "is too long",
               "write at most " + Settings.MAX_SETTLE_RUN.toMinutes() + "m, the longest time that the agent waits for a Puppet run")
           .doc(
-              "How long a new service stays out of DNS if no Puppet run is in progress. Applies"
-                  + " only to services with `announce` set to `after_run`. Default: 10s.");
+              "A new service with `announce` set to `after_run` stays out of DNS until the Puppet run ends. If no run is in progress, it waits this long instead. Default: 10s.");
 
   public static final ConfigKey<Boolean> SCRIPT_CHECKS_OVER_HTTP =
       SECTION
@@ -132,7 +131,7 @@ public final class NodeKeys {
     if (!fields.bool(key, true)) {
       fields.notice(
           key,
-          "has no effect", "commands in a definition file always run, unless someone other than root or the agent's user can write the file; remove the checks that must not run");
+          "has no effect: the agent ignores this value", "commands in a definition file always run, unless someone other than root or the agent's user can write the file; remove the checks that must not run");
     }
     return before;
   }

@@ -99,7 +99,7 @@ final class PolicyReader {
     if (ownAddress && services.isEmpty()) {
       fields.refuse(
           "own_address",
-          "applies only to reserved services, but this policy reserves none",
+          "this policy reserves no services, so this option cannot be turned on",
           "add \"reserve_services\", or remove \"own_address\"");
     }
     return new Reservation(services, ownAddress);

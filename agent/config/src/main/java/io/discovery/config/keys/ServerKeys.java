@@ -135,9 +135,7 @@ public final class ServerKeys {
     if (onlyJoins(config) && isolated) {
       throw new ConfigException(
           Kind.CONDITIONAL,
-          "a server needs bootstrap_expect if retry_join is empty and gossip"
-              + " (ports.serf_lan) is off; to join a cluster, set retry_join; for a single"
-              + " server, write \"bootstrap_expect\": 1, or use -bootstrap-expect=1");
+          "this server cannot find a cluster, because retry_join is empty and gossip (ports.serf_lan) is off; to join a cluster, set retry_join; to run alone, a server needs bootstrap_expect: write \"bootstrap_expect\": 1, or use -bootstrap-expect=1");
     }
     if (expect > 1 && isolated) {
       throw new ConfigException(

@@ -138,7 +138,7 @@ public final class TlsKeys {
       SECTION
           .bool("tls.internal_rpc.negotiate", false)
           .doc(
-              "Whether two agents use mutual TLS if both have a certificate; agents without a"
+              "If true, two agents that both have a certificate use mutual TLS; agents without a"
                   + " certificate can still connect. Default: false.");
 
   private static final ConfigKey<List<String>> CRL_URLS =
@@ -322,7 +322,7 @@ public final class TlsKeys {
       throw new ConfigException(
           Kind.INCOMPLETE,
           key
-              + " is true, but no authority is trusted; set ca_file to the path of the CA"
+              + " is true, but no certificate authority is configured; set ca_file to the path of the CA"
               + " certificate");
     }
     if (files.certificate().isEmpty()) {

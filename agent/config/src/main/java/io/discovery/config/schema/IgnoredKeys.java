@@ -50,8 +50,7 @@ public final class IgnoredKeys {
           new Row(
               "non_voting_server read_replica",
               "every server becomes a voter",
-              "if this machine must not vote, run it as a client agent, which answers reads"
-                  + " from memory"),
+              "if this machine must not vote, run it as a client agent"),
           new Row(
               "segment segments segment_limit segment_name_limit partition"
                   + " dns_config.prefer_namespace",
@@ -100,7 +99,7 @@ public final class IgnoredKeys {
           new Row(
               "serf_wan_allowed_cidrs",
               "servers of other datacenters are admitted by name or certificate, not by network",
-              "list only the servers that may connect: docs/operate/datacenters.md"),
+              "to restrict which servers may connect, see docs/operate/datacenters.md"),
           new Row(
               "disable_http_unprintable_char_filter",
               "URL paths with unprintable characters are always refused",
@@ -177,8 +176,7 @@ public final class IgnoredKeys {
           new Row(
               "cache discovery_max_stale dns_config.use_cache dns_config.cache_max_age"
                   + " dns_config.allow_stale",
-              "the servers keep each agent's cache up to date; the agent uses it for DNS queries"
-                  + " and for requests with ?stale or ?cached",
+              "DNS queries and requests with ?stale or ?cached use a cache that the servers keep up to date",
               HARMLESS),
           new Row(
               "default_query_time max_query_time",
@@ -191,7 +189,7 @@ public final class IgnoredKeys {
               HARMLESS),
           new Row(
               "dns_config.enable_additional_node_meta_txt",
-              "node metadata is returned for TXT queries",
+              "DNS returns a node's metadata only for TXT and ANY queries",
               HARMLESS),
           new Row(
               "dns_config.recursor_strategy dns_config.recursor_timeout",
@@ -289,7 +287,7 @@ public final class IgnoredKeys {
             if (ConfigSection.isSet(fields, name)) {
               fields.refuse(
                   name,
-                  "enables protection that Consul has, but discovery does not provide",
+                  "enables protection in Consul, but discovery does not support this setting",
                   "remove it; " + row.doc());
             }
           });

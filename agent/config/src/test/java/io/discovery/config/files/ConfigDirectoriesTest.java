@@ -308,7 +308,7 @@ class ConfigDirectoriesTest {
               + ":1:33: check.args: commands are accepted only from files that no other user may"
               + " write, but "
               + open
-              + " is writable by its group ([…]); chmod go-w "
+              + " is writable by its group ([…]); run: chmod go-w "
               + open,
           Objects.requireNonNull(watching.rescan().get(open.toString())).getFirst().toString());
       Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r--r--"));

@@ -65,7 +65,7 @@ final class Host {
       // The name contains letters that IDNA does not allow. For a label that is far too long, the
       // JDK throws a plain RuntimeException.
     }
-    throw invalid("the host is not ASCII; write it in Punycode, which begins with xn--");
+    throw invalid("the host name is not ASCII, and must be given in Punycode (xn--...)");
   }
 
   /**
