@@ -75,7 +75,7 @@ final class PuppetVerdict {
         + state.directory()
         + "/"
         + SUMMARY
-        + "; run \"puppet agent -t\"; if the file is still missing, check \"systemctl status"
+        + (state.inProgress() ? "; wait for the run to end" : "; run \"puppet agent -t\"") + "; if the file is still missing, check \"systemctl status"
         + " discovery-puppet.path\" and the check's state_dir";
   }
 
@@ -154,7 +154,7 @@ final class PuppetVerdict {
       text += ", " + plural(run.noopEvents(), "change") + " held back by noop";
     }
     if (report == null) {
-      return text + "; there is no report, so Puppet may have used a cached catalog";
+      return text + "; there is no report, so this check cannot tell whether Puppet used a cached catalog";
     }
     return report.cachedCatalogStatus().equals("explicitly_requested")
         ? text + "; the cached catalog was used, because use_cached_catalog is set"

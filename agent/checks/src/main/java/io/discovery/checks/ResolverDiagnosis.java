@@ -65,10 +65,9 @@ final class ResolverDiagnosis {
     }
     String resolver = unit.isEmpty() ? "the resolver" : unit;
     return kind.file().isEmpty()
-        ? "%s does not forward the domain; configure it, and check %s"
+        ? "%s does not forward the domain to the agent; set up forwarding, and check the nameservers in %s"
             .formatted(resolver, resolvConf)
-        : ("%s does not forward as configured in %s; restart the resolver, and check that it"
-                + " reads this file and that %s lists it as a nameserver")
+        : ("%s does not forward as configured in %s; restart the resolver; if that does not help, check that the resolver reads this file and is listed in %s")
             .formatted(resolver, kind.file(), resolvConf);
   }
 

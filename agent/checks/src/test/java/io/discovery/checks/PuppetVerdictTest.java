@@ -106,7 +106,7 @@ class PuppetVerdictTest {
           failed        | status: failed, transaction_completed: true  | CRITICAL | failed: 2 of 10 resources failed; see
           agent-ok      | status: unchanged, turn: postponed           | PASSING  | guarded resources are held until this machine's turn
           agent-ok      | status: unchanged, postrun_command: failed   | CRITICAL | failed: postrun_command failed; see
-          agent-ok      |                                              | PASSING  | 0 changed; there is no report, so Puppet may have used a cached catalog
+          agent-ok      |                                              | PASSING  | 0 changed; there is no report, so this check cannot tell whether Puppet used a cached catalog
           """)
   void theReportShowsFailuresThatTheSummaryDoesNot(
       String run, @Nullable String report, CheckStatus status, String part) throws Exception {
@@ -174,8 +174,7 @@ class PuppetVerdictTest {
         PuppetVerdict.evaluate(new PuppetVerdict.State("/d", none, null, false), HOUR, RUN));
     assertEquals(
         CheckResult.critical(
-            "the first Puppet run is in progress: there is no /d/last_run_summary.yaml; run"
-                + " \"puppet agent -t\"; if the file is still missing, check \"systemctl status"
+            "the first Puppet run is in progress: there is no /d/last_run_summary.yaml; wait for the run to end; if the file is still missing, check \"systemctl status"
                 + " discovery-puppet.path\" and the check's state_dir"),
         PuppetVerdict.evaluate(new PuppetVerdict.State("/d", none, null, true), HOUR, RUN));
   }

@@ -99,8 +99,7 @@ final class StoreWriter {
           "the change is in force, but not stored yet, so a restart would lose it: "
               + FileFailure.why(e)
               + remedy
-              + "; once the agent can write again, it stores this change with the next"
-              + " registration";
+              + "; the next registration then stores this change, too";
       all.forEach(
           each -> each.stored.completeExceptionally(new LocalAgent.NotPersisted(message, e)));
     }

@@ -231,7 +231,7 @@ final class Announcements {
       "waiting for the end of the Puppet run, which is in progress; the wait lasts 5m at most";
 
   private String noRun() {
-    return "waiting for the end of a Puppet run; no run is in progress, so the wait ends after "
+    return "waiting for the end of a Puppet run, in case one starts; otherwise the wait ends after "
         + settleRunDuration.toMillis() / 1000.0
         + "s (settle_run)";
   }

@@ -196,7 +196,7 @@ final class Checks {
       step.warn(
           "check started"
               + what
-              + "; to see its results, run: "
+              + "; its status changes too often; to see its results, run: "
               + ShellWords.of("discovery", "history", check.id()));
     } else {
       flapping = flapping.minus(check.id());

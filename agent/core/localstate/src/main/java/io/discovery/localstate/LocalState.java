@@ -242,7 +242,7 @@ public final class LocalState {
   private void endIntervention(Intervention.Key key, StepContext step) {
     String id = key.serviceId();
     if (id.isEmpty() || ownership.service(id) != null || !interventions.checksOf(id).isEmpty()) {
-      interventions.end(key, "an operator or a turn ended it", step);
+      interventions.end(key, "requested by an operator or a rolling change", step);
     } else {
       step.refuse(true, Ownership.unknownService(id));
     }

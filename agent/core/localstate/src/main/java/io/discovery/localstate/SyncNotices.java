@@ -22,8 +22,7 @@ final class SyncNotices {
   static final int MAX_LINES = 50;
 
   private static final String NOT_DECLARED =
-      " reason=\"not registered with this node's agent\"; register it with the agent, or under a"
-          + " node without an agent";
+      " reason=\"not registered with this node's agent\"; register it with the agent, or in the catalog under a node that runs no agent";
 
   private enum Action {
     REGISTERED,
@@ -176,8 +175,7 @@ final class SyncNotices {
     step.notice(
         named(subject, " registered", name)
             + " source=catalog; this agent does not declare it, and will deregister it at the next"
-            + " full sync with the catalog; to keep it, register it with the agent, or under a node"
-            + " without an agent");
+            + " full sync with the catalog; to keep it, register it with this agent, or in the catalog under a node that runs no agent");
   }
 
   private static String nameOf(@Nullable Service service) {
@@ -192,11 +190,11 @@ final class SyncNotices {
   void idle(StepContext step) {
     if (services + checks > 0) {
       step.notice(
-          "more of this node's services and checks changed in the catalog: services="
+          "too many of this node's catalog entries changed to log each one; not logged: services="
               + services
               + " checks="
               + checks
-              + "; there were too many to log each one; \"discovery catalog services\" lists the"
+              + "; \"discovery catalog services\" lists the"
               + " current services");
     }
     lines = 0;

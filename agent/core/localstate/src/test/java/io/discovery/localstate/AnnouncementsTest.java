@@ -100,7 +100,7 @@ class AnnouncementsTest {
     passAndCommit(m, 9);
     assertTrue(m.heldBack("web"));
     assertEquals(
-        "waiting for the end of a Puppet run; no run is in progress, so the wait ends after 10.0s"
+        "waiting for the end of a Puppet run, in case one starts; otherwise the wait ends after 10.0s"
             + " (settle_run)",
         reason(m));
     passAndCommit(m, 1);

@@ -132,7 +132,7 @@ record ExternalEndpoints(
         .formatted(
             machines,
             of.isLocal()
-                ? ", or those that answer lack the declaration; a script check runs only on a machine that has the same declaration in its own files"
+                ? " that declares the service; to run a script check, a machine needs the same declaration in its own files"
                 : "");
   }
 }

@@ -172,7 +172,7 @@ public final class ExternalFeature implements Feature {
                           + each.node()
                           + " is not checked: "
                           + each.problem(),
-                      "see " + each.file() + " on " + String.join(", ", each.declaredBy())));
+                      "check the declaration in " + each.file() + " on " + String.join(", ", each.declaredBy())));
     }
 
     private boolean isCheckOf(String service, ServiceJson check) {

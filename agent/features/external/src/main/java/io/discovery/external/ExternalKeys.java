@@ -77,7 +77,7 @@ final class ExternalKeys {
     boolean confirm = fields.bool("confirm", false);
     if (confirm && runOn.size() == 1) {
       fields.refuse(
-          "confirm", "needs a second machine", "list two agents in run_on, or remove this key");
+          "confirm", "confirming a failure needs a second machine, so this value is not allowed", "list two agents in run_on, or remove this key");
     }
     ServiceDefinition given = DefinitionParser.service(fields);
     Service own = given.service();
@@ -122,7 +122,7 @@ final class ExternalKeys {
   private static boolean isRunnable(Fields fields, ServiceDefinition given) {
     if (given.announce() != AnnouncePolicy.AT_ONCE || given.service().enableTagOverride()) {
       fields.refuse(
-          "", "sets \"announce\" or \"enable_tag_override\", which need an agent on the service's own machine", "remove that key");
+          "", "sets \"announce\" or \"enable_tag_override\", which need an agent on the service's own machine", "leave out both keys");
     }
     String key = fields.has("checks") ? "checks" : "check";
     if (given.checks().size() > MAX_CHECKS) {

@@ -10,7 +10,7 @@ final class ExternalMetrics {
       FeatureMetric.gauge(
           Metric.TEMPLATE_STUCK,
           "discovery_external_checks",
-          "Checks of external services that this agent runs.");
+          "Checks that this agent runs for external services.");
 
   static final FeatureMetric UNCHECKED =
       FeatureMetric.gauge(

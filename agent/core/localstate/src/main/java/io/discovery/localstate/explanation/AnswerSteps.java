@@ -113,7 +113,7 @@ final class AnswerSteps {
           tag,
           met,
           tag.isEmpty()
-              ? "remove the empty tag from the query; in a template, set remove_empty_tags"
+              ? "remove the empty tag from the query; if it is a query template, set remove_empty_tags"
               : "add the tag to the definition, or remove it from the tags of the query");
     }
     String excluded = "the tag \"" + tag.substring(1) + "\", which the query excludes";
@@ -207,7 +207,7 @@ final class AnswerSteps {
         : Optional.of(
             Link.ADDRESS.note(
                 address
-                    + "is outside the domain, so DNS returns only an alias (CNAME), which the"
+                    + "is a host name outside the agent's DNS domain, so DNS returns only an alias (CNAME), which the"
                     + " client's resolver must follow",
                 "if programs cannot resolve the name, set \"recursors\" or register the IP"
                     + " address"));

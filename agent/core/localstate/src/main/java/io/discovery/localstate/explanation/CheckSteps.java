@@ -74,7 +74,7 @@ final class CheckSteps {
       case Check.WEIGHT -> weight(check);
       case Check.ANNOUNCEMENT ->
           Link.ANNOUNCEMENT.stops(
-              "it is new and " + check.output(),
+              "it is new, so the agent is " + check.output(),
               "wait: the agent announces the service after the run; to announce it now, set"
                   + " \"announce\":"
                   + " \"at_once\" in its definition");
@@ -124,7 +124,7 @@ final class CheckSteps {
   }
 
   private static String reason(Check check) {
-    return check.notes().isEmpty() ? "" : ": " + check.notes();
+    return check.notes().isEmpty() ? "" : "; reason: " + check.notes();
   }
 
   private String on() {
@@ -258,6 +258,6 @@ final class CheckSteps {
     return "nothing listens at "
         + at
         + ": start the program, or correct the check"
-        + (place.isEmpty() ? "" : ", see " + place);
+        + (place.isEmpty() ? "" : " in " + place);
   }
 }

@@ -155,7 +155,7 @@ final class InstanceSteps {
       case KEPT ->
           evidence.catalog().leader() && evidence.catalog().problem().isEmpty()
               ? Link.REGISTRATION.stops(
-                  "it is not in the catalog: " + declared.problem(),
+                  "it is not in the catalog, because " + declared.problem(),
                   declared.problem().contains(Reservation.REFUSAL)
                       ? RESERVED
                       : "see the agent's log; if the catalog entry keeps being overwritten,"
@@ -188,7 +188,7 @@ final class InstanceSteps {
     return Optional.of(
         selection.protects()
             ? Link.THRESHOLD.note(
-                share + "; because too few are healthy, unhealthy instances are returned, too",
+                share + "; below this protect_threshold, unhealthy instances are returned, too",
                 "repair the unhealthy instances; to keep unhealthy instances out of DNS, set protect_threshold to"
                     + " 0 in the definition of every instance")
             : Link.THRESHOLD.fine(share));

@@ -43,7 +43,7 @@ public final class QueryExplanation {
       steps.add(
           Link.QUERY.stops(
               subject + " yields no service name for \"" + question.query() + '"',
-              "check the name against the regexp and the variables of the template"));
+              "check that the query template's regexp matches the name you asked for, and check the variables in its service name"));
     } else {
       steps.add(Link.QUERY.fine(subject + " selects the service \"" + selection.service() + '"'));
     }
@@ -57,8 +57,7 @@ public final class QueryExplanation {
   public static Explanation missing(ExplanationRequest question, Collection<String> names) {
     List<String> near = NearNames.of(question.query(), names);
     String list =
-        "GET /v1/query lists the queries; a query template is looked up by name, not by its ID;"
-            + " if a file declares the query, check in a server's log whether the file was refused";
+        "list the queries with GET /v1/query (a query template is looked up by name, not by its ID); if a query from a file is missing, look for that file in a server's log";
     return stopped(
         question,
         Link.QUERY.stops(

@@ -59,7 +59,7 @@ final class CheckReader {
     if (!serviceId.isEmpty() && !serviceId.equals(service.id())) {
       fields.notice(
           "service_id",
-          "has no effect: the check applies to the service that contains it",
+          "a check inside a service always applies to that service, so this value has no effect",
           "remove it, or move the check to the top level");
     }
     return read(fields, ids, trust, id, name, service.id());
@@ -131,7 +131,7 @@ final class CheckReader {
         return interval;
       }
       if (kind.equals(AliasKeys.KIND)) {
-        fields.notice(key.name(), "has no effect on an alias check", "no change is needed");
+        fields.notice(key.name(), "an alias check does not run at intervals, so this value has no effect", "no change is needed");
       } else {
         key.refuse(
             fields,

@@ -14,7 +14,7 @@ final class GrpcKeys {
                   Target.PATTERN + "(/[^\\s]*)?",
                   "is not host:port or host:port/service",
                   "write localhost:50051 or localhost:50051/my.Service"))
-          .doc("`host:port`, or `host:port/service` for one service of the server.");
+          .doc("`host:port`, or `host:port/service` to check a single gRPC service.");
 
   private static final DefinitionKey USE_TLS =
       DefinitionKey.bool("grpc_use_tls").doc("Whether the connection uses TLS.");

@@ -47,7 +47,7 @@ final class NameRules {
     if (Intervention.Key.ofCheck(checkId) != null) {
       fields.refuse(
           key,
-          "begins with a prefix that is reserved for the agent's own checks",
+          "only the agent's own checks may use this id",
           "choose another id");
     }
   }

@@ -39,8 +39,7 @@ final class ResultHandlingKeys {
       DefinitionKey.time("retry_interval")
           .byDefault("`interval`")
           .doc(
-              "The interval between runs while a change of status is not yet confirmed by enough"
-                  + " consecutive results.");
+              "Replaces `interval` while the check needs more results to confirm a new status.");
 
   private static final DefinitionKey DEREGISTER =
       DefinitionKey.time("deregister_critical_service_after")
@@ -122,12 +121,12 @@ final class ResultHandlingKeys {
         String reason =
             "has no effect on a check of the kind "
                 + kind
-                + ", which does not count consecutive results";
+                + ", which does not count consecutive results and ignores this value";
         fields.notice(key.name(), reason, "no change is needed");
       }
     }
     if (kind.equals(AliasKeys.KIND.name()) && HOLD.bool(fields)) {
-      String reason = "has no effect on an alias check, which mirrors the status of other checks";
+      String reason = "an alias check only mirrors the status of other checks, so this value has no effect";
       fields.notice(HOLD.name(), reason, "set it on those checks");
     }
   }
@@ -139,7 +138,7 @@ final class ResultHandlingKeys {
     }
     if (serviceId.isEmpty()) {
       fields.notice(
-          DEREGISTER.name(), "has no effect on a check without a service", "no change is needed");
+          DEREGISTER.name(), "the check belongs to no service, so this value has no effect", "no change is needed");
       return Duration.ZERO;
     }
     if (end.compareTo(MIN_DEREGISTER_AFTER) < 0) {

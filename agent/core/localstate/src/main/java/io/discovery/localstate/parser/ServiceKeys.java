@@ -41,7 +41,7 @@ final class ServiceKeys {
 
   static final DefinitionKey TAGS =
       DefinitionKey.of("tags", new ValueForm.Texts(MAX_TAGS, MAX_TAG))
-          .doc("Tags; clients can also look up the service by each of them.");
+          .doc("The tags of this instance; clients can filter their lookups by tag.");
 
   static final DefinitionKey ADDRESS =
       DefinitionKey.text("address", MAX_ADDRESS)
@@ -56,9 +56,7 @@ final class ServiceKeys {
   static final DefinitionKey TAGGED_ADDRESSES =
       DefinitionKey.of("tagged_addresses", new ValueForm.Named(List.of(ADDRESS, PORT)))
           .doc(
-              "Additional addresses by role, each with `address` and `port`. If the service's"
-                  + " address is an IP address, it is the default for `lan_ipv4` and `wan_ipv4`, or"
-                  + " for `lan_ipv6` and `wan_ipv6`.");
+              "Additional addresses by role, each with `address` and `port`. If the service has an IPv4 address, `lan_ipv4` and `wan_ipv4` default to that address; likewise `lan_ipv6` and `wan_ipv6` for IPv6.");
 
   static final DefinitionKey META =
       DefinitionKey.of(
@@ -93,8 +91,7 @@ final class ServiceKeys {
           .byDefault("0")
           .doc(
               "If fewer than this percentage of the instances are healthy, the unhealthy ones are"
-                  + " returned too, and are marked. The highest value among the instances"
-                  + " applies.");
+                  + " returned too; the HTTP API marks them as `Protected`. If the instances set different values, the highest applies.");
 
   static final ValueForm.Shape RESTART_LIMIT =
       ValueForm.Shape.of(
@@ -121,7 +118,7 @@ final class ServiceKeys {
       DefinitionKey.oneOf("announce", "at_once", "after_run")
           .byDefault("at_once")
           .doc(
-              "When a new service is first returned to clients: immediately (`at_once`) or after"
+              "Whether clients see a new service immediately (`at_once`) or after"
                   + " the Puppet run (`after_run`).");
 
   static final DefinitionKey CHECK =
@@ -170,7 +167,7 @@ final class ServiceKeys {
       Stream.of("connect", "proxy", "ai")
           .map(name -> DefinitionKey.of(name, new ValueForm.EmptyObject()))
           .map(
-              key -> key.doc("Not supported; only empty values, 0 and `false` are accepted in it."))
+              key -> key.doc("Not supported. The key is accepted only if all values inside it are empty, 0 or `false`."))
           .toList();
 
   static final List<DefinitionKey> ALL =

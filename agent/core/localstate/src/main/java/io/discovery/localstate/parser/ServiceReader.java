@@ -92,7 +92,7 @@ final class ServiceReader {
     if (overApi && announce != AnnouncePolicy.AT_ONCE) {
       ServiceKeys.ANNOUNCE.refuse(
           fields,
-          "is accepted only in definition files",
+          "only a definition file may set this value",
           "remove the key, and register the service only once it is listening");
     }
     return announce;
@@ -117,7 +117,7 @@ final class ServiceReader {
     CheckReader.noticeWithoutEffect(
         fields,
         ServiceKeys.LOCALITY.name(),
-        "has no effect: answers do not prefer a region or zone");
+        "answers do not prefer a region or zone, so this value has no effect");
   }
 
   /** Even an empty {@code sidecar_service} asks for a proxy. */
@@ -156,7 +156,7 @@ final class ServiceReader {
       fields.notice(
           ServiceKeys.PORTS.name(),
           "only the default port is registered",
-          "declare a service for each other port that clients look up");
+          "if clients need to look up another port, declare a separate service for it");
     }
     return defaults.isEmpty() ? single : defaults.getFirst();
   }
@@ -294,8 +294,7 @@ final class ServiceReader {
     if (!isMetaKey(key)) {
       META.refuse(
           fields,
-          "has a key that is not 1 to " + ServiceKeys.MAX_META_KEY + " letters, digits, - or _",
-          "rename it");
+          "has an invalid key", "use 1 to " + ServiceKeys.MAX_META_KEY + " letters, digits, - or _ in each key");
     } else if (key.startsWith(RESERVED_META)) {
       META.refuse(
           fields, "has a key with the reserved prefix \"" + RESERVED_META + "\"", "rename it");

@@ -68,7 +68,7 @@ public final class RuleReader {
     if (rules.size() > MAX_RULES) {
       fields.refuse(
           "",
-          "has " + rules.size() + " rules, but at most " + MAX_RULES + " are allowed",
+          "the policy has " + rules.size() + " rules, but at most " + MAX_RULES + " are allowed",
           "use prefixes, or split the policy");
     }
     fields.finish();

@@ -209,7 +209,7 @@ public final class QueryReader {
   }
 
   private void checkMeta(Fields fields, Map<String, String> meta) {
-    String remedy = "correct it, because no node can have such metadata";
+    String remedy = "correct node_meta, because no node could match it";
     if (meta.size() > MAX_META_PAIRS) {
       String why = "Node metadata cannot contain more than " + MAX_META_PAIRS + " key/value pairs";
       refuse(fields, "node_meta", why, remedy);

@@ -85,7 +85,7 @@ class ExplainerTest {
                 .registered("here", WEB, UNHEALTHY)
                 .declared(WEB, SyncStatus.REGISTERED, "", UNHEALTHY),
             "check \"tcp1\" is critical for 5m: connect: connection refused (last result 3s ago)",
-            "nothing listens at localhost:81: start the program, or correct the check, see"
+            "nothing listens at localhost:81: start the program, or correct the check in"
                 + " /etc/discovery/web.json:7; the service itself is declared with port 80"),
         unanswered(
             fixture()
@@ -119,7 +119,7 @@ class ExplainerTest {
             "it is under maintenance by al",
             "discovery maint -disable -service web, on there"),
         unanswered(
-            fixture().registered("there", WEB, waits), "it is new and waiting for", "at_once"),
+            fixture().registered("there", WEB, waits), "it is new, so the agent is waiting for", "at_once"),
         unanswered(
             fixture().registered("there", WEB, UNHEALTHY, NODE_FAILED),
             "the agent on there cannot be reached",
@@ -134,7 +134,7 @@ class ExplainerTest {
             "write a number"),
         unanswered(
             fixture().declared(WEB, SyncStatus.KEPT, "something else removes it"),
-            "it is not in the catalog: something else removes it",
+            "it is not in the catalog, because something else removes it",
             "a second agent"),
         unanswered(
             fixture().declared(WEB, SyncStatus.SETTLING, "", UNHEALTHY),

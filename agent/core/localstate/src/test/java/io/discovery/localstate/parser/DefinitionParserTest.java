@@ -104,7 +104,7 @@ class DefinitionParserTest {
                 assertEquals(announce, accepted(json).services().getFirst().announce(), json));
     byte[] waits = bytes("{\"Name\": \"web\", \"Announce\": \"after_run\"}");
     assertEquals(
-        "body:1:29: announce: is accepted only in definition files (\"after_run\"); remove the key,"
+        "body:1:29: announce: only a definition file may set this value (\"after_run\"); remove the key,"
             + " and register the service only once it is listening",
         refuse(DefinitionParser.service("body", waits, false)).problems().getFirst().toString());
     accept(

@@ -63,8 +63,7 @@ class RefusedDefinitionsTest {
                   + " host name"),
           new Refused(
               service("\"meta\": {\"a b\": \"x\"}"),
-              "service.meta: has a key that is not 1 to 128 letters, digits, - or _ ({…}); rename"
-                  + " it"),
+              "service.meta: has an invalid key ({…}); use 1 to 128 letters, digits, - or _ in each key"),
           new Refused(
               service("\"weights\": {\"passing\": 0}"),
               "service.weights.passing: is not between 1 and 65535 (0); write a whole number from"
@@ -80,7 +79,7 @@ class RefusedDefinitionsTest {
                   + " \"meta\""),
           new Refused(
               service("\"check\": {\"id\": \"_node_maintenance\", \"ttl\": 5}"),
-              "service.check.id: begins with a prefix that is reserved for the agent's own checks"
+              "service.check.id: only the agent's own checks may use this id"
                   + " (\"_node_maintenance\"); choose another id"),
           new Refused(
               service("\"connect\": {\"native\": true}"),
