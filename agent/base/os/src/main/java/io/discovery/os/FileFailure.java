@@ -37,8 +37,8 @@ public final class FileFailure {
       if (cause instanceof AccessDeniedException denied && isIn(dataDirectory, denied.getFile())) {
         String user = System.getProperty("user.name");
         return why(e)
-            + ". The agent runs as user %s, which must own the whole data directory;"
-                .formatted(user)
+            + ". The agent runs as user %s, which must own %s and all files in it;"
+                .formatted(user, dataDirectory)
             + " start the agent as the directory's owner, or run: %s"
                 .formatted(ShellWords.of("chown", "-R", user + ":", dataDirectory.toString()));
       }
