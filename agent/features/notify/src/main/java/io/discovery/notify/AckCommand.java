@@ -25,7 +25,7 @@ public final class AckCommand extends ApiVerb {
   @Option(
       names = "-author",
       paramLabel = "<name>",
-      description = "Default: the user who runs the command.")
+      description = "Who acknowledges the failure. Default: the user who runs the command.")
   private String author = Arguments.user();
 
   @Parameters(paramLabel = "NAME", description = "The service or machine.")

@@ -113,7 +113,7 @@ final class Deliveries {
     } catch (DeliveryFailure e) {
       failure = e;
     } catch (InterruptedException | RuntimeException e) {
-      LOG.log(Level.ERROR, "an internal error has stopped a notification to " + contact, e);
+      LOG.log(Level.ERROR, "cannot notify " + contact + " because of an internal error", e);
     } finally {
       ended.add(new Ended(contact, delivery, failure));
       wake.run();
@@ -166,7 +166,7 @@ final class Deliveries {
 
   private void giveUp(Outbox.Delivery refused, String why) {
     String contact = refused.contact();
-    lose(refused.message(), contact, "the receiver refused it; it is not retried, because " + why);
+    lose(refused.message(), contact, "the receiver refused it; it will not be sent again, because " + why);
     results.add(
         new AlertCommands.Delivery(refused.message().id(), contact, true, refusals.get(contact)));
   }

@@ -140,7 +140,7 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
     long now = System.currentTimeMillis();
     String id = now + ".test";
     String subject =
-        "[TEST] notifications from %s in %s work".formatted(server.node(), server.datacenter());
+        "[TEST] %s in %s can send notifications".formatted(server.node(), server.datacenter());
     AlertMessage message =
         new AlertMessage(
             id,

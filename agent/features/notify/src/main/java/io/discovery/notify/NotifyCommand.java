@@ -70,7 +70,7 @@ public final class NotifyCommand extends ApiVerb {
           out,
           "message",
           contacts.isEmpty()
-              ? "none, because the incident has no contacts"
+              ? "not sent, because the incident has no contacts"
               : each.notified() + " for " + contacts);
       Acknowledged given = each.acknowledged();
       if (given != null) {
@@ -81,7 +81,7 @@ public final class NotifyCommand extends ApiVerb {
       line(
           out,
           "problem",
-          "notifications do not reach %s since %s: %s"
+          "notifications do not reach %s (failing since %s): %s"
               .formatted(each.contact(), each.since(), each.text()));
     }
   }

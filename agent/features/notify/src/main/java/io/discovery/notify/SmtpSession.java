@@ -74,7 +74,7 @@ final class SmtpSession extends SMTPTransport {
     try {
       if (!smtp.username().isEmpty() && !supportsExtension("AUTH")) {
         throw new MessagingException(
-            "the mail server offers no login (SMTP AUTH); correct smtp.port and smtp.encryption, or"
+            "it offers no login (SMTP AUTH); correct smtp.port and smtp.encryption, or"
                 + " remove smtp.username");
       }
       sendMessage(mail, mail.getAllRecipients());

@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "reservations",
     description = {
-      "Shows which registered instances are not allowed to use a reserved service name.",
-      "With -service, tests a planned reservation; otherwise tests the reservations in effect. Changes nothing, and exits with 1 if an"
+      "Shows which registered instances use a reserved service name without permission.",
+      "By default, tests the current reservations. With -service, tests a reservation that you plan to add. Changes nothing, and exits with 1 if an"
           + " instance is refused."
     })
 public final class ReservationsCommand extends ApiVerb {
@@ -51,7 +51,7 @@ public final class ReservationsCommand extends ApiVerb {
   @Option(
       names = "-own-address",
       description =
-          "The planned reservation allows only instances that have their machine's own address.")
+          "With -service: requires each instance to use the address of its own machine.")
   private boolean ownAddress;
 
   @Mixin private FormatOption format;

@@ -23,9 +23,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "change",
     description = {
-      "Holds a turn for the changes of a Puppet run. The Puppet module runs this command.",
-      "Each line of standard input is a step: \"change\", \"drain\", \"withdraw\", or the run's report"
-          + " as JSON. The command answers \"change\" and \"drain\" with a line that begins with \"discovery:\".",
+      "Used by the Puppet module: takes a turn, and keeps it while Puppet applies changes.",
+      "Reads one step per line from standard input: \"change\", \"drain\", \"withdraw\", or the run's report"
+          + " as JSON. After \"change\" or \"drain\", prints a reply that begins with \"discovery:\".",
       "Exits with 0 after a completed turn, with 75 if the first change is postponed, with 2 if the"
           + " agent is too old, and with 1 if the turn has failed."
     })
@@ -50,7 +50,7 @@ final class ChangeCommand extends TurnVerb {
       names = "-catalog-age",
       paramLabel = "<duration>",
       defaultValue = "0s",
-      description = "How long ago the run's catalog was requested.")
+      description = "How long ago this Puppet run requested its catalog.")
   private Duration catalogAge;
 
   @Override

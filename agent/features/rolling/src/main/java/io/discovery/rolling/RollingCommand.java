@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     },
     description = {
       "Restarts a service or reboots this machine, once enough other instances are available.",
-      "Machines take turns. Puppet runs do so too, to guard a service against a bad commit; see"
+      "Machines take turns to restart. Puppet also takes a turn before a change, to guard a service against a bad commit; see"
           + " docs/operate/rolling.md.",
       "Waits for a slot, drains the instance, runs the command after the grace period, and waits"
           + " until the checks pass again and keep passing under traffic. An instance that does"

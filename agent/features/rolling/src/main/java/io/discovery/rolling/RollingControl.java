@@ -39,7 +39,7 @@ final class RollingControl {
     @Option(
         names = "-author",
         paramLabel = "<name>",
-        description = "Default: the user who runs the command.")
+        description = "The name to record as the author. Default: the user who runs the command.")
     private String author = Arguments.user();
 
     String query() {
@@ -131,7 +131,7 @@ final class RollingControl {
   }
 
   /** {@code rolling pause}. */
-  @Command(name = "pause", description = "Grants no further turns, except to unhealthy instances.")
+  @Command(name = "pause", description = "Pauses rollouts: only instances that are already unhealthy get a new turn.")
   static final class Pause extends Decision {
     @Override
     protected void run() {
@@ -157,7 +157,7 @@ final class RollingControl {
   @Command(
       name = "allow",
       description =
-          "Allows a planned outage: every turn is granted, and no instance has to prove healthy.")
+          "Allows a planned outage: every turn is granted, and instances do not have to be healthy afterwards.")
   static final class Allow extends Decision {
     @Option(
         names = "-for",
@@ -170,7 +170,7 @@ final class RollingControl {
     protected void run() {
       show(
           ("An outage of %s is allowed for %s. To end it earlier, run"
-                  + " \"discovery rolling resume\" with the same -service option, if any.")
+                  + " \"discovery rolling resume\". If you used -service, repeat that option.")
               .formatted(
                   send("allow", "for=" + duration.toMillis() + "ms&"), Durations.format(duration)));
     }

@@ -17,7 +17,7 @@ final class RollingMetrics {
       FeatureMetric.gauge(
           Metric.SYNC_PENDING,
           "discovery_turn_failed",
-          "1 while an instance's turn in a rolling restart is marked as failed.",
+          "Is 1 while an instance has a failed turn in a rolling restart.",
           "service");
 
   static final List<FeatureMetric> ALL = List.of(TURN_PENDING, TURN_FAILED);

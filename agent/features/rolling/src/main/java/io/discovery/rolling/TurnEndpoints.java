@@ -61,7 +61,7 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
             "/turn/",
             Permission.CATALOG_WRITE,
             this::step,
-            "Takes or awaits a step of a rolling restart.");
+            "Moves a turn to its next step, or waits for the turn to make progress.");
   }
 
   /** The author that the client names, or else the client. */

@@ -52,7 +52,7 @@ final class TurnFile {
     } catch (IOException | IllegalArgumentException e) {
       LOG.log(
           System.Logger.Level.ERROR,
-          ("cannot read the saved restart turns from %s (%s); if this node still holds slots and other machines wait,"
+          ("cannot read the saved restart turns from %s (%s); if other machines are waiting for this node's slots,"
                   + " run \"discovery rolling release NODE\" with the name of this node")
               .formatted(file, e.getMessage()));
     }

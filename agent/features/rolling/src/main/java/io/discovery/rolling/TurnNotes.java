@@ -89,12 +89,12 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
                 .formatted(node, since)
             : "a %s of %s has been pending since %s"
                 .formatted(reboot ? "reboot" : "restart", node, since),
-        "\"discovery rolling status\" shows the cause, such as another machine's failed turn; the next run of Puppet or of \"discovery rolling\" tries again");
+        "\"discovery rolling status\" shows the cause, such as another machine's failed turn; to try again, rerun Puppet or your \"discovery rolling\" command");
   }
 
   private void failed(String node, boolean change, String problem) {
     note.accept(
-        "%s %s, and keeps its slot: %s"
+        "%s %s, and keeps its slot (%s)"
             .formatted(
                 node,
                 change ? "has failed its turn" : "has not come back from its restart",

@@ -58,8 +58,8 @@ abstract class TurnVerb extends ApiVerb {
       names = "-timeout",
       paramLabel = "<duration>",
       description =
-          "How long the command may run, and how long the checks may then take to pass;"
-              + " default 5m each, 15m with -reboot.")
+          "Time limit for the command. The checks then get the same time to pass;"
+              + " default 5m, or 15m with -reboot.")
   private @Nullable Duration timeout;
 
   @Option(
@@ -73,8 +73,7 @@ abstract class TurnVerb extends ApiVerb {
   @Option(
       names = "-without-leader",
       description =
-          "Goes on without a slot if the agent or the servers are unable to decide whether one is"
-              + " free.")
+          "Proceeds without a slot if the agent or the servers cannot handle the request, for example when there is no leader.")
   private boolean withoutLeader;
 
   @Mixin private RollingControl.Why why;
@@ -165,7 +164,7 @@ abstract class TurnVerb extends ApiVerb {
             obstacle.isEmpty() ? "no slot was granted; see the agent's log" : obstacle);
       }
     }
-    turn.turn().alone().forEach(id -> show(id + " is the only instance of its service."));
+    turn.turn().alone().forEach(id -> show(id + " is the only instance of its service, so no other instance can take its traffic."));
   }
 
   private void awaitGrace(TurnClient turn, boolean drain) {
@@ -174,7 +173,7 @@ abstract class TurnVerb extends ApiVerb {
     }
     turn.awaitEndOf(Phase.DRAINING, grace.plus(SETTLING));
     if (turn.phase() == Phase.DRAINING && turn.isDrained()) {
-      show("Waiting until the instance is removed from rendered files and their programs have reloaded.");
+      show("Waiting until rendered files no longer list the instance, and the programs that read them have reloaded.");
       turn.awaitEndOf(Phase.DRAINING, grace.plus(TemplateWait.LONGEST));
     }
     if (turn.phase() == Phase.DRAINING) {

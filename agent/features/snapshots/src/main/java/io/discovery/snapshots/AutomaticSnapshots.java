@@ -43,7 +43,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
   private static final long NEVER = Long.MIN_VALUE;
 
   private static final String NO_LEADER =
-      "no snapshot is taken: this server knows no leader, so its state may be old; start the"
+      "snapshots are paused: this server has no leader, so its data may be out of date; start the"
           + " other servers, or repair the network between them";
 
   private final Duration every;
@@ -142,7 +142,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
     } catch (IOException e) {
       problem = directory.problem(e);
     } catch (RuntimeException bug) {
-      LOG.log(System.Logger.Level.ERROR, "an internal error has stopped the automatic snapshot", bug);
+      LOG.log(System.Logger.Level.ERROR, "the automatic snapshot has failed because of an internal error", bug);
       problem =
           "no snapshot was taken because of an internal error (" + bug + "); see the agent log of this server, and report this bug";
     } finally {

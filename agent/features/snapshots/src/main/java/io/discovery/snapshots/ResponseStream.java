@@ -52,7 +52,7 @@ final class ResponseStream extends OutputStream {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException(
-          "the transfer was interrupted while it waited for the client");
+          "the agent has interrupted the transfer");
     }
     if (closed) {
       throw new IOException("the client has disconnected");

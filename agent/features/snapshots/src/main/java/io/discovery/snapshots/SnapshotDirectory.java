@@ -195,7 +195,7 @@ final class SnapshotDirectory {
     String remedy =
         switch (failure) {
           case SnapshotTooLarge _ ->
-              "free disk space, or set snapshots.directory to a directory on another disk";
+              "free up disk space, or set snapshots.directory to a directory on another disk";
           case AccessDeniedException _ ->
               ("make the directory writable for the agent (%s), or set snapshots.directory to"
                       + " another directory")

@@ -120,7 +120,7 @@ final class SnapshotEndpoints implements Endpoints {
       LOG.log(System.Logger.Level.DEBUG, "snapshot not sent: " + e.getMessage());
       out.abort();
     } catch (RuntimeException bug) {
-      LOG.log(System.Logger.Level.ERROR, "an internal error has stopped a snapshot download", bug);
+      LOG.log(System.Logger.Level.ERROR, "a snapshot download has failed because of an internal error", bug);
       out.abort();
     } finally {
       saves.decrementAndGet();

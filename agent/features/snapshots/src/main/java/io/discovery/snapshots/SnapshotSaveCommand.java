@@ -122,7 +122,7 @@ final class SnapshotSaveCommand extends ApiVerb {
       Archive _ = ArchiveReader.read(in, ArchiveReader.State.IGNORED);
     } catch (ArchiveCorruption e) {
       throw new ApiException(
-          "Error verifying snapshot file: " + e.getMessage() + "; " + target + " was not written");
+          "Error verifying snapshot file: " + e.reason() + "; " + target + " was not written; save the snapshot again");
     }
   }
 

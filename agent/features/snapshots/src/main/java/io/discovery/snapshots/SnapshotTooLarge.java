@@ -10,7 +10,7 @@ final class SnapshotTooLarge extends IOException {
 
   SnapshotTooLarge(long maxBytes) {
     super(
-        "the snapshot is larger than the %d MiB of free disk space that it may use"
+        "the snapshot is larger than %d MiB, the limit for a snapshot on this disk"
             .formatted(maxBytes / MIB));
   }
 }

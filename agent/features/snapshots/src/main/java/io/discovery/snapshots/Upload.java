@@ -74,7 +74,7 @@ final class Upload {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException(
-          "the transfer was interrupted while it waited for the client");
+          "the agent has interrupted the transfer");
     }
     if (aborted) {
       throw new EOFException("the client has disconnected");

@@ -177,7 +177,7 @@ class AutomaticSnapshotsTest {
     now.addAndGet(HOUR);
     server.run();
     assertTrue(server.status().overdue());
-    assertTrue(server.status().problem().contains("knows no leader"), server.status().problem());
+    assertTrue(server.status().problem().contains("has no leader"), server.status().problem());
     assertEquals(1, overdue(server));
     catalog.leader = "127.0.0.1:8300";
     server.run();
@@ -287,7 +287,7 @@ class AutomaticSnapshotsTest {
     assertTrue(why.contains(kept + ": the snapshot is larger than"), why);
     assertTrue(
         why.contains(
-            "; free disk space, or set snapshots.directory to a directory on another disk"),
+            "; free up disk space, or set snapshots.directory to a directory on another disk"),
         why);
   }
 }

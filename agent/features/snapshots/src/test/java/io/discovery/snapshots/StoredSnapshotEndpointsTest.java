@@ -172,7 +172,7 @@ class StoredSnapshotEndpointsTest {
     api.catalog.lead("");
     var _ = opened.getFirst().run();
     String why = api.get("/v1/agent/why/consul").body();
-    assertTrue(why.contains("no snapshot is taken: this server knows no leader"), why);
+    assertTrue(why.contains("snapshots are paused: this server has no leader"), why);
     assertFalse(api.get("/v1/agent/why/web").body().contains("snapshot"));
   }
 

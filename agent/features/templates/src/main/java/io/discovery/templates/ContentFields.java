@@ -172,7 +172,7 @@ final class ContentFields extends BasicCollector {
   private static Member detailed(Member of) {
     if (of.datacenter().isEmpty()) {
       throw new Rendering.Stuck(
-          "this template uses a field that a server's older version of discovery does not provide; upgrade that server");
+          "a server runs an older version of discovery, which lacks a field that this template uses; upgrade that server");
     }
     return of;
   }

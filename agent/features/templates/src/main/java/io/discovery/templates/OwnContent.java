@@ -68,8 +68,7 @@ final class OwnContent {
    */
   static String problemWithMembers(Template of) {
     if (UNSUPPORTED.matcher(of.content().reveal()).find()) {
-      return "a {{…}} tag contains \"../\", or uses \"equals\" with a value"
-          + " that contains a dot (neither is supported)";
+      return "a {{…}} tag uses unsupported syntax (either \"../\", or an \"equals\" value that contains a dot)";
     }
     String problem = problemWith(of, "", 1);
     return problem.isEmpty()

@@ -26,14 +26,14 @@ record PoolEndpoints(AgentParts agent, Pools pools) {
             TemplateService.POOLS,
             Permission.DIAGNOSTICS,
             this::files,
-            "Which of this agent's rendered files still list an instance.");
+            "Lists this agent's rendered files that still contain a given instance.");
     routes
         .at("", Route.Scope.CLUSTER)
         .get(
             TemplateService.IN_USE,
             Permission.SERVICE_READ,
             this::inUse,
-            "Whether a rendered file on a node still lists an instance.");
+            "Reports whether a node's rendered files still contain a given instance.");
   }
 
   private void files(HttpExchange exchange) {

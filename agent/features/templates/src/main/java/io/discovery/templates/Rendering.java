@@ -76,7 +76,7 @@ record Rendering(String text, List<String> omitted) {
                 omitted.add(
                     it.label()
                         + " is down in HAProxy, because"
-                        + " the resolver does not answer for "
+                        + " this machine gets no DNS answer for "
                         + it.address()));
     return format.render(of, pools, machine);
   }

@@ -43,8 +43,8 @@ final class SourceKeys {
       if (format != null && Source.hasVariables(own.name() + own.tags())) {
         fields.refuse(
             "format",
-            "the source's name or one of its tags contains {{…}}, which is not supported with a built-in format",
-            "use \"content\" instead");
+            "{{…}} is not supported in a source's name or tags when you use a built-in format",
+            "replace \"format\" with \"content\"");
       }
     }
     if (sources.size() > TemplateKeys.MAX_SOURCES) {
@@ -69,7 +69,7 @@ final class SourceKeys {
           } else if (each.raw("data") != null) {
             each.refuse(
                 "data",
-                "can be nested only in a source that is a list",
+                "this source is not a list, so it cannot have nested \"data\"",
                 "use a prefix with \"only\": \"folders\"");
           }
           each.finish();
@@ -80,7 +80,7 @@ final class SourceKeys {
     List<Kind> given = allowed.stream().filter(kind -> fields.has(kind.key())).toList();
     if (given.size() != 1) {
       String keys = allowed.stream().map(Kind::key).collect(Collectors.joining(", "));
-      fields.refuse("", "needs exactly one of these keys: " + keys, "write \"service\": \"web\"");
+      fields.refuse("", "needs exactly one of these keys: " + keys, "for example, write \"service\": \"web\"");
     }
     Kind kind = given.isEmpty() ? Kind.SERVICE : given.getFirst();
     boolean ofServices = kind == Kind.SERVICE || kind == Kind.SERVICES;
@@ -99,11 +99,11 @@ final class SourceKeys {
             ofKeys ? keyOptions(fields, kind, place) : Source.KeyOptions.NONE);
     if (source.datacenter().equals(Source.ALL_DATACENTERS) && (ofKeys || kind == Kind.QUERY)) {
       fields.refuse(
-          "datacenter", "can be \"*\" only for services and nodes", "name one datacenter");
+          "datacenter", "only services and nodes can be read from all datacenters", "name one datacenter");
     }
     if (kind == Kind.SERVICES && source.tags().stream().anyMatch(Source::hasVariables)) {
       fields.refuse(
-          "tags", "cannot contain {{…}} if the source is \"services\"", "write fixed tags");
+          "tags", "a \"services\" source does not support {{…}} in its tags", "write fixed tags");
     }
     try {
       var _ = Selection.filter(source.selector(false));
@@ -117,7 +117,7 @@ final class SourceKeys {
     if (kind == Kind.NODES || kind == Kind.SERVICES) {
       // Version 0.3.0 accepts "nodes": false, and reads it as true.
       if (!fields.bool(kind.key(), true) && kind == Kind.SERVICES) {
-        fields.refuse(kind.key(), "must be true", "write true, or remove the key");
+        fields.refuse(kind.key(), "cannot be switched off", "write true, or remove the key");
       }
       return "";
     }
@@ -137,8 +137,8 @@ final class SourceKeys {
     if (name.startsWith("{{")) {
       fields.refuse(
           kind.key(),
-          "the whole KV store would have to be read, because this name begins with {{…}}",
-          "begin it with a fixed folder");
+          "must not begin with {{…}}",
+          "begin it with a fixed folder, so that the agent need not read the whole KV store");
     }
     // "app" means the folder and not also "app-dev". Who ends it with a sign means that beginning.
     return kind == Kind.PREFIX && name.matches(".*[\\p{L}\\p{N}}]") ? name + "/" : name;

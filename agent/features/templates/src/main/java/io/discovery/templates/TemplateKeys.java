@@ -34,7 +34,7 @@ final class TemplateKeys {
       new ConfigSection()
           .describe(
               "template_helper",
-              "Paths that the agent shares with the helper, which writes rendered templates as"
+              "Paths that the agent shares with the template helper (discovery-templates), which writes rendered templates as"
                   + " root. The defaults match the packaged systemd units.");
 
   static final ConfigKey<String> RENDERED_DIR =
@@ -92,7 +92,7 @@ final class TemplateKeys {
       fields.refuse(
           "path",
           "is not the absolute path of a file",
-          "write a path without \".\" and \"..\", such as /etc/nginx/conf.d/web.conf");
+          "write a full path such as /etc/nginx/conf.d/web.conf, with no \".\" or \"..\" components");
     }
     Format format = fields.has("format") ? word(fields, "format", Format.JSON) : null;
     String content = SecretFields.text(fields, "content").reveal();
@@ -100,7 +100,7 @@ final class TemplateKeys {
       fields.refuse(
           "",
           "needs exactly one of \"format\" and \"content\"",
-          "write \"format\": \"nginx_upstream\"");
+          "for example, write \"format\": \"nginx_upstream\"");
     } else if (format == null && !OwnContent.problem(content).isEmpty()) {
       fields.refuse(
           "content",
@@ -124,7 +124,7 @@ final class TemplateKeys {
         word(fields, "escape", Escape.WORD),
         name,
         format == Format.NFTABLES_SET
-            ? shaped(fields, "table", "", TABLE, "family and name, such as \"inet filter\"")
+            ? shaped(fields, "table", "", TABLE, "the nftables family and the table name, such as \"inet filter\"")
             : "",
         options,
         directives,

@@ -142,7 +142,7 @@ class ContentTest {
           {'key': 'a/{{s}}'} | x | depends on itself
           {'key': 'a/{{typo}}'} | x | 'typo'
           {'key': '{{self.node}}'} | x | begin it with a fixed folder
-          {'key': 'a', 'datacenter': '*'} | x | only for services and nodes
+          {'key': 'a', 'datacenter': '*'} | x | only services and nodes can be read from all
           {'key': 'yaml', 'parse': 'yaml'} | {{typo}} | 'typo'
           {'service': 'db'} | {{#s}}{{#has_tag.a}}{{typo}}{{/has_tag.a}}{{/s}} | 'typo'
           {'key': 'yaml', 'parse': 'yaml'} | {{s.d.equals.1.2}} | that contains a dot

@@ -96,7 +96,7 @@ class HostNamesTest {
     pass(1);
     assertFileHas("db.lan:80 weight 1 init-addr none");
     assertEquals(
-        List.of("n/db.lan is down in HAProxy, because the resolver does not answer for db.lan"),
+        List.of("n/db.lan is down in HAProxy, because this machine gets no DNS answer for db.lan"),
         loop.states().getFirst().omitted());
     members("db.lan", "192.0.2.3");
     assertFileHas("192.0.2.3");

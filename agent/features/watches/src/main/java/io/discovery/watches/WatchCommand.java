@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "watch",
     description = {
-      "Runs a command whenever data of the cluster changes.",
+      "Runs a command whenever the watched data changes.",
       "The command gets the new data as JSON on standard input and the index in CONSUL_INDEX.",
       "Without a command, prints the current data and exits."
     })

@@ -153,7 +153,7 @@ public record WatchQuery(Type type, String target) {
     if (value.isEmpty()) {
       throw new InvalidWatch(
           "a watch of type \"" + type.text() + "\" needs the parameter \"" + name + "\"",
-          "write \"" + name + "\"");
+          "add that parameter");
     }
     return value;
   }

@@ -102,7 +102,7 @@ record LastKeyChange(AgentParts agent) implements Endpoints {
                 () ->
                     ResponseContent.text(
                         404,
-                        "the last writer of this key is unknown, because no reachable server has the write in its audit log; the value came from Git or a snapshot, the audit log was rotated, or audit.enabled is"
+                        "cannot tell who last changed this key, because the change is not in the audit log of any reachable server; perhaps the value came from Git or a snapshot, the audit log was rotated, or audit.enabled is"
                             + " false")));
   }
 

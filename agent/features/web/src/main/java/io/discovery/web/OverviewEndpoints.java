@@ -107,7 +107,7 @@ record OverviewEndpoints(String node, HistoryRecorder recorder, boolean onlyPass
             "",
             Permission.OPERATOR_READ,
             it -> it.json(new Activity(node, recorder.activity())),
-            "Numbers of writes, reads and health changes per minute.");
+            "Counts of writes, reads and health changes per minute.");
   }
 
   /** Accepts {@code search}, a part of a name or tag, and {@code limit}. */

@@ -70,7 +70,7 @@ public final class ArchiveReader {
       requireZeros(in.readNBytes(Tar.padding(header.size())), Tar.padding(header.size()));
     }
     if (!Tar.isEnd(block())) {
-      throw damaged("the tar archive has only one of its two end blocks");
+      throw damaged("the end marker of the tar archive is damaged");
     }
     byte[] padding = in.readNBytes(MAX_PADDING + 1);
     if (padding.length > MAX_PADDING) {
@@ -161,7 +161,7 @@ public final class ArchiveReader {
 
   private static void requireZeros(byte[] bytes, int expected) throws ArchiveCorruption {
     if (!Arrays.equals(bytes, new byte[expected])) {
-      throw damaged("the padding in the tar archive is not zero");
+      throw damaged("the tar archive has damaged padding");
     }
   }
 

@@ -262,7 +262,7 @@ class ArchiveTest {
     byte[] some = Arrays.copyOf(tar, tar.length + 9 * Tar.BLOCK);
     read(UnpackedArchive.gzip(some));
     some[some.length - 1] = 1;
-    assertRefused(UnpackedArchive.gzip(some), "the padding in the tar archive is not zero");
+    assertRefused(UnpackedArchive.gzip(some), "the tar archive has damaged padding");
   }
 
   @Test
