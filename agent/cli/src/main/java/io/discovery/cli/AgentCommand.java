@@ -30,7 +30,7 @@ final class AgentCommand extends Verb {
       names = "-config-file",
       paramLabel = "<file>",
       description =
-          "Configuration file in JSON, YAML or HCL; may be repeated. A file overrides the files and directories that come earlier on the command line.")
+          "Configuration file in JSON, YAML or HCL; may be repeated. Files and directories are read in command-line order; later settings override earlier ones.")
   private List<Path> configFiles = new ArrayList<>();
 
   @Option(
@@ -141,7 +141,7 @@ final class AgentCommand extends Verb {
 
   @Option(
       names = "-rejoin",
-      description = "Rejoins the known members at the next start, even if the agent has left the cluster.")
+      description = "Makes the agent rejoin the cluster at startup, even after \"discovery leave\".")
   private @Nullable Boolean rejoin;
 
   @Option(

@@ -20,7 +20,7 @@ final class VersionCommand extends Verb {
 
   @Option(
       names = "-v",
-      description = "Also prints the Java version and whether Java's AOT cache, which speeds up the start, is in use.")
+      description = "Also prints the Java version, and whether Java uses its AOT cache for a faster start.")
   private boolean verbose;
 
   @Override

@@ -345,7 +345,7 @@ public final class ApiClient {
     }
     if (e instanceof SSLException) {
       return new ApiException(
-          "No TLS connection to the agent at %s: %s. ".formatted(address(), why)
+          "The TLS connection to the agent at %s failed (%s). ".formatted(address(), why)
               + "Check -ca-file (the CA that signed the agent's certificate),"
               + " -tls-server-name (the name in that certificate), and -client-cert and"
               + " -client-key (this client's certificate).");

@@ -27,8 +27,7 @@ public final class HttpOptions {
         "Address of the agent, default "
             + DEFAULT_ADDRESS
             + ". Environment: DISCOVERY_HTTP_ADDR or CONSUL_HTTP_ADDR.",
-        "https://host:port uses TLS, as does DISCOVERY_HTTP_SSL=true or CONSUL_HTTP_SSL=true in the"
-            + " environment. unix:///path connects to a Unix domain socket."
+        "For a Unix domain socket, write unix:///path. For TLS, write https://host:port, or set DISCOVERY_HTTP_SSL=true or CONSUL_HTTP_SSL=true in the environment."
       })
   private @Nullable String address;
 
@@ -144,7 +143,7 @@ public final class HttpOptions {
       String secret = new String(content, StandardCharsets.UTF_8).strip();
       if (secret.isEmpty() || content.length > MAX_TOKEN_FILE_BYTES) {
         throw new ApiException(
-            "The token file " + file + " is empty or too large; write only the SecretID to it.");
+            "The token file " + file + " is empty or too large; it must contain the token's SecretID and nothing else.");
       }
       return secret;
     } catch (IOException e) {

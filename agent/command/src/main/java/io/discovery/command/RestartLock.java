@@ -117,7 +117,7 @@ public final class RestartLock {
     }
     return (voters > 0 && healthy > voters / 2)
         || waiting(
-            "the cluster needs this server until the following servers are healthy: " + unhealthy);
+            "a restart now would break the quorum, because these servers are not healthy: " + unhealthy);
   }
 
   /** The response lists the servers even if its status reports an unhealthy cluster. */

@@ -17,8 +17,8 @@ import picocli.CommandLine.TypeConversionException;
     description = "Service discovery for hosts that Puppet or OpenVox manages.",
     footer = {
       "%nPaths such as docs/... in messages refer to the manual:",
-      "  /usr/share/discovery/manual/README.md    from a package",
-      "  share/discovery/manual/README.md         in a distribution"
+      "  /usr/share/discovery/manual/README.md    if installed from a package",
+      "  share/discovery/manual/README.md         in an unpacked distribution"
     })
 public final class RootCommand extends Verb {
   /** Only picocli reads this field: it prints the usage when the option is given. */

@@ -31,7 +31,7 @@ final class AclPolicyCommand {
     @Option(
         names = "-rules",
         paramLabel = "<rules>",
-        description = "Rules in HCL or JSON, @FILE, or - for standard input.")
+        description = "Rules in HCL or JSON. Write @FILE to read them from a file, or - to read standard input.")
     private @Nullable String rules;
 
     @Option(
@@ -74,8 +74,7 @@ final class AclPolicyCommand {
     @Option(
         names = "-no-merge",
         description =
-            "Clears every property of the policy that this command does not set, except"
-                + " the name.")
+            "Replaces the whole policy: properties that you omit are cleared. An omitted name is kept.")
     private boolean noMerge;
 
     @Override

@@ -53,8 +53,7 @@ final class AclRoleCommand {
     @Option(
         names = "-no-merge",
         description =
-            "Clears every property of the role that this command does not set, except the"
-                + " name.")
+            "Replaces the whole role: properties that you omit are cleared. An omitted name is kept.")
     private boolean noMerge;
 
     @Override

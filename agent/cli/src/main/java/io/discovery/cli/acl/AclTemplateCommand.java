@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** {@code acl templated-policy}. */
 @Command(
     name = "templated-policy",
-    description = "Shows the built-in templates of policies.",
+    description = "Shows the built-in policy templates.",
     subcommands = {
       AclTemplateCommand.ListAll.class,
       AclTemplateCommand.Preview.class,
@@ -36,7 +36,7 @@ final class AclTemplateCommand {
     }
   }
 
-  @Command(name = "read", description = "Prints a template; with -meta also its rules.")
+  @Command(name = "read", description = "Prints a policy template. Add -meta to see its rules.")
   static final class Read extends ApiVerb {
     @Mixin private AclOutput output;
 

@@ -11,7 +11,7 @@ final class TemplateUpdateOptions {
   @Option(
       names = "-append-templated-policy",
       paramLabel = "<template>",
-      description = "Adds a templated policy, with the variables of -var.")
+      description = "Adds a templated policy; -var sets its variables.")
   private @Nullable String appended;
 
   @Option(

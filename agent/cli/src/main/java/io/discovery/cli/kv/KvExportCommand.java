@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     description = {
-      "Prints all keys below a prefix with their values as JSON.",
+      "Prints all keys and values below a prefix, in JSON format.",
       "\"discovery kv import\" loads this output into the same or another cluster."
     })
 final class KvExportCommand extends ApiVerb {

@@ -39,7 +39,7 @@ final class KvGetCommand extends ApiVerb {
   @Option(
       names = "-separator",
       description =
-          "With -keys: the text that separates the levels of a key; default \"/\". Only one level is listed, as in a directory.")
+          "With -keys: lists keys only up to the next separator, like the entries of a directory. Default: \"/\".")
   private String separator = "/";
 
   private boolean first = true;

@@ -124,7 +124,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
       while (isHeld(query(QUERY_WAIT))) {
         // The query blocks until something changes.
       }
-      return "this command's session no longer holds the lock";
+      return "the lock was released or deleted in the key/value store, or its session has ended";
     } catch (ApiException e) {
       return String.valueOf(e.getMessage());
     }
@@ -178,8 +178,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
       if (each.key().endsWith(KEY) && each.flags().longValue() != flags) {
 
         throw new PermanentFailure(
-            ("Existing key does not match lock use: %s was created with a different value of"
-                        + " -n, or by another program. ")
+            ("Existing key does not match lock use: the key %s was created by another program, or by \"discovery lock\" with a different -n. ")
                     .formatted(each.key())
                 + "If the key is no longer used, delete it: "
                 + ShellWords.of("discovery", "kv", "delete", each.key()));

@@ -57,9 +57,7 @@ public final class LockCommand extends ApiVerb {
       names = "-monitor-retry",
       paramLabel = "<n>",
       description =
-          "How many times in a row a failed query is retried before the lock counts as"
-              + " lost. Unlimited by default, but the lock also counts as lost if its session"
-              + " cannot be renewed for 11 seconds.")
+          "Number of retries when the state of the lock cannot be read; unlimited by default. The lock counts as lost if all retries fail, or if its session cannot be renewed for 11 seconds.")
   private int monitorRetries = Integer.MAX_VALUE;
 
   @Option(names = "-name", description = "Name of the lock's session.")

@@ -31,13 +31,13 @@ public final class EventCommand extends ApiVerb {
   @Option(
       names = "-service",
       paramLabel = "<regexp>",
-      description = "Only agents with a service whose name matches.")
+      description = "Delivers the event only to agents that have a service with a matching name.")
   private String service = "";
 
   @Option(
       names = "-tag",
       paramLabel = "<regexp>",
-      description = "With -service: only if that service has a matching tag.")
+      description = "With -service: the service must also have a matching tag.")
   private String tag = "";
 
   @Parameters(

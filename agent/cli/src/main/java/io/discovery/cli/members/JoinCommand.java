@@ -22,8 +22,7 @@ public final class JoinCommand extends ApiVerb {
   @Option(
       names = "-wan",
       description =
-          "Connects this datacenter to another one. ADDRESS is a server of the other datacenter;"
-              + " run the command on one server in each datacenter.")
+          "Connects this datacenter to another one. ADDRESS is a server of the other datacenter. Run the command on both sides, on one server each.")
   private boolean wan;
 
   @Parameters(

@@ -46,7 +46,7 @@ public final class KeyringCommand extends ApiVerb {
     @Option(
         names = "-list-primary",
         arity = "0..1",
-        description = "Lists the primary keys, with which members encrypt.")
+        description = "Lists only the primary keys. A member encrypts gossip with its primary key.")
     private boolean listPrimary;
 
     @Option(
@@ -88,8 +88,7 @@ public final class KeyringCommand extends ApiVerb {
   @Option(
       names = "-local-only",
       description =
-          "With -list: has no effect, because only the keys of this datacenter are ever"
-              + " listed.")
+          "Has no effect: -list always shows only the keys of this datacenter.")
   private boolean localOnly;
 
   @Override
@@ -123,7 +122,7 @@ public final class KeyringCommand extends ApiVerb {
           () -> client().get(ROTATION).as(RotationJson.class).phase().equals("complete"))) {
         throw new ApiException(
             "The key rotation did not finish within a minute, and continues in the"
-                + " background. See the agent's log on the leader.");
+                + " background. For details, read the agent log of the current leader.");
       }
     } while (answer.status() == 409);
     println("The new key is in use, and the old one is no longer accepted.");

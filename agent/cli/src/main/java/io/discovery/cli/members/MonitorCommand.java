@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
     name = "monitor",
     description = {
       "Prints new lines of the agent's log until you interrupt the command.",
-      "-log-level may be more verbose than the agent's own log level."
+      "With -log-level=debug you see debug lines even if the agent's log_level is info."
     })
 public final class MonitorCommand extends ApiVerb {
 

@@ -9,9 +9,7 @@ import picocli.CommandLine.Command;
     name = "reload",
     description = {
       "Makes the agent read its files again.",
-      "The agent applies definitions, watches, log_level, gossip keys, and"
-          + " names added to server_certnames. Changed definitions and watches also"
-          + " take effect without this command.",
+      "A reload applies changes to log_level and the gossip keys, and additions to server_certnames. It also applies changed definitions and watches, although the agent notices those by itself.",
       "Prints the configuration changes that need a restart.",
       "If a file is refused, the command prints its name and exits with 1; the other"
           + " definition files still take effect."

@@ -139,8 +139,7 @@ final class AgentProcess {
     }
     if (safe && runsAsServer()) {
       throw new ApiException(
-          ("Not restarted: this server runs but does not answer at %s, so it is unknown"
-                  + " whether the other servers have a quorum without it. If this server listens at another address, specify that address with -http-addr. If it hangs or its address was changed, restart it directly, one server at a time, with: %s")
+          ("Not restarted: this server runs but does not answer at %s, so this command cannot check that a restart would keep the quorum. If that address is wrong, specify the right one with -http-addr. If the server hangs, or you have just changed its address, restart it without the check (only one server at a time): %s")
               .formatted(client.address(), ShellWords.of("systemctl", "restart", unit)));
     }
     systemd.run("restart", unit);

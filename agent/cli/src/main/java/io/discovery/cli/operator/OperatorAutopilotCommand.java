@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "autopilot",
     description =
-        "Shows the state of the servers, and the settings by which the leader manages them.",
+        "Shows the health of the servers, and manages the autopilot settings.",
     subcommands = {
       OperatorAutopilotCommand.GetConfig.class,
       OperatorAutopilotCommand.SetConfig.class,
@@ -33,7 +33,7 @@ final class OperatorAutopilotCommand extends VerbGroup {
 
   @Command(
       name = "get-config",
-      description = "Shows the settings by which the leader manages servers.")
+      description = "Shows the autopilot settings, which tell the leader when to promote or remove a server.")
   static final class GetConfig extends ApiVerb {
 
     @Override
@@ -95,8 +95,7 @@ final class OperatorAutopilotCommand extends VerbGroup {
   @Command(
       name = "set-config",
       description =
-          "Changes the settings by which the leader manages servers. Options that are not given"
-              + " keep their values.")
+          "Changes the autopilot settings. Settings that you omit keep their values.")
   static final class SetConfig extends ApiVerb {
 
     @Option(

@@ -75,7 +75,7 @@ final class OperatorDatacentersCommand extends ApiVerb {
     println(
         result.known()
             ? "Removed datacenter " + remove + "."
-            : "This server did not know the datacenter " + remove + ".");
+            : "Nothing to remove on this server: it knows no datacenter named " + remove + ".");
     if (!unconfirmed.isEmpty()) {
       throw new ApiException(
           "These servers did not confirm the removal: "

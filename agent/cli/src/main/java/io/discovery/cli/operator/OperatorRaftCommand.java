@@ -67,7 +67,7 @@ final class OperatorRaftCommand extends VerbGroup {
     @Option(
         names = "-id",
         paramLabel = "<uuid>",
-        description = "Id of the new leader; default any other server.")
+        description = "ID of the server that should become the leader. Default: any other server.")
     private String id = "";
 
     @Override

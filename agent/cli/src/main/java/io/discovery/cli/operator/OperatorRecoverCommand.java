@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "recover",
     description = {
-      "Rebuilds the cluster with one server after most servers are permanently lost.",
+      "Rebuilds the cluster as a single server. Use it if a majority of the servers is permanently lost.",
       "First stop the agent on this machine. Pass its data directory as the first argument. If you have copies of other servers' data directories, pass them as further arguments. The command shows the state of each directory,"
           + " selects the most complete one, and asks before it changes anything.",
       "The first directory becomes the data directory of the new cluster. Its old"
@@ -44,7 +44,7 @@ final class OperatorRecoverCommand extends Verb {
   @Parameters(
       arity = "0..*",
       paramLabel = "DATA-DIR",
-      description = "Data directory of this server, then copies from other servers.")
+      description = "Data directory of this server, optionally followed by copies of other servers' data directories.")
   private List<Path> directories = new ArrayList<>();
 
   @Override
@@ -133,8 +133,7 @@ throw new ApiException("The recovery has failed: %s. No Raft log was deleted. Co
     int complete = voters - recovery.missing().size();
     if (recovery.lossless()) {
       out.println(
-          ("Nothing that was acknowledged is lost: a majority of the servers (%d of"
-                  + " %d) has complete data.")
+          ("Nothing that was acknowledged is lost: the data directories of %d of the %d servers are complete, which is a majority.")
               .formatted(complete, voters));
       out.println("This is only true if each data directory was copied after its server had stopped.");
     } else {
@@ -143,7 +142,7 @@ throw new ApiException("The recovery has failed: %s. No Raft log was deleted. Co
                   + " complete data directory here, and the others may have stored later writes. Usually only writes just before the failure are affected.")
               .formatted(complete, voters, complete == 1 ? "has" : "have"));
       out.println(
-          "If you can still read the data directory of one of these servers, copy it here and"
+          "If you can still read the data directory of a server listed below, copy it here and"
               + " pass it as a further argument:");
       recovery.missing().stream()
           .filter(each -> !each.id().equals(recovery.best().server()))

@@ -19,9 +19,7 @@ import picocli.CommandLine.Option;
     description = {
       "Restarts the agent. With -safe, servers restart one at a time.",
       "Uses systemd if it manages the agent; otherwise asks the agent to"
-          + " restart itself. Does nothing if the agent would fail to start with its"
-          + " current configuration; this check is skipped if the running version"
-          + " differs from the installed one.",
+          + " restart itself. The configuration is checked first: if it would prevent a start, the agent is not restarted. That check is skipped if the installed version of discovery is not the one that runs.",
       "With -safe, a server restarts only if the other healthy servers form a quorum without it. A leader first transfers leadership. So this command can be"
           + " run on all servers at once."
     })
@@ -107,7 +105,7 @@ public final class RestartCommand extends ApiVerb {
     try {
       client().put("/v1/agent/reload");
     } catch (ApiException e) {
-      warn("The restart has to wait, so this command asked the agent to reload its files. Not all files were reloaded: " + e.getMessage());
+      warn("While waiting to restart, this command asked the agent to reload its files. The reload reported an error: " + e.getMessage());
     }
   }
 
@@ -119,7 +117,7 @@ public final class RestartCommand extends ApiVerb {
               .formatted(Durations.format(wait), lock.waitsFor()));
     }
     out.println(
-        ("Not restarted yet after %s: %s. A background job keeps waiting and then"
+        ("Still waiting to restart after %s: %s. A background job keeps waiting and then"
                 + " restarts the agent; to follow the job, run: %s")
             .formatted(
                 Durations.format(wait),

@@ -104,7 +104,7 @@ final class InterventionEffect {
       CheckJson check = local(other);
       if (check != null) {
         found.add(
-            "A drain or maintenance is still in force for the %s (%s). To end it, use \"discovery %s\" with -disable."
+            "The %s still has a drain or maintenance: \"%s\". To end it, run \"discovery %s\" with -disable."
                 .formatted(
                     other.serviceId().isEmpty() ? "node" : "service",
                     check.output(),
@@ -121,15 +121,11 @@ final class InterventionEffect {
       return "";
     }
     if (weight >= highest) {
-      return ("This does not lower the instance's share of the traffic: no other instance has a"
-              + " weight above %d. Give the"
-              + " service higher \"weights\" in its definitions, such as 25600.")
+      return ("This does not lower the instance's share of the traffic: -weight must be lower than the weight of the other instances, which is at most %d. If necessary, raise \"weights\" in the service's definitions, for example to 25600.")
           .formatted(highest);
     }
     if (Math.ceilDiv(weight, HAPROXY_STEP) == Math.ceilDiv(highest, HAPROXY_STEP)) {
-      return ("HAProxy divides SRV weights by %d and rounds up, so it cannot distinguish the"
-              + " weight %d from the weight %d of other instances. For HAProxy, use multiples of"
-              + " %1$d, such as 25600 for \"weights\" in the service's definitions and 2560 for -weight.")
+      return ("HAProxy divides SRV weights by %d and rounds up, so it treats this instance (weight %d) the same as an instance with weight %d. Use multiples of %1$d: for example, set \"weights\" to 25600 in the service's definitions, and drain with -weight=2560.")
           .formatted(HAPROXY_STEP, weight, highest);
     }
     return "";

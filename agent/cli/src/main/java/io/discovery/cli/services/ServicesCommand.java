@@ -56,7 +56,7 @@ public final class ServicesCommand extends VerbGroup {
       name = "deregister",
       description = {
         "Deregisters the services in the given files, or one service by its id.",
-        "Use the agent with which the services were registered."
+        "Run it against the same agent that registered the services."
       })
   static final class Deregister extends ApiVerb {
 
@@ -71,7 +71,7 @@ public final class ServicesCommand extends VerbGroup {
       if (files.isEmpty() == id.isEmpty()) {
         throw new ApiException(
             files.isEmpty()
-                ? "Service deregistration requires at least one argument or -id."
+                ? "Service deregistration requires at least one argument or -id. Pass a definition file, or -id with the id of the service."
                 : "Service deregistration requires either files or -id, not both.");
       }
       if (files.isEmpty()) {
@@ -135,7 +135,7 @@ public final class ServicesCommand extends VerbGroup {
       if (files.isEmpty() == name.isEmpty()) {
         throw new ApiException(
             files.isEmpty()
-                ? "Service registration requires at least one argument or flags."
+                ? "Service registration requires at least one argument or flags. Pass a definition file, or options such as -name and -port."
                 : "Service registration requires either files or flags, not both.");
       }
       if (files.isEmpty()) {

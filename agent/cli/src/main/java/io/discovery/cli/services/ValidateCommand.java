@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
       "Checks definition and configuration files with the rules of the agent.",
       "Prints the errors and warnings that the agent would report at startup. Exits with 1 if a"
           + " file is invalid.",
-      "Without -strict, a problem is only a warning if it depends on this host, or if other files or the agent's command-line options could resolve it."
+      "Some problems depend on this host, or could be resolved by other files or by the agent's command-line options. These are reported as warnings; -strict turns them into errors."
     })
 public final class ValidateCommand extends Verb {
 
@@ -40,27 +40,25 @@ public final class ValidateCommand extends Verb {
   @Option(
       names = "-as-definition",
       description = {
-        "Checks each file separately as a definition file, whatever its name, and prints no values"
-            + " that may be secret."
+        "Checks each file separately as a definition file, regardless of the file name. Messages omit values that may be secret."
       })
   private boolean asDefinition;
 
   @Option(
       names = "-as-configuration",
-      description = "The same as -as-definition, for configuration files of the agent.")
+      description = "Checks each file separately as a configuration file, regardless of the file name. Messages omit values that may be secret.")
   private boolean asConfiguration;
 
   @Option(
       names = "-whole",
       description = {
-        "With -as-configuration: treats the file as the complete configuration, so"
-            + " incomplete TLS settings are errors, too."
+        "With -as-configuration: treats the file as the agent's only configuration file. Incomplete TLS settings then count as errors."
       })
   private boolean whole;
 
   @Option(
       names = "-strict",
-      description = "Fails unless an agent could start on this host with only these files.")
+      description = "Also checks that these files alone are enough to start an agent on this host.")
   private boolean strict;
 
   @Mixin private ConfigFormatOption format;

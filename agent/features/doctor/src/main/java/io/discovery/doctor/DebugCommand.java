@@ -101,9 +101,9 @@ public final class DebugCommand extends ApiVerb implements AgentProgram.Receiver
         || duration.isNegative()
         || duration.dividedBy(interval) > MAX_SAMPLES) {
       throw usageError(
-          "-interval must be positive, and -duration must be between 0 and "
+          "-interval must be positive, and -duration must not be negative or longer than "
               + MAX_SAMPLES
-              + " times -interval");
+              + " intervals");
     }
     // Before the recording, so that a wrong path does not cost it.
     Path result;

@@ -130,7 +130,7 @@ record ProbeEndpoint(AgentParts agent) implements Feature.Running {
     if (response.status() == OK) {
       return Json.readList(response.body().content(), ProbeJson.class).stream()
           .findFirst()
-          .orElse(ProbeJson.failed(server, "the server has the same node name as the host to probe"));
+          .orElse(ProbeJson.failed(server, "both machines have the same node name"));
     }
     return ProbeJson.failed(
         server,

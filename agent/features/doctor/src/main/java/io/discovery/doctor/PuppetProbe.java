@@ -77,7 +77,7 @@ final class PuppetProbe {
     if (used.size() > 1) {
       result =
           Finding.warning(
-              "Puppet uses %s, but the directories %s are left over from %s; discovery may read an outdated Puppet lock file or certificate from them"
+              "Puppet uses %s, but %s still exist from %s; discovery may read an outdated certificate or Puppet lock file from these leftover directories"
                   .formatted(
                       current.name(),
                       existing(used.getLast().layout()),
@@ -106,7 +106,7 @@ final class PuppetProbe {
       if (other.layout().all().stream().noneMatch(named.all()::contains)) {
         if (other.last().isAfter(known)) {
           return Finding.problem(
-              "%s refers to %s, but Puppet has since used %s"
+              "%s is out of date: it refers to %s; Puppet has since used %s"
                   .formatted(SETTINGS, existing(named), existing(other.layout())),
               remedy);
         }

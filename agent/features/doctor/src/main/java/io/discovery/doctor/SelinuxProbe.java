@@ -59,7 +59,7 @@ final class SelinuxProbe {
     return denials.isEmpty()
         ? List.of(
             Finding.ok(
-                "SELinux is enforcing; the last part of the audit log shows no denial for the agent within the last hour"))
+                "SELinux is enforcing; no denial for the agent was found in the last hour (only the end of the audit log was searched)"))
         : denials;
   }
 
@@ -81,7 +81,7 @@ final class SelinuxProbe {
     }
     String[] context = fields.getOrDefault("scontext", "").split(":", -1);
     String denied =
-        "SELinux has denied \"%s\" to %s (%s) within the last hour"
+        "within the last hour, SELinux has denied \"%s\" access by %s (%s)"
             .formatted(
                 permissions,
                 fields.getOrDefault("comm", "a program"),
@@ -89,12 +89,12 @@ final class SelinuxProbe {
     if (port.equals(fields.get("dest"))) {
       String label = ShellWords.of("semanage", "port", "-a", "-t", "dns_port_t", "-p", "tcp", port);
       return Stream.of(
-          Finding.problem(denied + ", for the agent's DNS port " + port, "run " + label));
+          Finding.problem(denied + " to the agent's DNS port " + port, "run " + label));
     }
     return OWN_FILE.matcher(record).find()
         ? Stream.of(
             Finding.problem(
-                denied + ", for a file of the agent",
+                denied + " to a file of the agent",
                 "run \"semodule -X 200 -i /usr/share/selinux/packages/discovery.cil &&"
                     + " restorecon -R /usr/lib/discovery /usr/libexec/discovery /etc/discovery"
                     + " /var/lib/discovery\"; if the denial recurs, see \"ausearch -m avc -ts"

@@ -218,7 +218,7 @@ class ProbesTest {
     assertFinding(
         selinux(),
         PROBLEM,
-        "\"name_connect\" to unbound (named_t)",
+        "\"name_connect\" access by unbound (named_t)",
         "semanage port -a -t dns_port_t -p tcp 8600");
     host.write(log, denial(9, "execute", "path=\"/usr/libexec/discovery/puppet-state\"", 0));
     assertFinding(selinux(), PROBLEM, "a file of the agent", "restorecon");
