@@ -246,7 +246,7 @@ public final class Credentials {
       }
     } catch (GeneralSecurityException e) {
       throw new IOException(
-          "crl_file %s contains no valid revocation lists of the authorities in %s (%s); replace the file"
+          "crl_file %s contains a revocation list that is damaged or cannot be verified with the CA certificates in %s (%s); replace the file"
               .formatted(files.revocations(), files.authorities(), e.getMessage()),
           e);
     }
@@ -258,7 +258,7 @@ public final class Credentials {
     for (String each : wanted) {
       if (!known.contains(each)) {
         throw new IOException(
-            "tls_cipher_suites contains %s, which is not supported; a supported suite is %s"
+            "tls_cipher_suites contains %s, which is not supported; replace it with a supported suite, such as %s"
                 .formatted(each, "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384"));
       }
     }

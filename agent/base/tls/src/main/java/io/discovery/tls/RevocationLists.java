@@ -56,8 +56,7 @@ record RevocationLists(List<X509CRL> lists) {
       X509CRL before = newest.put(each.getIssuerX500Principal(), each);
       if (before != null && OLDEST_FIRST.compare(each, before) < 0) {
         throw new IOException(
-            ("the downloaded list (number %d, issued by %s) is older than the list in effect"
-                    + " (number %d); perhaps the download is"
+            ("CRL number %d from \"%s\" is older than the list in effect, number %d; perhaps the download is"
                     + " a stale copy, or enable-infra-crl was turned on in Puppet's CA")
                 .formatted(number(each), each.getIssuerX500Principal(), number(before)));
       }

@@ -36,8 +36,7 @@ public final class RevocationPoller implements AutoCloseable {
 
   /** Puppet has no address for the full list then, and nothing in a list says which one it is. */
   private static final String INFRA_CRL =
-      "if Puppet's CA has enable-infra-crl turned on, it publishes only the revocations of"
-          + " infrastructure nodes; in that case, set crl_url to a copy of the CA's ca_crl.pem";
+      "if Puppet's CA has enable-infra-crl turned on, its published list covers only infrastructure nodes; in that case, put the CA's full list (ca_crl.pem) on a web server and point crl_url there";
 
   private final List<RevocationSource> sources;
   private final List<Tls> ports;
@@ -89,7 +88,7 @@ public final class RevocationPoller implements AutoCloseable {
     if (sources.stream().anyMatch(RevocationSource::isPuppet)) {
       LOG.log(
           System.Logger.Level.INFO,
-          "revocation lists are downloaded crl_url=" + sources + ": " + INFRA_CRL);
+          "the agent downloads revocation lists from " + sources + "; note: " + INFRA_CRL);
     }
     loop.wake();
   }
@@ -108,7 +107,7 @@ public final class RevocationPoller implements AutoCloseable {
       if (!why.equals(failure)) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "revocation lists not updated: " + why + "; the lists loaded last stay in effect");
+            "revocation lists not updated: " + why + "; the agent keeps using its current lists");
       }
       failure = why;
     }
@@ -140,7 +139,7 @@ public final class RevocationPoller implements AutoCloseable {
       for (int j = 0; j < failed.size(); j++) {
         warn(
             failed.get(j),
-            "the agent uses another address in crl_url for revocation lists, because "
+            "revocation lists now come from a fallback URL in crl_url, because "
                 + reasons.get(j));
       }
       store();
@@ -152,7 +151,7 @@ public final class RevocationPoller implements AutoCloseable {
   private static String reason(IOException failure) {
     return failure instanceof UnknownHostException
         ? "(the host name cannot be resolved); correct crl_url"
-        : "(" + failure.getMessage() + "); check the server that failed";
+        : "(" + failure.getMessage() + "); check the server at that URL";
   }
 
   private void ask(RevocationSource source) throws IOException {
@@ -199,7 +198,7 @@ public final class RevocationPoller implements AutoCloseable {
     if (!now.equals(lists)) {
       for (Tls each : ports) {
         each.revoke(now);
-        LOG.log(System.Logger.Level.INFO, "revocation lists of crl_url in effect " + each);
+        LOG.log(System.Logger.Level.INFO, "the downloaded revocation lists are now in effect: " + each);
       }
       lists = now;
     }

@@ -214,10 +214,10 @@ public final class Tls {
           "the peer does not speak TLS, which this port requires; configure certificates and"
               + " verify_outgoing on the peer";
       case CertPathBuilderException _, SignatureException _ ->
-          "its certificate was not issued by an authority in ca_file";
+          "the peer's certificate was not issued by an authority in ca_file";
       // An authority has the name of the issuer, but another key.
       case CertPathValidatorException path when path.getReason() == PKIXReason.NO_TRUST_ANCHOR ->
-          "its certificate was not issued by an authority in ca_file";
+          "the peer's certificate was not issued by an authority in ca_file";
       case CertificateExpiredException _ ->
           "the peer's certificate has expired (" + root.getMessage() + "); renew it";
       case CertificateNotYetValidException _ ->

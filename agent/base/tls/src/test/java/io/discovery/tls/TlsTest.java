@@ -173,7 +173,7 @@ class TlsTest {
         new TlsFiles(
             authority.files("a.test").authorities(), foreign.certificate(), foreign.key(), "");
     assertEquals(
-        "its certificate was not issued by an authority in ca_file",
+        "the peer's certificate was not issued by an authority in ca_file",
         refusalOf(CredentialsTest.settings(files)));
   }
 

@@ -87,13 +87,13 @@ public final class DatacenterKeys {
     if (!tls && (!caFile.isEmpty() || !certnames.isEmpty())) {
       fields.refuse(
           "tls",
-          "this datacenter's entry configures certificates, but turns TLS off",
+          "certificates are configured for this datacenter, but TLS is turned off",
           "remove \"tls\" to use TLS, or else remove ca_file and server_certnames");
     }
     if (caFile.isEmpty() && !crlFile.isEmpty()) {
       fields.refuse(
           "crl_file",
-          "ca_file must also be set to use this revocation list",
+          "the entry has no ca_file, which is needed to verify this revocation list",
           "add ca_file, or remove crl_file to use the revocation lists of the local datacenter");
     }
     return new DatacenterSettings(

@@ -116,7 +116,7 @@ final class FollowedCatalog implements CatalogAccess {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - content.currentAt());
     fail(
         result,
-        "the cached data of datacenter %s is not used because it is %d s old, more than dns_config.max_stale (%d s); it cannot be refreshed: %s"
+        "the cached data of datacenter %s has expired: it is %d s old, more than dns_config.max_stale (%d s). Refreshing it fails: %s"
             .formatted(
                 now.name(),
                 seconds,
@@ -166,7 +166,7 @@ final class FollowedCatalog implements CatalogAccess {
     return CompletableFuture.failedStage(
         new CommandFailure(
             CommandFailure.Kind.REFUSED,
-            "cannot serve a write or an up-to-date read: this agent has only a read-only copy of the other datacenter's catalog"));
+            "the request is refused: this agent has only a cached copy of the other datacenter's catalog, which supports only stale reads"));
   }
 
   @Override

@@ -21,7 +21,7 @@ final class InboundRequests {
     ForwardedRequest request = ForwardingCodec.decodeRequest(call.body());
     if (!(request.caller() instanceof Caller.Remote client) || !request.about().isEmpty()) {
       throw new IllegalArgumentException(
-          "the forwarded request is refused: another datacenter may forward only the requests of its HTTP clients");
+          "the forwarded request is refused: only ordinary HTTP API requests may be forwarded between datacenters");
     }
     Permissions.BuiltIn permissions = client.permissions();
     if (readOnly && permissions == Permissions.BuiltIn.ALL) {

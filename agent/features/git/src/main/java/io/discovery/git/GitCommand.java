@@ -83,7 +83,7 @@ public final class GitCommand extends VerbGroup {
   @Command(
       name = "status",
       description = {
-        "Shows each source with its commit, its problem and its edited keys.",
+        "Shows each Git source: its commit, any problem, and any keys that were edited by hand.",
         "The exit status is 1 if a source has a problem or edited keys."
       })
   static final class Status extends Subcommand {
@@ -158,8 +158,7 @@ public final class GitCommand extends VerbGroup {
   @Command(
       name = "accept",
       description =
-          "Applies a commit that awaits approval because it deletes many keys, overwrites"
-              + " keys that its source did not write, or follows a force push.")
+          "Approves and applies a waiting commit. A commit needs approval if it deletes many keys, follows a force push, or overwrites keys that did not come from this Git source.")
   static final class Accept extends Subcommand {
     @Parameters(
         index = "0",

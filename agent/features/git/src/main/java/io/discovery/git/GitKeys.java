@@ -113,7 +113,7 @@ public final class GitKeys {
     String username = fields.text("username", "");
     Secret password = SecretFields.text(fields, "password");
     if (username.isEmpty() != password.isEmpty()) {
-      fields.refuse("username", "\"password\" must be set together with a user name", "set both, or neither");
+      fields.refuse("username", "must be set together with \"password\", but only one of the two is set", "set both, or neither");
     }
     Path knownHosts = file(fields, "known_hosts_file", KNOWN_HOSTS);
     return new GitSettings.Remote(

@@ -31,7 +31,7 @@ public record GitStatus(
               "",
               0,
               "the source is missing from git_sync on at least one server. To keep the source,"
-                  + " add it on all servers, because whichever server is the leader fetches it."
+                  + " add it to git_sync on all servers."
                   + " To remove the source but keep its keys,"
                   + " run: "
                   + ShellWords.of("discovery", "git", "forget", name));

@@ -175,7 +175,7 @@ final class Synchronizer {
       case Command.Result.Conflict _ ->
           throw new CommandFailure(
               CommandFailure.Kind.BUSY,
-              "the leader or the keys changed during the synchronisation");
+              "the synchronisation with Git was interrupted by a leader change or by another write to the keys");
     };
   }
 

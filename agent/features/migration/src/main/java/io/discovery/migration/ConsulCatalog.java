@@ -149,7 +149,7 @@ final class ConsulCatalog {
     // Consul always has its servers. It filters lists by the token without an error.
     if (nodes.isEmpty() || services.isEmpty()) {
       throw new ConsulFailure(
-          ("Consul at %s shows no nodes or no services; give a token that may read all"
+          ("Consul at %s returns an empty list of nodes or services; use a Consul token that may read all"
                   + " nodes and services")
               .formatted(address()));
     }

@@ -68,8 +68,7 @@ record QueryReads() implements Endpoints {
     if (!BodyProblems.isUuid(id)) {
       throw HttpProblem.asConsul(
           context
-              + "failed prepared query lookup: index error: UUID must be 36 characters; write the"
-              + " ID that /v1/query/NAME/explain shows");
+              + "failed prepared query lookup: index error: UUID must be 36 characters; use the query's ID, not its name (/v1/query/NAME/explain shows the ID)");
     }
     return id;
   }

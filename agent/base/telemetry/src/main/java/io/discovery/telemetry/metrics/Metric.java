@@ -36,7 +36,7 @@ public enum Metric implements MetricFamily {
   RAFT_LAG(
       "discovery_raft_lag_seconds",
       Kind.GAUGE,
-      "Time for which a committed Raft log entry has waited to be applied on this server."),
+      "How long a committed Raft log entry has been waiting for this server to apply it."),
   LOG_WAIT(
       "discovery_log_wait_seconds",
       Kind.GAUGE,
@@ -44,7 +44,7 @@ public enum Metric implements MetricFamily {
   LOG_WRITE(
       "discovery_log_write_seconds",
       Kind.HISTOGRAM,
-      "Time to write to the Raft log on disk; only one write at a time is sampled."),
+      "Time to write to the Raft log on disk. If writes overlap, only one of them is measured."),
   LOG_WRITABLE(
       "discovery_log_writable",
       Kind.GAUGE,
@@ -86,8 +86,7 @@ public enum Metric implements MetricFamily {
   CATALOG_AGE(
       "discovery_catalog_age_seconds",
       Kind.GAUGE,
-      "On client agents: time since a server last confirmed the local data, or since the"
-          + " connections began to stall."),
+      "Time since a server last confirmed this client agent's cached catalog. While connections to servers stall, at least the duration of the stall."),
 
   RISK(
       "discovery_risk",
@@ -97,8 +96,7 @@ public enum Metric implements MetricFamily {
   TLS_EXPIRY(
       "discovery_tls_expiry_seconds",
       Kind.GAUGE,
-      "Time until the expiry of this agent's certificate, of a CA certificate in its chain, or of a"
-          + " revocation list.",
+      "Time until a certificate or revocation list expires. Covers this agent's certificate and the CA certificates in its chain.",
       "kind"),
   ACCESS_ENFORCING(
       "discovery_access_enforcing",

@@ -130,7 +130,7 @@ public final class TransferResponder {
           Rcode.REFUSED,
           "no entry of zone_transfer.secondaries allows requests from this address "
               + (key == null ? "without a key" : "with the key " + key)
-              + "; add such an entry, or have the client sign with the key listed for its address");
+              + "; add an entry for this client, or, if it has one, configure the client with that entry's TSIG key");
     }
     return request;
   }

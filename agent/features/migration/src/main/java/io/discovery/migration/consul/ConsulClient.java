@@ -82,7 +82,7 @@ public final class ConsulClient {
       throw new ConsulFailure(
           "the agent at "
               + address()
-              + " is a discovery agent; specify an address at which Consul still runs");
+              + " is a discovery agent, not Consul; specify the address of a Consul agent");
     }
   }
 

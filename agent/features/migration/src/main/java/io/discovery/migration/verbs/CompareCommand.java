@@ -155,7 +155,7 @@ public final class CompareCommand extends ApiVerb {
     } catch (ApiException e) {
       throw new ApiException(
           e.getMessage()
-              + " The agent's DNS settings are therefore unknown; specify "
+              + " This request looks up the agent's DNS settings; alternatively, specify "
               + option
               + ".");
     }

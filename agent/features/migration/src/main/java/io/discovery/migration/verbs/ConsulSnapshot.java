@@ -90,8 +90,7 @@ final class ConsulSnapshot {
       throw new ApiException("Cannot read the snapshot: " + FileFailure.why(e));
     } catch (MalformedMessage | IllegalArgumentException e) {
       throw new ApiException(
-          ("The state in %s cannot be read: %s. Restore the snapshot in Consul, and import"
-                  + " with -from.")
+          ("Cannot decode the snapshot %s (%s). Restore the snapshot in Consul, and import with -from.")
               .formatted(file, e.getMessage()));
     }
   }

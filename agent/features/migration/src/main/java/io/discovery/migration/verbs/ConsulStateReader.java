@@ -113,8 +113,7 @@ final class ConsulStateReader {
                 + " management token with -consul-token-file.");
       } else if (e.status() == 403) {
         run.note(
-            "Consul's token is not a management token, so the import lacks any"
-                + " entries that the token cannot read.");
+            "The import may be incomplete: the token for Consul is not a management token, and Consul hides entries that the token cannot read.");
       } else if (e.status() != 401) {
         throw e;
       }

@@ -60,7 +60,7 @@ final class KeyImport {
       KeyEntry ours = existing.get(key);
       Outcome outcome = Outcome.of(Operation.set(each), ours == null ? null : Operation.set(ours));
       if (holder != null && holder.behavior().equals("delete")) {
-        run.omitted("keys that are deleted when their session ends", key);
+        run.omitted("temporary keys: Consul deletes them when their session ends", key);
       } else if (key.indexOf('\ufffd') >= 0) {
         run.count(KIND, key, outcome, "the name is not valid UTF-8; rename the key in Consul");
       } else if (outcome == Outcome.EQUAL) {

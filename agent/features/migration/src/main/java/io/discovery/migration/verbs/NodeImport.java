@@ -53,14 +53,13 @@ final class NodeImport {
 
   private void omit(String name, ConsulState.Machine machine) {
     run.omitted(
-        "nodes with a Consul agent: each registers itself once it runs a discovery agent;"
-            + " until then, consul_mirror provides their services",
+        "nodes with a Consul agent: they register themselves once they run a discovery agent; until then, use consul_mirror to copy their services",
         name);
     for (CheckEntry check : machine.checks()) {
       String id = check.checkId();
       if (id.equals("_node_maintenance") || id.startsWith("_service_maintenance:")) {
         run.omitted(
-            "maintenance mode: it ends when you replace the node's Consul agent;"
+            "nodes or instances in maintenance: maintenance ends when you replace the node's Consul agent;"
                 + " afterwards, enable it again with `discovery maint`",
             (name + " " + check.serviceId()).strip());
       }
