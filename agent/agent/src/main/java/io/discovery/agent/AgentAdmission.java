@@ -67,7 +67,7 @@ final class AgentAdmission {
                         .tolerates(
                             "host " + address.getHostAddress(),
                             "rpc",
-                            "give that server a certificate and set tls.internal_rpc.negotiate on"
+                            "that host is a server: give it a certificate and set tls.internal_rpc.negotiate on"
                                 + " it, or add its address to access.trusted_addresses"));
   }
 

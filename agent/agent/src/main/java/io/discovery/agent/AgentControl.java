@@ -137,7 +137,7 @@ final class AgentControl implements Lifecycle {
                 (_, failure) -> {
                   if (failure != null) {
                     exit.failed(
-                        "the agent received a signal to leave the cluster, but cannot leave: "
+                        "a signal told it to leave the cluster, but leaving failed: "
                             + failure.getMessage());
                   }
                 });

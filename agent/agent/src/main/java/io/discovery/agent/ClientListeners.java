@@ -303,8 +303,8 @@ final class ClientListeners {
       IOException why =
           withPortHolder(
               new IOException(
-                  (port < 0 ? "the server port is turned off" : e.getMessage())
-                      + "; choose another port with -server-port or ports.server",
+                  (port < 0 ? "the server port is turned off" : "the server port cannot be opened: " + e.getMessage())
+                      + "; choose a free port with -server-port or ports.server",
                   e),
               port);
       if (config.get(ServerKeys.EXPECT) != 1) {
@@ -317,7 +317,7 @@ final class ClientListeners {
     }
     LOG.log(
         System.Logger.Level.INFO,
-        "servers listening on="
+        "server port listening on="
             + SelfInfo.serverAddress(config)
             + "; "
             + describeClientAuth(config.get(TlsKeys.SERVERS).orElse(null)));
@@ -325,14 +325,14 @@ final class ClientListeners {
 
   private static String describeClientAuth(@Nullable TlsSettings tls) {
     if (tls == null) {
-      return "certificates are not configured: cluster members and the hosts in retry_join may"
+      return "certificates are not configured, so cluster members and the hosts in retry_join may"
           + " connect";
     }
     String certificate =
         tls.names().isEmpty() ? "a certificate from the trusted CA" : "a server certificate";
     return tls.required()
         ? "hosts with " + certificate + " may connect"
-        : "verify_incoming is off: cluster members and the hosts in retry_join may connect"
+        : "verify_incoming is off, so cluster members and the hosts in retry_join may connect"
             + " unencrypted";
   }
 
@@ -354,7 +354,7 @@ final class ClientListeners {
       // A privileged port and an address of another host cause this exception, too.
       if (at instanceof BindException && String.valueOf(at.getMessage()).contains("in use")) {
         return new IOException(
-            "port " + port + " is used by " + PortHolder.of(port) + ". " + message, at);
+            "port " + port + " is used by " + PortHolder.of(port) + ", so " + message, at);
       }
     }
     return new IOException(message, failure);

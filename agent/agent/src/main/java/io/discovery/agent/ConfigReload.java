@@ -96,7 +96,7 @@ final class ConfigReload {
     }
     List<String> failures = acceptNewServers(current, backend);
     if (started.server() && failures.isEmpty() && !addedServers.isEmpty()) {
-      messages.add("this server already accepts the names that were added to server_certnames");
+      messages.add("the names added to server_certnames are in effect now, without a restart");
     }
     return new Reloaded(failures, messages);
   }

@@ -25,7 +25,7 @@ final class Connections {
   private static final System.Logger LOG = System.getLogger("io.discovery.http");
   private static final long NO_TIMER = -1;
   private static final String REMEDY =
-      "find the client that opens so many connections; the limit for one address is"
+      "find the client that opens so many. The limit per address is"
           + " limits.http_max_conns_per_client, and the total limit is "
           + HttpLimits.CONNECTIONS;
 

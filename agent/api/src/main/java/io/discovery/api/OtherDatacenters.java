@@ -62,7 +62,7 @@ final class OtherDatacenters {
         && !(own && row.scope().ofDatacenter())) {
       throw new HttpProblem(
           403,
-          "request refused: a request from another datacenter must go to a cluster-wide endpoint, and must have ?dc="
+          "request refused: other datacenters may use only cluster-wide endpoints (such as the catalog), and only with ?dc="
               + of.datacenter());
     }
     if (requested.isEmpty()

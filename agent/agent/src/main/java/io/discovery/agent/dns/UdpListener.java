@@ -132,7 +132,7 @@ final class UdpListener implements AutoCloseable {
     try {
       batch = new DatagramBatch(address, DnsResponder.MAX_QUERY, DnsResponder.MAX_UDP);
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "DNS queries are answered one at a time, not in batches: address=" + address, e);
+      LOG.log(Level.DEBUG, "cannot batch DNS queries on " + address + ", so the agent answers them one at a time", e);
     }
   }
 
@@ -194,7 +194,7 @@ final class UdpListener implements AutoCloseable {
               + address
               + " times="
               + failures
-              + "; the client repeats its query; check the cause if this continues",
+              + "; clients retry, so investigate only if this warning repeats",
           e);
     }
   }

@@ -173,7 +173,7 @@ public final class ZoneTransfers implements AutoCloseable {
     } catch (CompletionException e) {
       refused(
           client,
-          "the client did not read all of the zone " + request.zone() + "; check the log of the client");
+          "the transfer of the zone " + request.zone() + " began, but the client did not read it to the end; check the client's log");
     }
   }
 

@@ -134,7 +134,7 @@ public final class ServerRisks {
     return nodes.isEmpty()
         ? ""
         : ("A second machine uses the node name of %s, so the second machine's"
-                + " services are not registered. That node's log shows the addresses of"
+                + " services are not registered. The agent log on that node shows the addresses of"
                 + " both machines. Change node_name on one of the two machines.")
             .formatted(named(nodes));
   }
@@ -142,7 +142,7 @@ public final class ServerRisks {
   private static String silent(List<String> nodes, int port) {
     return nodes.isEmpty()
         ? ""
-        : ("Gossip reaches %s, but the servers get no requests from there, so DNS may"
+        : ("Gossip reaches %s, but the servers get no requests from those machines, so DNS may"
                 + " show outdated health. Check the certificates and the network path to port"
                 + " %d of the servers; \"discovery doctor\" on such a machine shows the cause.")
             .formatted(named(nodes), port);
@@ -170,8 +170,7 @@ public final class ServerRisks {
   private static String lag(String node, Duration delay, Path data) {
     return delay.compareTo(MAX_DELAY) < 0
         ? ""
-        : ("The Raft log of %s has been lagging for more than %d s. Check the disk of %s, and the"
-                + " load of that machine. If the thread raft-log stays in state D, the disk hangs.")
+        : ("The Raft log of %s has been lagging for more than %d s. Check that machine's load and the disk that holds %s. The disk hangs if \"top -H\" keeps showing the thread raft-log in state D.")
             .formatted(node, MAX_DELAY.toSeconds(), data);
   }
 

@@ -235,7 +235,7 @@ final class AclBodies {
     if (!given.isEmpty() && !given.equalsIgnoreCase(fromPath)) {
       fields.refuse(
           key,
-          fromPath.isEmpty() ? "is assigned by the servers" : "must match the ID in the URL path, but has another value",
+          fromPath.isEmpty() ? "is assigned by the servers" : "must be the ID from the URL path, not this value",
           "leave it out");
     }
     return fromPath.isEmpty() ? UUID.randomUUID().toString() : fromPath;

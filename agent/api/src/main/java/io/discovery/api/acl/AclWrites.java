@@ -36,8 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record AclWrites(CatalogAccess catalog) implements Endpoints {
   private static final String CLONE = "/clone";
   private static final String NO_LOGIN =
-      "auth methods, binding rules, login and logout are not supported: a Puppet certificate needs"
-          + " no login; for other clients, use `discovery acl token create` and `discovery acl"
+      "auth methods, binding rules, login and logout are not supported: a client with a Puppet certificate needs no login; for other clients, use `discovery acl token create` and `discovery acl"
           + " token delete`";
   private static final String NO_LEGACY =
       "the legacy ACL API is not supported: put the rules into a policy (/v1/acl/policy) and link"
@@ -143,7 +142,7 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
     if (found == null || found.value().isExpired(now)) {
       throw new HttpProblem(
           status,
-          words + " token with this AccessorID, or it has expired; see `discovery acl token list`");
+          words + " token with this AccessorID: it does not exist or has expired; see `discovery acl token list`");
     }
     return found;
   }
@@ -185,7 +184,7 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
           AclToken own = state().tokenByHash(AclToken.hash(exchange.secret()));
           if (own != null && own.accessorId().equals(id)) {
             throw HttpProblem.asConsul(
-                "a token cannot delete itself; use another token with acl = \"write\"");
+                "cannot delete the token that this request was sent with; use another token that has acl = \"write\"");
           }
           return new Command.TokenDelete(id);
         });

@@ -162,7 +162,7 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
     String clients = exchange.access().toleratedClients();
     if (!clients.isEmpty()) {
       note.accept(
-          "access.mode is permissive; an enforcing agent would refuse " + clients,
+          "access.mode is permissive; if it were enforcing, this agent would refuse " + clients,
           "grant the missing permissions (see this agent's log), then set"
               + " access.mode to enforcing");
     }

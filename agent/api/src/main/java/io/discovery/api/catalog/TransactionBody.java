@@ -124,7 +124,7 @@ final class TransactionBody {
       return ofCheck(check);
     }
     if (fields.problems().none()) {
-      fields.refuse("KV", "is missing, and so are Node, Service and Check", "write one of them");
+      fields.refuse("KV", "is missing, and so are Node, Service and Check", "each operation needs one of these four fields");
     }
     return null;
   }
@@ -262,7 +262,7 @@ final class TransactionBody {
   }
 
   private static @Nullable Operation unknown(Fields fields, String known) {
-    fields.refuse("Verb", "is not a verb of this operation", "write " + known);
+    fields.refuse("Verb", "is not a verb that is allowed here", "write " + known);
     return null;
   }
 
@@ -279,7 +279,7 @@ final class TransactionBody {
     writes |= !verb(fields).equals("get");
     Fields body = fields.child(key);
     if (body == null && fields.problems().none()) {
-      fields.refuse(key, "is missing", "write the object that the operation refers to");
+      fields.refuse(key, "is missing", "add it as a JSON object that describes the " + key.toLowerCase(Locale.ROOT));
     }
     return body;
   }

@@ -86,14 +86,14 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
       throw HttpProblem.bad(
           "\""
               + name
-              + "\" is not one of the other datacenters; to list them, run: discovery operator"
+              + "\" is not a remote datacenter, so it cannot be removed; to list the datacenters, run: discovery operator"
               + " datacenters");
     }
     if (reports().stream().anyMatch(each -> each.declared() && each.reach().name().equals(name))) {
       throw HttpProblem.bad(
           "datacenter "
               + name
-              + " is declared in the configuration, so it cannot be removed this way; remove its entry in \"datacenters\" or its"
+              + " is declared in the configuration, so it cannot be removed through the API; delete it from \"datacenters\", or remove its"
               + " discovery::remote_datacenter resource. The servers then forget the datacenter at"
               + " once");
     }

@@ -120,7 +120,7 @@ public record KeyringEndpoint(AgentParts agent) implements Endpoints {
       throw HttpProblem.bad(
           "the servers do not manage the gossip key, so they cannot rotate it."
               + " They manage it only if verify_incoming, verify_outgoing and"
-              + " server_certnames are set and \"encrypt\" is not. To replace a key of your own,"
+              + " server_certnames are set and \"encrypt\" is unset. To replace the key by hand,"
               + " run `discovery keyring` with -install, -use and -remove");
     }
     return agent.state().gossipKeys();

@@ -47,7 +47,7 @@ final class Comparisons {
     }
     if (!field.operators().contains(operator)) {
       throw new FilterException(
-          "\"%s\" does not support %s: %s"
+          "\"%s\" does not support this operator (%s): %s"
               .formatted(selector.written(), operator.words(), usage(selector, field, operator)));
     }
     String operand = field.operand(value.text());
@@ -100,7 +100,7 @@ final class Comparisons {
   private String whyNoSelector(Operand selector, Operand value) {
     List<String> path = selector.path();
     if (find(value.path()) != null) {
-      return "%s is not a field; %s is a field, so swap the two operands"
+      return "the operands are in the wrong order: swap %s and %s"
           .formatted(selector.written(), value.written());
     }
     if (path.isEmpty()) {
@@ -123,7 +123,7 @@ final class Comparisons {
     }
     String parent = String.join(".", path.subList(0, known));
     return field.childNames().isEmpty()
-        ? "%s has no fields of its own; %s".formatted(parent, example(parent, field))
+        ? "%s has no subfields; %s".formatted(parent, example(parent, field))
         : "replace \"%s\" with one of %s"
             .formatted(path.get(known), String.join(", ", field.childNames()));
   }

@@ -175,7 +175,7 @@ final class FilterParser {
     if (!quoted.lookingAt()) {
       if (at < text.length() && "\"`".indexOf(text.charAt(at)) >= 0) {
         throw new FilterException(
-            "the quotation mark of %s is not closed: add %c after the value"
+            "the value %s has no closing quotation mark: add %c after the value"
                 .formatted(text.substring(at), text.charAt(at)));
       }
       return null;

@@ -80,7 +80,7 @@ final class Literals {
             case "v" -> Character.toString(0x0b);
             case "" ->
                 throw new FilterException(
-                    "\\\" does not escape a quotation mark: put the value between backticks, or"
+                    "a backslash cannot escape a quotation mark: put the value between backticks, or"
                         + " write \\x22");
             default -> escape.group().translateEscapes();
           });

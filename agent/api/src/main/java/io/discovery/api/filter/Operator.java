@@ -76,7 +76,7 @@ enum Operator {
       return "; RE2 has no lookaround, so combine \"matches\" and \"not matches\" instead";
     }
     if (problem.contains("missing") || problem.contains("unexpected")) {
-      return "; pair the bracket, or write a backslash before a literal one";
+      return "; add the matching bracket, or write a backslash before a literal one";
     }
     // The errors about limits have a remedy already.
     return problem.contains(";") ? "" : "; use the syntax of RE2";

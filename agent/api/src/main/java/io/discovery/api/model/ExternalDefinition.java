@@ -78,8 +78,8 @@ public final class ExternalDefinition {
     if (text.contains(HIDDEN_IN_JSON)) {
       check.refuse(
           KEY,
-          "has " + Secret.HIDDEN + " in place of a secret",
-          "to get the real secret, read /v1/health/node/NODE with write permission on the node");
+          "contains the placeholder " + Secret.HIDDEN + " instead of a secret",
+          "send the real secret; /v1/health/node/NODE shows it if you have write permission on the node");
     }
     return text.equals("{}") ? "" : text;
   }

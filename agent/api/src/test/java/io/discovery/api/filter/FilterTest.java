@@ -124,21 +124,21 @@ class FilterTest {
           """
           Nam == x           | Selector "Nam" is not valid: replace "Nam" with one of Name, Port, Down,
           Checks.X == 1      | Selector "Checks.X" is not valid: replace "X" with one of Status, Tags
-          Name.x == 1        | Selector "Name.x" is not valid: Name has no fields of its own; the field is a string
+          Name.x == 1        | Selector "Name.x" is not valid: Name has no subfields; the field is a string
           name == x          | Selector "name" is not valid: on this endpoint it is spelled Name
           WeightsPassing == 1 | Selector "WeightsPassing" is not valid: on this endpoint it is spelled Weights.Passing
           meta.os == x       | Selector "meta.os" is not valid: on this endpoint it is spelled Meta["os"]
           Tags.0 == a        | Selector "Tags.0" is not valid: the field is a list; write `"VALUE" in Tags`
-          Port matches 8     | "Port" does not support matches: the field is a number; write Port == NUMBER
-          Meta == x          | "Meta" does not support == or !=: the field is a map; write `"KEY" in Meta`, or compare Meta["KEY"]
-          Tags == a          | "Tags" does not support == or !=: the field is a list; write `"VALUE" in Tags`
-          Name is empty      | "Name" does not support is empty: the field is a string; write Name == "" or Name != ""
-          Weights == x       | "Weights" does not support == or !=: compare one of its fields: Passing
+          Port matches 8     | "Port" does not support this operator (matches): the field is a number; write Port == NUMBER
+          Meta == x          | "Meta" does not support this operator (== or !=): the field is a map; write `"KEY" in Meta`, or compare Meta["KEY"]
+          Tags == a          | "Tags" does not support this operator (== or !=): the field is a list; write `"VALUE" in Tags`
+          Name is empty      | "Name" does not support this operator (is empty): the field is a string; write Name == "" or Name != ""
+          Weights == x       | "Weights" does not support this operator (== or !=): compare one of its fields: Passing
           Port == x          | "Port" cannot be "x": write a whole number
           Down == yes        | "Down" cannot be "yes": write true or false
           "Name" == x        | "Name" is quoted, so it is read as a value: write the selector without quotation marks
-          "x" == Name        | "x" is not a field; Name is a field, so swap the two operands
-          Tags in a          | a is not a field; Tags is a field, so swap the two operands
+          "x" == Name        | the operands are in the wrong order: swap "x" and Name
+          Tags in a          | the operands are in the wrong order: swap a and Tags
           1 == 1             | 1 is a value, but a selector is expected there: write one of Name, Port
           """)
   void aWrongSelectorOrValueIsRefusedWithItsRemedy(String expression, String why) {
@@ -157,22 +157,22 @@ class FilterTest {
           'a b' in Tags      | 'a b' has single quotation marks: write "a b"
           Meta['os'] == x    | 'os' has single quotation marks: write ["os"]
           Name == “web”      | “web” has typographic quotation marks: write "web"
-          Name == \\"web\\"  | the quotation mark in \\" is escaped: remove the backslash
+          Name == \\"web\\"  | there is a backslash before a quotation mark: remove the backslash
           Name = x           | "=" is not an operator: write "=="
           Name === x         | there is one "=" too many: write "==" or "!="
           Name<>x            | "<>" is not an operator: write "!="
           Name =~ x          | "=~" is not an operator: write "matches"
-          Port >= 80         | ">=" is not an operator: write one "==" per value, joined by "or"
+          Port >= 80         | ">=" is not an operator: filters have no ranges, so test each value with "==" and join the tests with "or"
           Down == t && a     | "&&" is not an operator: write "and"
           Down == t AND a    | AND has capital letters: write operators in lower case
           NOT Down == t      | NOT has capital letters: write operators in lower case
           !Down == t         | "!" is not an operator: write "not"
-          Name in ["a", "b"] | [ begins a list, but only a single value is allowed: join comparisons with "or"
+          Name in ["a", "b"] | lists are not supported (found "["): write one comparison per value, and join them with "or"
           Name is x          | "is" cannot be followed by x: compare with "==" or "!="
           Meta is nil        | filters cannot compare with nil: write `is empty` or `"KEY" not in MAP`
           Name not == x      | "not ==" is not an operator: write "!="
           Name not x         | "x" is unexpected: write "in", "contains" or "matches" before it
-          Name == x y        | y follows a complete comparison: write "and" or "or" before it; if it is part of the value, quote
+          Name == x y        | unexpected `y` after a complete comparison: write "and" or "or" before it; if it is part of the value, quote
           Name == x or       | the expression ends too early: add a selector or a value
           Down               | the expression ends too early: add an operator (==, !=,
           (Name == x         | a parenthesis is not closed: add ")" at the end
@@ -185,10 +185,10 @@ class FilterTest {
           Meta[x] == 1       | the key x has no quotation marks: write ["x"]
           Tags[0] == a       | an index such as [0] is not supported: write `"VALUE" in LIST`
           Meta["x" == 1      | "== 1" is unexpected: write a closing bracket before it
-          Name == "web       | the quotation mark of "web is not closed: add " after the value
-          Name == "a\\"b"    | \\" does not escape a quotation mark: put the value between backticks
+          Name == "web       | the value "web has no closing quotation mark: add " after the value
+          Name == "a\\"b"    | a backslash cannot escape a quotation mark: put the value between backticks
           Name == "\\w"      | "\\w" has the unknown escape \\w: write \\\\ for a backslash, or put the value
-          Name matches `[`   | Failed to compile regular expression "[": missing closing ]; pair the bracket
+          Name matches `[`   | Failed to compile regular expression "[": missing closing ]; add the matching bracket
           Name matches `*a`  | Failed to compile regular expression "*a": missing argument to repetition operator; write .*
           Name matches `(?=a)` | Failed to compile regular expression "(?=a)": invalid or unsupported Perl syntax; RE2 has no lookaround
           """)

@@ -91,7 +91,7 @@ public record StateSizeLimit(long bytes, long heapBytes) {
     if (restoring == null || StateSize.bytes(restoring) <= room) {
       return null;
     }
-    return ("restore refused: the snapshot needs more than the %d MiB of memory that the leader has room for (the leader's heap is %d MiB, and the current data takes %d MiB); raise -Xmx"
+    return ("restore refused: the snapshot needs more memory than the leader can spare (%d MiB; its heap is %d MiB, and the current data takes %d MiB); raise -Xmx"
             + " in DISCOVERY_JAVA_OPTS on all servers")
         .formatted(room / MIB, heapBytes / MIB, size.total() / MIB);
   }

@@ -211,7 +211,7 @@ public final class AclChange {
   private @Nullable String declare(Command.DeclarePolicies c) {
     for (AclPolicy each : c.policies()) {
       if (!each.isFromFile() || !each.id().equals(AclPolicy.fileId(each.name()))) {
-        return "policy \"%s\" is not from a file; create it through /v1/acl/policy"
+        return "policy \"%s\" was refused, because this request accepts only policies from files; create it through /v1/acl/policy"
             .formatted(each.name());
       }
     }

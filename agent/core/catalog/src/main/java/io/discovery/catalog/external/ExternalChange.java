@@ -229,9 +229,9 @@ public final class ExternalChange {
         && !(replaced.value().serviceId().equals(id)
             && next.interventions().containsKey(c.key()))) {
       return new Command.Result.Refused(
-          "cannot start the maintenance or drain, because the check "
+          "cannot start the maintenance or drain: it needs the check id "
               + c.check().id()
-              + " already uses the id that is needed; deregister that"
+              + ", which another check already uses; deregister that"
               + " check");
     }
     next = next.withInterventions(next.interventions().plus(c.key(), c));

@@ -236,7 +236,7 @@ public final class RollingChange {
     next = next.with(next.budgets().withoutExpired(at.clusterTime()));
     if (next.budgets().allowances().size() >= RollingState.MAX_PAUSES) {
       return new Command.Result.Refused(
-          "cannot allow the outage, because too many services have an allowed outage already; end some of those with \"discovery rolling resume\"");
+          "cannot allow the outage, because outages are already allowed for too many services; withdraw some with \"discovery rolling resume\"");
     }
     long until = at.clusterTime() + Math.clamp(c.millis(), 0, RollingState.MAX_ALLOWANCE_MILLIS);
     setAllowances(next.budgets().plus(new BudgetState.Allowance(c.decision(), until)).allowances());
