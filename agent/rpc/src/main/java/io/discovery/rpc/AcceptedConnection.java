@@ -220,7 +220,7 @@ final class AcceptedConnection {
     if (needsTls(frame.getHello().getTlsOffer(), peer)) {
       end(
           Refusal.newBuilder()
-              .setWhy("this server requires a valid certificate from its CA")
+              .setWhy("the server accepts only agents that have a valid certificate from its CA")
               .setUseTls(true));
       return;
     }
@@ -287,8 +287,7 @@ final class AcceptedConnection {
     if (!(peer.caller() instanceof Caller.Certificate certificate)) {
       return known
           ? handler.rejectionReason(peer)
-          : "the peer sent no certificate, and its address is neither in retry_join nor the"
-              + " address of a member";
+          : "the peer sent no certificate, and its address is unknown (not in retry_join, and not a member's address)";
     }
     return tls != null && tls.namesServer(NettyChannels.of(socket))
         ? null

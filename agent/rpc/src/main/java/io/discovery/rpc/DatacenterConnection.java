@@ -93,7 +93,7 @@ public final class DatacenterConnection {
                 Math.max(1, call.timeoutMillis()),
                 _ ->
                     answer.completeExceptionally(
-                        new CallFailure(true, "it does not answer in time")));
+                        new CallFailure(true, "the request timed out")));
     var _ =
         answer.whenComplete(
             (_, failure) -> {

@@ -39,7 +39,7 @@ public final class PeerConnections implements MetricValues.Source {
   private static final System.Logger LOG = System.getLogger("io.discovery.rpc");
 
   private static final CompletionStage<Reply> NOT_READY =
-      Reply.of(Reply.Status.BUSY, "this agent is not ready for requests yet").now();
+      Reply.of(Reply.Status.BUSY, "the agent is not ready for requests yet").now();
 
   /**
    * Maximum number of batches of consensus messages that wait for the event loop. Beyond it,

@@ -19,7 +19,7 @@ record DatacenterPolicy(GossipSettings self, Predicate<InetAddress> networks)
   @Override
   public @Nullable String refusal(String node, Endpoint endpoint, Map<String, String> tags) {
     if (!node.equals(self.node()) && !networks.test(endpoint.address())) {
-      return "the address %s is not in serf_lan_allowed_cidrs of %s; add its network there"
+      return "the address %s is not in serf_lan_allowed_cidrs of %s; add the address or its network to that setting"
           .formatted(endpoint.address().getHostAddress(), self.node());
     }
     String theirs = tags.get(DATACENTER);

@@ -40,8 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class Gossip implements MetricValues.Source, AutoCloseable {
 
   private static final String OFF =
-      "this agent takes no part in gossip; check whether ports.serf_lan is -1 (off), and otherwise"
-          + " see the agent's log for the reason";
+      "this agent takes no part in gossip; either ports.serf_lan is -1 (off), or the agent's log gives the reason";
 
   /** Longer than the core takes for {@link #probePaths}. */
   private static final long PROBE_SECONDS = 4;

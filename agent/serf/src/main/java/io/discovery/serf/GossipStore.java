@@ -124,7 +124,7 @@ final class GossipStore {
             Long.parseLong(line.substring(space + 1)));
       }
     } catch (IOException | IllegalArgumentException e) {
-      warnUnreadable(file, "former members must be admitted again");
+      warnUnreadable(file, "the agent no longer recognizes the addresses of former members; they must be admitted again like new members");
     }
     return found;
   }

@@ -135,7 +135,7 @@ final class GossipThread implements AutoCloseable {
                 step(new Input.Rekey(keyring));
                 LOG.log(
                     System.Logger.Level.INFO,
-                    "gossip keys read again from their file: number=" + keyring.keys().size());
+                    "gossip keys reloaded from the keyring file: number=" + keyring.keys().size());
               }
             });
   }

@@ -110,7 +110,7 @@ final class JoinAddresses {
     if (others.isEmpty()) {
       throw new GossipFailure(
           errors.isEmpty()
-              ? "there is no other agent to join: all addresses are those of this agent itself"
+              ? "there is no other agent to join, because every address points to this agent itself"
               : String.join("; ", errors));
     }
     return ask(others, errors);

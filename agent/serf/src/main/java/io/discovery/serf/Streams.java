@@ -200,7 +200,7 @@ final class Streams implements AutoCloseable {
         received(connection, message, report);
       } else if (connection.kind == StreamConnection.Kind.INCOMING && received() > MAX_RECEIVED) {
         throw new IOException(
-            "the open gossip streams together have received more data than the limit allows");
+            "the total data received on open gossip streams exceeds the limit");
       }
     } catch (MalformedMessage e) {
       malformed.add(connection.other, "stream", String.valueOf(e.getMessage()));

@@ -65,7 +65,7 @@ final class CopiedServer {
   }
 
   private static String withRemedy(String refusal, DataDirectory directory) {
-    return "%s; to add this server as a new member, empty %s and start the agent"
+    return "%s. This server is the copy; to add it as a new member, empty %s and start the agent"
         .formatted(refusal, directory.path());
   }
 }

@@ -160,8 +160,7 @@ final class LeaderOperations {
     long alive = others.stream().filter(this::isAlive).count();
     if (alive <= others.size() / 2) {
       return Reply.refused(
-              ("leaving would stop the cluster: of the %d other voters, %d can be reached, but a"
-                          + " quorum needs %d; start")
+              ("leaving would stop the cluster: it would have %d voters with only %d reachable, and a quorum needs %d; start")
                       .formatted(others.size(), alive, others.size() / 2 + 1)
                   + " more servers first, or leave anyway with \"discovery leave -force\"")
           .now();

@@ -230,7 +230,7 @@ final class ServerRpcHandler implements RpcHandler {
   private CompletionStage<Reply> submitted(PeerIdentity from, Call call) {
     ReplicatedCatalog catalog = cluster.catalog();
     if (catalog == null || from.cluster() == null) {
-      return Reply.refused("the write was refused, because the forwarding or the receiving server has not joined the cluster yet").now();
+      return Reply.refused("the write was refused: it was forwarded between two servers, and one of them has not joined the cluster yet").now();
     }
     try {
       return (call.method() == Call.Method.RELAY

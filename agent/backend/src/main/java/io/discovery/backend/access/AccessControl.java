@@ -159,7 +159,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (caller instanceof Caller.Remote remote) {
       return "run the command as root on a server of "
           + remote.datacenter()
-          + "; if the receiving servers set read_only for that datacenter in \"datacenters\", even root cannot write";
+          + "; even root cannot write if the target datacenter sets read_only for yours in \"datacenters\"";
     }
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser
@@ -168,7 +168,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
               + " client's address to access.trusted_addresses";
     }
     if (via instanceof Caller.Host) {
-      return "give that agent a certificate, or add its address to access.trusted_addresses";
+      return "give the agent on that host a certificate, or add the host's address to access.trusted_addresses";
     }
     return "by default a machine may read the catalog, but may change only its own node (the node named like its certname); run the command on a server, or grant the permission with discovery::policy";
   }

@@ -160,7 +160,7 @@ public final class SessionKeeper implements Renewals {
       case NOT_LEADING -> renewal.fail(NO_LEADER, NO_LEADER_TEXT);
       case UNDECIDED ->
           renewal.fail(
-              CommandFailure.Kind.INDETERMINATE, "the renewal is not confirmed, because the session may have ended in the meantime");
+              CommandFailure.Kind.INDETERMINATE, "the session may have ended before it could be renewed");
     }
   }
 

@@ -226,7 +226,7 @@ public final class TopicFollower {
     take(
         cache.evict(System.nanoTime(), reachable.getAsBoolean()),
         scope == Scope.LOCAL
-            ? new CommandFailure(CommandFailure.Kind.BUSY, "this agent is asked for more different data at once than its cache can hold")
+            ? new CommandFailure(CommandFailure.Kind.BUSY, "this agent's cache cannot hold all the data that is being requested right now")
             : null);
   }
 

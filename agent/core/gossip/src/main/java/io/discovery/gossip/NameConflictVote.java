@@ -53,13 +53,13 @@ final class NameConflictVote implements PendingQueries.Replies {
       effects.accept(
           new Output.Event.Noticed(
               true,
-              "node="
+              "duplicate node name: this agent (node="
                   + self.node()
                   + " address="
                   + self.endpoint()
-                  + " has the same name as the member at address="
+                  + ") has the same name as the member at address="
                   + other
-                  + ": this agent keeps the name; set a different node_name on the other member"));
+                  + "; this agent keeps the name, so set a different node_name on the other member"));
     }
   }
 }

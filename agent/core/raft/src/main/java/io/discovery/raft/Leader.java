@@ -240,7 +240,7 @@ final class Leader implements RoleHandler {
     Progress progress = markActive(m.from());
     if (progress != null) {
       Invariant.check(
-          m.match() <= server.log.lastIndex(), "followers acknowledge only entries that were sent");
+          m.match() <= server.log.lastIndex(), "followers must acknowledge only entries that were sent");
       progress.appended(m.match(), server.log.baseIndex());
       progress
           .catchUp()
@@ -370,8 +370,7 @@ final class Leader implements RoleHandler {
     server.proposals.failWaiting(new Outcome.NotLeader(null), server.effects.outcomes);
     server.proposals.fail(
         new Outcome.Indeterminate(
-            "this server lost its leadership, and it is unknown whether the write was committed;"
-                + " read the current value before you write again"),
+            "this server lost its leadership before the write was confirmed"),
         server.effects.outcomes);
     reads.fail();
   }

@@ -83,7 +83,7 @@ final class Membership {
   private Member member(UUID id) {
     Member member = server.configuration().find(id);
     if (member == null) {
-      throw new IllegalStateException("invariant broken: only members are changed");
+      throw new IllegalStateException("invariant broken: the server to change is not a Raft peer");
     }
     return member;
   }

@@ -105,7 +105,7 @@ final class PersistenceTracker {
     Invariant.check(
         done.term() < requestedTerm
             || (done.term() == requestedTerm && done.index() <= requestedIndex),
-        "only requested state is reported as persisted");
+        "only requested state may be reported as persisted");
     @Nullable Request last = null;
     Request first = outstanding.peek();
     while (first != null && first.isCovered(done)) {
@@ -142,7 +142,7 @@ final class PersistenceTracker {
   /** A snapshot up to the index is durable, and replaces the log. */
   void reset(long last) {
     Invariant.check(
-        outstanding.isEmpty(), "no request is outstanding when a snapshot replaces the log");
+        outstanding.isEmpty(), "no disk write may be pending when a snapshot replaces the log");
     requestedTerm = server.term();
     requestedIndex = last;
     index = last;

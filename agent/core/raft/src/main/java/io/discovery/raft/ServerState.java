@@ -218,7 +218,7 @@ final class ServerState {
   void truncateAfter(long index) {
     Invariant.check(index >= commitIndex, "committed entries are never replaced");
     Invariant.check(
-        !durable.isOutstanding(), "no request is outstanding when a suffix is replaced");
+        !durable.isOutstanding(), "no disk write may be pending when the end of the log is replaced");
     truncateLog(index);
     durable.truncateAfter(index);
   }
@@ -253,7 +253,7 @@ final class ServerState {
 
   void commit(long index) {
     if (index > commitIndex) {
-      Invariant.check(index <= log.lastIndex(), "only entries in the log are committed");
+      Invariant.check(index <= log.lastIndex(), "only entries in the log may be committed");
       commitIndex = index;
       deliverCommitted();
     }
@@ -320,7 +320,7 @@ final class ServerState {
   void installSnapshot(SnapshotPolicy.Stored snapshot, long size, boolean keepSuffix) {
     checkFeatureLevel(snapshot.configuration());
     long index = snapshot.index();
-    Invariant.check(index > commitIndex, "a leader's snapshot is ahead of the commit index");
+    Invariant.check(index > commitIndex, "a leader's snapshot must be ahead of the commit index");
     if (keepSuffix) {
       log.dropUpTo(index);
       configurations.applied(index);

@@ -346,7 +346,7 @@ final class RaftThread<R> {
     inputQueue.fail(why);
     var _ = requests.register(inputQueue.drain().requests());
     requests.failAll(
-        new Outcome.Indeterminate("it is not known whether the write took place: " + why));
+        new Outcome.Indeterminate("the server stopped before the write was confirmed: " + why));
   }
 
   /** Nothing else makes a follower begin a term after its leader's. */

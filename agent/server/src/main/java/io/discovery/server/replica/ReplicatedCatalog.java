@@ -229,7 +229,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
         ? null
         : new CommandFailure(
             CommandFailure.Kind.UNSUPPORTED,
-            "the write was refused: this needs feature level %d, but the cluster has level %d; upgrade all servers"
+            "the write was refused: it needs feature level %d, but the cluster has level %d; upgrade all servers"
                 .formatted(since, level));
   }
 

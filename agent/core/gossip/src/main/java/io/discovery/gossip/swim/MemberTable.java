@@ -95,7 +95,7 @@ public final class MemberTable {
   public Alive facts(int member) {
     Alive known = facts[member];
     if (known == null) {
-      throw new IllegalStateException("invariant broken: only members are asked for");
+      throw new IllegalStateException("invariant broken: an unknown member was looked up");
     }
     return known;
   }

@@ -106,17 +106,17 @@ final class NameConflicts {
     }
     context.delegate.notice(
         true,
-        "node="
+        "duplicate node name: this machine (node="
             + context.name()
             + " id="
             + id
             + " address="
             + context.self().endpoint()
-            + " has the same name as the machine with id="
+            + ") has the same name as another machine (id="
             + otherId
             + " address="
             + other.endpoint()
-            + ": only the machine that joined first is a member; set another node_name on one of"
+            + "); only the machine that joined first is a member; set another node_name on one of"
             + " them"
             + (id.equals(otherId)
                 ? ", and empty that machine's data directory (the equal ids show"

@@ -73,7 +73,7 @@ public final class Bootstrap {
    */
   public Output step(long nowNanos, Input input) {
     if (nowNanos < now || nowNanos < 0) {
-      throw new IllegalStateException("invariant broken: time does not decrease");
+      throw new IllegalStateException("invariant broken: the internal clock went backwards");
     }
     now = nowNanos;
     if (!started) {
@@ -95,7 +95,7 @@ public final class Bootstrap {
   }
 
   /**
-   * The progress, for an operator: "1 of 3 servers; waiting for …". Empty once the server belongs
+   * The progress, for an operator: "found 1 of 3 servers; waiting for …". Empty once the server belongs
    * to a cluster.
    */
   public String statusText() {

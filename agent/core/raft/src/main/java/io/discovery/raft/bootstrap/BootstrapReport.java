@@ -103,9 +103,9 @@ final class BootstrapReport {
   private void alone(long now, List<String> parts) {
     int there = proposer.candidates(now).size() + 1;
     int expect = settings.expect();
-    parts.add("%d of %d servers".formatted(Math.min(there, expect), expect));
+    parts.add("found %d of %d servers".formatted(Math.min(there, expect), expect));
     if (peers.isDuplicated(settings.self(), now)) {
-      parts.add("waiting until the copy of this server is stopped");
+      parts.add("waiting until no other running server has this server's id");
     } else if (there < expect) {
       parts.add(
           "waiting for %d more with bootstrap_expect %d in datacenter %s"
@@ -166,12 +166,12 @@ final class BootstrapReport {
     List<String> at = promise.members().stream().map(Member::address).toList();
     parts.add(
         (gone.isEmpty()
-                    ? "if a missing server never returns, and none of the servers at %s belongs to a cluster"
+                    ? "if a missing server is gone for good, start over: make sure that none of the servers at %s belongs to a cluster"
                     : String.join(", ", gone)
                         + ": its data directory was created again, so this cluster cannot"
-                        + " form. If none of %s belongs to a cluster")
+                        + " form. To start over, make sure that none of the servers at %s belongs to a cluster")
                 .formatted(String.join(", ", at))
-            + ", stop the agents there, remove raft/forming in their data directories, and start"
+            + ", then stop their agents, remove raft/forming in their data directories, and start"
             + " them");
     clusters.forEach(
         (id, status) -> parts.add("cluster %s is at %s".formatted(id, status.address())));

@@ -50,12 +50,12 @@ public record BootstrapState(
   public BootstrapState {
     refused = Collections.unmodifiableMap(new TreeMap<>(refused));
     replaces = Collections.unmodifiableSet(new TreeSet<>(replaces));
-    check(replaces.size() <= MAX_REPLACED, "at most 8 clusters replaced");
-    check(refused.size() <= MAX_REFUSED, "at most 32 proposers refused");
-    check(promise == null || promise.names(self), "a promise only to a plan that includes this server");
+    check(replaces.size() <= MAX_REPLACED, "it lists more than 8 replaced clusters");
+    check(refused.size() <= MAX_REFUSED, "it lists refused plans of more than 32 servers");
+    check(promise == null || promise.names(self), "the accepted plan to form a cluster does not include this server");
     check(
         cluster == null || promise == null || promise.cluster().equals(cluster),
-        "no promise to a plan of another cluster");
+        "this server belongs to one cluster, but has accepted a plan to form another");
   }
 
   /** The state of a server whose cluster was never recovered. */
@@ -66,7 +66,7 @@ public record BootstrapState(
 
   private static void check(boolean holds, String what) {
     if (!holds) {
-      throw new IllegalArgumentException("invalid bootstrap state: expected " + what);
+      throw new IllegalArgumentException("invalid bootstrap state: " + what);
     }
   }
 

@@ -68,7 +68,7 @@ public final class BootstrapFile {
       try {
         BootstrapState state = BootstrapState.decode(content);
         if (!header.cluster().equals(header(state.cluster()))) {
-          throw damage("the cluster ID in its header differs from that in its content");
+          throw damage("its header and its content have different cluster IDs");
         }
         return state;
       } catch (IllegalArgumentException e) {
@@ -82,7 +82,7 @@ public final class BootstrapFile {
         FileNames.FORMING,
         FileHeader.BYTES,
         what,
-        "Another program, or another version of discovery, wrote this file.",
+        "The file may have been written by another program or another version of discovery.",
         LogCorruption.RESTORE);
   }
 

@@ -110,7 +110,7 @@ public final class DataDirectory implements Closeable {
       try {
         Files.writeString(file, FORMAT + "\n");
       } catch (IOException e) {
-        LOG.log(System.Logger.Level.DEBUG, "format file not written; the next start retries", e);
+        LOG.log(System.Logger.Level.DEBUG, "cannot write the data directory's format file; the agent tries again at its next start", e);
       }
       return;
     }
@@ -137,7 +137,7 @@ public final class DataDirectory implements Closeable {
     } catch (IOException e) {
       // A full disk must not prevent the agent from starting; the lock is valid without a pid in
       // the file.
-      LOG.log(System.Logger.Level.DEBUG, "pid not written to the lock file", e);
+      LOG.log(System.Logger.Level.DEBUG, "cannot write the pid to the data directory's lock file", e);
     }
   }
 

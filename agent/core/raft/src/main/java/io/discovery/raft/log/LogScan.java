@@ -169,7 +169,7 @@ final class LogScan {
         throw damage(
             name,
             position,
-            "a record of index %d and term %d follows index %d and term %d"
+            "entries are out of sequence: entry %d (term %d) comes directly after entry %d (term %d)"
                 .formatted(entry.index(), entry.term(), lastIndex, lastTerm));
       }
       if (found.durable() != lastWriteDurable) {

@@ -101,7 +101,7 @@ public final class LogStore implements Closeable {
   public RestoredState takeRestored() {
     RestoredState found = restored;
     if (found == null) {
-      throw new IllegalStateException("internal error: the restored state is returned only once");
+      throw new IllegalStateException("internal error: the restored state was requested twice");
     }
     restored = null;
     return found;
@@ -275,7 +275,7 @@ public final class LogStore implements Closeable {
   private void mustBeNewest(SnapshotFile file) {
     if (file.index() < newestSnapshot()) {
       throw new IllegalStateException(
-          "a snapshot of entry %d cannot follow one of entry %d"
+          "the new snapshot (index %d) is behind the previous snapshot (index %d)"
               .formatted(file.index(), newestSnapshot()));
     }
   }

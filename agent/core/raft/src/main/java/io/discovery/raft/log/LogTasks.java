@@ -260,7 +260,7 @@ public final class LogTasks {
         || file.index() != chunk.index()
         || file.term() != chunk.term()
         || file.written() != chunk.offset()) {
-      throw new IOException("the chunk at " + chunk.offset() + " does not follow the stored ones");
+      throw new IOException("the chunk at byte " + chunk.offset() + " arrived out of order");
     }
     file.write(chunk.bytes(), 0, chunk.bytes().length);
     return file;

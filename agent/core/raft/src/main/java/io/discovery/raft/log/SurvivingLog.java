@@ -99,8 +99,7 @@ public final class SurvivingLog {
       if (state.tailCut()) {
         whole = false;
         findings.add(
-            "the end of the Raft log was cut at an earlier start, and this server has not caught up with"
-                + " a leader since");
+            "the Raft log lost its last entries earlier, and this server has not caught up with a leader since");
       }
       return state;
     } catch (LogCorruption damage) {
@@ -182,7 +181,7 @@ public final class SurvivingLog {
     if (tail.torn()) {
       whole &= ofThisBoot;
       findings.add(
-          "torn tail: %d bytes after entry %d were being written when the server stopped%s"
+          "incomplete write: %d bytes after entry %d were being written when the server stopped%s"
               .formatted(
                   tail.size() - tail.end(),
                   tail.lastIndex(),

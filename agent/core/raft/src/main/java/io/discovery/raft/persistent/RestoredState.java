@@ -31,7 +31,7 @@ public record RestoredState(
       next++;
       term = entry.term();
     }
-    Invariant.check(term <= hardState.term(), "no entry is of a later term than the server's");
+    Invariant.check(term <= hardState.term(), "an entry's term must not be later than the server's term");
   }
 
   /** The state of a server that has never taken part in a cluster. */
