@@ -70,7 +70,8 @@ final class ClientListeners {
 
   static final String UNIX = "unix://";
   static final String NO_SERVER_PORT =
-      "ports.server is -1, but a server of a cluster needs this port; remove ports.server from the configuration";
+      "ports.server is -1, but a server of a cluster needs this port; remove ports.server from the"
+          + " configuration";
 
   /** Most queries that wait for stored data. Further ones fail at their timeout. */
   private static final int MAX_FALLBACKS = 2_048;
@@ -124,8 +125,8 @@ final class ClientListeners {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          ("cannot set the user and group of the socket %s (%s); in unix_sockets, \"group\" must be a"
-                  + " group that the agent's user belongs to, and \"user\" must be unset or the"
+          ("cannot set the user and group of the socket %s (%s); in unix_sockets, \"group\" must be"
+                  + " a group that the agent's user belongs to, and \"user\" must be unset or the"
                   + " agent's user")
               .formatted(socket, FileFailure.why(e)));
     }
@@ -303,7 +304,9 @@ final class ClientListeners {
       IOException why =
           withPortHolder(
               new IOException(
-                  (port < 0 ? "the server port is turned off" : "the server port cannot be opened: " + e.getMessage())
+                  (port < 0
+                          ? "the server port is turned off"
+                          : "the server port cannot be opened: " + e.getMessage())
                       + "; choose a free port with -server-port or ports.server",
                   e),
               port);
@@ -317,7 +320,7 @@ final class ClientListeners {
     }
     LOG.log(
         System.Logger.Level.INFO,
-        "server port listening on="
+        "servers listening on="
             + SelfInfo.serverAddress(config)
             + "; "
             + describeClientAuth(config.get(TlsKeys.SERVERS).orElse(null)));

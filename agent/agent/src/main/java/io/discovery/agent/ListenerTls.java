@@ -54,7 +54,8 @@ record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable Certifi
       }
       LOG.log(
           System.Logger.Level.WARNING,
-          "this agent runs without a certificate and admits other agents by their address, because it cannot load its TLS files: "
+          "this agent runs without a certificate and admits other agents by their address, because"
+              + " it cannot load its TLS files: "
               + e.getMessage()
               + ", and restart the agent");
       return null;

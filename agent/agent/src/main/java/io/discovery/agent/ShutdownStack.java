@@ -108,7 +108,8 @@ final class ShutdownStack {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (Exception e) {
-      LOG.log(System.Logger.Level.WARNING, "a component of the agent did not shut down cleanly: " + e);
+      LOG.log(
+          System.Logger.Level.WARNING, "a component of the agent did not shut down cleanly: " + e);
     }
   }
 }

@@ -58,7 +58,8 @@ record AbsentEndpoints() implements Endpoints {
             "internal/federation-states/mesh-gateways")
         .absent(
             404,
-            "this endpoint is not available in this version of discovery: docs/reference/routes.md lists the available endpoints",
+            "this endpoint is not available in this version of discovery: docs/reference/routes.md"
+                + " lists the available endpoints",
             "coordinate/",
             "operator/",
             "internal/ui/")

@@ -62,7 +62,8 @@ final class OtherDatacenters {
         && !(own && row.scope().ofDatacenter())) {
       throw new HttpProblem(
           403,
-          "request refused: other datacenters may use only cluster-wide endpoints (such as the catalog), and only with ?dc="
+          "request refused: other datacenters may use only cluster-wide endpoints (such as the"
+              + " catalog), and only with ?dc="
               + of.datacenter());
     }
     if (requested.isEmpty()
@@ -84,7 +85,8 @@ final class OtherDatacenters {
                   of.datacenter()));
     }
     if (exchange.request().isReadOnly()) {
-      throw new HttpProblem(403, "request refused: this read-only port shows only the local datacenter; omit ?dc=");
+      throw new HttpProblem(
+          403, "request refused: this read-only port shows only the local datacenter; omit ?dc=");
     }
     return requested;
   }

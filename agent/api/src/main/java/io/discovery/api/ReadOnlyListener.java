@@ -130,7 +130,8 @@ public final class ReadOnlyListener {
     boolean onlyNames = pattern.equals(KEYS) && Query.parse(request.query()).has("keys");
     if (WITH_VALUES.contains(pattern) && !showValues && !onlyNames) {
       throw HttpProblem.denied(
-          "this port hides the values in the key/value store; to show them, set ui_config.show_values");
+          "this port hides the values in the key/value store; to show them, set"
+              + " ui_config.show_values");
     }
   }
 }

@@ -189,7 +189,9 @@ final class RequestForwarding {
       // A client would repeat a transaction after 429, although the server may have applied it.
       throw exchange.request().method().equals("GET")
           ? new HttpProblem(429, "read refused: " + why + "; retry later")
-          : new HttpProblem(500, "a server has processed the request, but the answer was dropped, because " + why);
+          : new HttpProblem(
+              500,
+              "a server has processed the request, but the answer was dropped, because " + why);
     }
     response.setStatusCode(forwarded.status());
     forwarded.headers().forEach(each -> response.putHeader(each.name(), each.value()));

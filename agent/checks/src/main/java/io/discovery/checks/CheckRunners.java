@@ -90,7 +90,9 @@ public final class CheckRunners {
           case CheckKind.Resolver kind ->
               new ResolverRunner(processes, kind, timeout, domain, address, once).start();
           case CheckKind.Ttl _, CheckKind.Alias _, CheckKind.Refused _ ->
-              throw new IllegalArgumentException("internal error: the agent tried to run a check that has nothing to run: " + check.id());
+              throw new IllegalArgumentException(
+                  "internal error: the agent tried to run a check that has nothing to run: "
+                      + check.id());
         };
     return () -> {
       over.set(true);

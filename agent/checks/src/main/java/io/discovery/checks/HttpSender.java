@@ -61,7 +61,10 @@ final class HttpSender {
       options = options();
     } catch (IllegalArgumentException e) {
       // Vert.x would log the exception, which quotes the value.
-      probe.end(failed("the request was not sent, because one of its headers contains a character that HTTP does not allow"));
+      probe.end(
+          failed(
+              "the request was not sent, because one of its headers contains a character that HTTP"
+                  + " does not allow"));
       return;
     }
     HostPort to = new HostPort(url.host(), url.port());
@@ -190,7 +193,10 @@ final class HttpSender {
       return;
     }
     if (first.redirects() == HttpRequest.Redirects.WITH_BODY && url.tls() && !next.tls()) {
-      probe.end(failed("the redirect from https to http was not followed, because the request body would be sent unencrypted"));
+      probe.end(
+          failed(
+              "the redirect from https to http was not followed, because the request body would be"
+                  + " sent unencrypted"));
       return;
     }
     if (status != 307 && status != 308 && !method.equals("HEAD")) {

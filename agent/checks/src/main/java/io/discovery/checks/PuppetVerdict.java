@@ -62,7 +62,9 @@ final class PuppetVerdict {
                   + state.directory()
                   + "/"
                   + SUMMARY
-                  + " is unusable (" + unusable.why() + "); run \"puppet agent -t\" to write the file again, and see \"systemctl status"
+                  + " is unusable ("
+                  + unusable.why()
+                  + "); run \"puppet agent -t\" to write the file again, and see \"systemctl status"
                   + " discovery-puppet.service\"");
     };
   }
@@ -75,7 +77,8 @@ final class PuppetVerdict {
         + state.directory()
         + "/"
         + SUMMARY
-        + (state.inProgress() ? "; wait for the run to end" : "; run \"puppet agent -t\"") + "; if the file is still missing, check \"systemctl status"
+        + (state.inProgress() ? "; wait for the run to end" : "; run \"puppet agent -t\"")
+        + "; if the file is still missing, check \"systemctl status"
         + " discovery-puppet.path\" and the check's state_dir";
   }
 
@@ -149,12 +152,15 @@ final class PuppetVerdict {
         when + ": " + plural(run.resources(), "resource") + ", " + run.changed() + " changed";
     RunSummary.Report report = run.report();
     if (report != null && report.held()) {
-      text += "; changes to guarded resources are held until this machine's turn (see \"discovery rolling status\")";
+      text +=
+          "; changes to guarded resources are held until this machine's turn (see \"discovery"
+              + " rolling status\")";
     } else if (run.noopEvents() > 0) {
       text += ", " + plural(run.noopEvents(), "change") + " held back by noop";
     }
     if (report == null) {
-      return text + "; there is no report, so this check cannot tell whether Puppet used a cached catalog";
+      return text
+          + "; there is no report, so this check cannot tell whether Puppet used a cached catalog";
     }
     return report.cachedCatalogStatus().equals("explicitly_requested")
         ? text + "; the cached catalog was used, because use_cached_catalog is set"

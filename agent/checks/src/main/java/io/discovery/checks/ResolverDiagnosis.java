@@ -67,7 +67,8 @@ final class ResolverDiagnosis {
     return kind.file().isEmpty()
         ? "%s does not forward the domain to the agent; set up forwarding, and check the nameservers in %s"
             .formatted(resolver, resolvConf)
-        : ("%s does not forward as configured in %s; restart the resolver; if that does not help, check that the resolver reads this file and is listed in %s")
+        : ("%s does not forward as configured in %s; restart the resolver; if that does not help,"
+                + " check that the resolver reads this file and is listed in %s")
             .formatted(resolver, kind.file(), resolvConf);
   }
 

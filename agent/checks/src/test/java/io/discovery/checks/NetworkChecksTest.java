@@ -283,7 +283,10 @@ class NetworkChecksTest {
     Headers header = Headers.of(Map.of("X-Key", List.of("s3cr3t\u000b")));
     assertEquals(
         CheckResult.critical(
-            "Get \"" + url("/") + "\": the request was not sent, because one of its headers contains a character that HTTP does not allow"),
+            "Get \""
+                + url("/")
+                + "\": the request was not sent, because one of its headers contains a character"
+                + " that HTTP does not allow"),
         run(
             new CheckKind.Http(
                 HttpUrl.create(url("/")),

@@ -174,7 +174,8 @@ class PuppetVerdictTest {
         PuppetVerdict.evaluate(new PuppetVerdict.State("/d", none, null, false), HOUR, RUN));
     assertEquals(
         CheckResult.critical(
-            "the first Puppet run is in progress: there is no /d/last_run_summary.yaml; wait for the run to end; if the file is still missing, check \"systemctl status"
+            "the first Puppet run is in progress: there is no /d/last_run_summary.yaml; wait for"
+                + " the run to end; if the file is still missing, check \"systemctl status"
                 + " discovery-puppet.path\" and the check's state_dir"),
         PuppetVerdict.evaluate(new PuppetVerdict.State("/d", none, null, true), HOUR, RUN));
   }
@@ -183,9 +184,9 @@ class PuppetVerdictTest {
   void aSummaryThatCannotBeReadIsCriticalAndNamesTheFile() {
     assertEquals(
         CheckResult.critical(
-            "the result of the last Puppet run is unknown, because /d/last_run_summary.yaml is unusable (it is empty);"
-                + " run \"puppet agent -t\" to write the file again, and see \"systemctl status"
-                + " discovery-puppet.service\""),
+            "the result of the last Puppet run is unknown, because /d/last_run_summary.yaml is"
+                + " unusable (it is empty); run \"puppet agent -t\" to write the file again, and"
+                + " see \"systemctl status discovery-puppet.service\""),
         PuppetVerdict.evaluate(
             new PuppetVerdict.State(
                 "/d", new PuppetVerdict.Found.Unusable("it is empty"), null, false),

@@ -30,7 +30,8 @@ final class AgentCommand extends Verb {
       names = "-config-file",
       paramLabel = "<file>",
       description =
-          "Configuration file in JSON, YAML or HCL; may be repeated. Files and directories are read in command-line order; later settings override earlier ones.")
+          "Configuration file in JSON, YAML or HCL; may be repeated. Files and directories are read"
+              + " in command-line order; later settings override earlier ones.")
   private List<Path> configFiles = new ArrayList<>();
 
   @Option(
@@ -46,7 +47,9 @@ final class AgentCommand extends Verb {
   @Option(
       names = "-hcl",
       paramLabel = "<text>",
-      description = "Configuration in HCL, which overrides configuration files and other options; may be repeated.")
+      description =
+          "Configuration in HCL, which overrides configuration files and other options; may be"
+              + " repeated.")
   private List<String> hcl = new ArrayList<>();
 
   @Option(
@@ -141,7 +144,8 @@ final class AgentCommand extends Verb {
 
   @Option(
       names = "-rejoin",
-      description = "Makes the agent rejoin the cluster at startup, even after \"discovery leave\".")
+      description =
+          "Makes the agent rejoin the cluster at startup, even after \"discovery leave\".")
   private @Nullable Boolean rejoin;
 
   @Option(

@@ -11,8 +11,10 @@ final class UnsupportedCommands {
     String why =
         switch (name) {
           case "exec" ->
-              "an agent never runs a command that another machine sends. Otherwise one stolen token would give access to every machine. Use Bolt or SSH instead. You can also declare a watch of type \"event\" with a fixed handler, and trigger"
-                  + " it with \"discovery event\".";
+              "an agent never runs a command that another machine sends. Otherwise one stolen token"
+                  + " would give access to every machine. Use Bolt or SSH instead. You can also"
+                  + " declare a watch of type \"event\" with a fixed handler, and trigger it with"
+                  + " \"discovery event\".";
           case "connect", "intention", "config", "peering", "troubleshoot" ->
               "discovery has no service mesh.";
           case "login", "logout" ->

@@ -20,7 +20,8 @@ final class VersionCommand extends Verb {
 
   @Option(
       names = "-v",
-      description = "Also prints the Java version, and whether Java uses its AOT cache for a faster start.")
+      description =
+          "Also prints the Java version, and whether Java uses its AOT cache for a faster start.")
   private boolean verbose;
 
   @Override

@@ -223,8 +223,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
               + directory.servers()
               + " ("
               + why
-              + "); if no server runs at these addresses, correct retry_join, or start an agent with"
-              + " \"server\": true there");
+              + "); if no server runs at these addresses, correct retry_join, or start an agent"
+              + " with \"server\": true there");
     }
     follower.evict();
   }
@@ -331,7 +331,9 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   public CompletionStage<Applied> submit(Command command, String token) {
     return left
         ? CompletableFuture.failedStage(
-            new CommandFailure(CommandFailure.Kind.REFUSED, "the write was refused, because this agent has left the cluster"))
+            new CommandFailure(
+                CommandFailure.Kind.REFUSED,
+                "the write was refused, because this agent has left the cluster"))
         : send(command, token)
             .thenCompose(
                 applied -> {

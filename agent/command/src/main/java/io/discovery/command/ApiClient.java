@@ -329,7 +329,8 @@ public final class ApiClient {
       byte[] body = in.readNBytes(MAX_RESPONSE_BYTES);
       if (body.length == MAX_RESPONSE_BYTES) {
         throw new ApiException(
-            "The agent's response is larger than 1 GiB, which this command cannot read; request less data at once.");
+            "The agent's response is larger than 1 GiB, which this command cannot read; request"
+                + " less data at once.");
       }
       return response.with(body);
     }

@@ -91,7 +91,8 @@ public record Connection(
       boolean anonymous = token.isEmpty() && url.user().isEmpty();
       if (!next.isSameOrigin(before) && !(anonymous && next.tls() == before.tls())) {
         throw new ApiException(
-            ("The server at %s redirects to %s. The redirect was not followed%s. If the agent is at the new address, specify that address with -http-addr.")
+            ("The server at %s redirects to %s. The redirect was not followed%s. If the agent is at"
+                    + " the new address, specify that address with -http-addr.")
                 .formatted(
                     url.shown(),
                     next.origin(),

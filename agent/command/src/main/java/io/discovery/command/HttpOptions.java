@@ -27,7 +27,8 @@ public final class HttpOptions {
         "Address of the agent, default "
             + DEFAULT_ADDRESS
             + ". Environment: DISCOVERY_HTTP_ADDR or CONSUL_HTTP_ADDR.",
-        "For a Unix domain socket, write unix:///path. For TLS, write https://host:port, or set DISCOVERY_HTTP_SSL=true or CONSUL_HTTP_SSL=true in the environment."
+        "For a Unix domain socket, write unix:///path. For TLS, write https://host:port, or set"
+            + " DISCOVERY_HTTP_SSL=true or CONSUL_HTTP_SSL=true in the environment."
       })
   private @Nullable String address;
 
@@ -41,8 +42,8 @@ public final class HttpOptions {
       names = "-token-file",
       paramLabel = "<file>",
       description =
-          "File with the token. Unlike -token, this keeps the token out of the process list. Environment:"
-              + " DISCOVERY_HTTP_TOKEN_FILE or CONSUL_HTTP_TOKEN_FILE.")
+          "File with the token. Unlike -token, this keeps the token out of the process list."
+              + " Environment: DISCOVERY_HTTP_TOKEN_FILE or CONSUL_HTTP_TOKEN_FILE.")
   private @Nullable String tokenFile;
 
   @Option(
@@ -143,7 +144,9 @@ public final class HttpOptions {
       String secret = new String(content, StandardCharsets.UTF_8).strip();
       if (secret.isEmpty() || content.length > MAX_TOKEN_FILE_BYTES) {
         throw new ApiException(
-            "The token file " + file + " is empty or too large; it must contain the token's SecretID and nothing else.");
+            "The token file "
+                + file
+                + " is empty or too large; it must contain the token's SecretID and nothing else.");
       }
       return secret;
     } catch (IOException e) {

@@ -33,7 +33,9 @@ public record Response(int status, byte[] body, long index, boolean filtered) {
   public String refusal() {
     if (status == 401 && body.length == 0) {
       // The JDK discards the body of this status if the request had a streamed body.
-      return "Unexpected response code: 401 (ACL support disabled). Check acl.enabled in the agent's configuration. If ACLs are enabled, the 401 may come from a proxy that requires a password.";
+      return "Unexpected response code: 401 (ACL support disabled). Check acl.enabled in the"
+          + " agent's configuration. If ACLs are enabled, the 401 may come from a proxy that"
+          + " requires a password.";
     }
     return "Unexpected response code: " + status + " (" + text().strip() + ")";
   }

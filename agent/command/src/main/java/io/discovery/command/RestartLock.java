@@ -117,7 +117,8 @@ public final class RestartLock {
     }
     return (voters > 0 && healthy > voters / 2)
         || waiting(
-            "a restart now would break the quorum, because these servers are not healthy: " + unhealthy);
+            "a restart now would break the quorum, because these servers are not healthy: "
+                + unhealthy);
   }
 
   /** The response lists the servers even if its status reports an unhealthy cluster. */

@@ -61,7 +61,11 @@ public final class LastGoodConfiguration {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "cannot save a copy of the working configuration to " + file + " (" + FileFailure.why(e) + "); the agent needs this copy to restart if the configuration breaks later;"
+          "cannot save a copy of the working configuration to "
+              + file
+              + " ("
+              + FileFailure.why(e)
+              + "); the agent needs this copy to restart if the configuration breaks later;"
               + " check that the agent can write the file");
     }
   }

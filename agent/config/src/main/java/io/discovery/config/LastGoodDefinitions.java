@@ -38,7 +38,10 @@ public final class LastGoodDefinitions {
     } catch (IOException | DocumentException | InvalidPathException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "cannot read the copy of the last good definitions in " + file + "; if a definition file is broken now, the agent has no earlier version to use; delete the copy");
+          "cannot read the copy of the last good definitions in "
+              + file
+              + "; if a definition file is broken now, the agent has no earlier version to use;"
+              + " delete the copy");
     }
     return wanted;
   }

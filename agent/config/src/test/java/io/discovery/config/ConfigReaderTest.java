@@ -261,7 +261,10 @@ class ConfigReaderTest {
   void aKeyThatEnablesMissingProtectionIsRefused(String key) {
     String message = refusal(", " + key);
     assertTrue(message.contains("agent.json:1:"), message);
-    assertTrue(message.contains("enables protection in Consul, but discovery does not support this setting"), message);
+    assertTrue(
+        message.contains(
+            "enables protection in Consul, but discovery does not support this setting"),
+        message);
   }
 
   @ParameterizedTest

@@ -130,7 +130,8 @@ class TlsConfigurationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "\"verify_incoming\": true | verify_incoming is true, but no certificate authority is configured; set",
+        "\"verify_incoming\": true | verify_incoming is true, but no certificate authority is"
+            + " configured; set",
         "\"verify_outgoing\": true, \"ca_file\": \"/ca\" | set cert_file and key_file",
         "\"cert_file\": \"/cert\" | key_file is not set; set both",
         "\"key_file\": \"/key\" | cert_file is not set; set both",

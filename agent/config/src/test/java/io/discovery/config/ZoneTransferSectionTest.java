@@ -77,10 +77,12 @@ class ZoneTransferSectionTest {
         "'secondaries': [{'key_name': 'k', 'key_secret': 'SECRET!'}] | not base64",
         "'secondaries': [{'key_name': 'k', 'key_secret': 'SECRET', 'key_algorithm': 'hmac-md5'}]"
             + " | write hmac-sha256 or",
-        "'secondaries': [{'key_name': 'k', 'key_secret': 'SECRET'},"
-            + " {'key_name': 'K.', 'key_secret': 'SECRETAAAA'}] | another TSIG key with a different secret or algorithm has the same name",
+        "'secondaries': [{'key_name': 'k', 'key_secret': 'SECRET'}, {'key_name': 'K.',"
+            + " 'key_secret': 'SECRETAAAA'}] | another TSIG key with a different secret or"
+            + " algorithm has the same name",
         "'refresh': 0 | refresh: is shorter than a second",
-        "'expire': '1m' | expire: is too short (\"1m\"); write at least the sum of \"refresh\" and \"retry\"",
+        "'expire': '1m' | expire: is too short (\"1m\"); write at least the sum of \"refresh\" and"
+            + " \"retry\"",
       })
   void anInvalidSectionIsRefusedWithoutShowingTheSecret(String section, String part) {
     String message =

@@ -45,7 +45,11 @@ final class HistoryFile {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.INFO,
-          "cannot load the check history from " + file + " (" + e + "); the agent starts without it");
+          "cannot load the check history from "
+              + file
+              + " ("
+              + e
+              + "); the agent starts without it");
     }
   }
 
@@ -60,7 +64,8 @@ final class HistoryFile {
       }
       Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.INFO, "cannot save the check history to " + file + " (" + e + ")");
+      LOG.log(
+          System.Logger.Level.INFO, "cannot save the check history to " + file + " (" + e + ")");
     }
   }
 }

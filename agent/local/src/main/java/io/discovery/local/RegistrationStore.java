@@ -104,7 +104,9 @@ public final class RegistrationStore {
   }
 
   private static String skipped(IOException why) {
-    return "cannot restore a saved API registration: " + FileFailure.why(why) + "; correct that line of the file and restart the agent, or remove the line and repeat the"
+    return "cannot restore a saved API registration: "
+        + FileFailure.why(why)
+        + "; correct that line of the file and restart the agent, or remove the line and repeat the"
         + " registration";
   }
 

@@ -171,7 +171,10 @@ final class AcceptedConnection {
 
   /** Closes the connection in favor of a new one, because it has not sent its hello yet. */
   void evict() {
-    refusals.add(address(), "the peer had not sent its handshake yet, so its connection was closed to make room for new connections");
+    refusals.add(
+        address(),
+        "the peer had not sent its handshake yet, so its connection was closed to make room for new"
+            + " connections");
     closeNow();
   }
 
@@ -287,7 +290,8 @@ final class AcceptedConnection {
     if (!(peer.caller() instanceof Caller.Certificate certificate)) {
       return known
           ? handler.rejectionReason(peer)
-          : "the peer sent no certificate, and its address is unknown (not in retry_join, and not a member's address)";
+          : "the peer sent no certificate, and its address is unknown (not in retry_join, and not a"
+              + " member's address)";
     }
     return tls != null && tls.namesServer(NettyChannels.of(socket))
         ? null
@@ -297,9 +301,7 @@ final class AcceptedConnection {
   }
 
   private static @Nullable String clientRejectionReason(ConnectionPurpose purpose) {
-    return purpose == ConnectionPurpose.CALLS
-        ? null
-        : "a client agent cannot take part in Raft";
+    return purpose == ConnectionPurpose.CALLS ? null : "a client agent cannot take part in Raft";
   }
 
   /** Sends the reason to the peer and closes the connection. */
@@ -323,7 +325,8 @@ final class AcceptedConnection {
 
   private void consensusMessage(PeerIdentity from, Frame frame) {
     if (purpose == ConnectionPurpose.CALLS) {
-      throw new IllegalArgumentException("a Raft message arrived on a connection that is only for RPC requests");
+      throw new IllegalArgumentException(
+          "a Raft message arrived on a connection that is only for RPC requests");
     }
     Message message = MessageCodec.decode(frame.getRaft());
     if (!message.from().equals(from.server())) {
@@ -335,7 +338,8 @@ final class AcceptedConnection {
 
   private void request(PeerIdentity from, Request request) {
     if (purpose != ConnectionPurpose.CALLS) {
-      throw new IllegalArgumentException("an RPC request arrived on a connection that is only for Raft messages");
+      throw new IllegalArgumentException(
+          "an RPC request arrived on a connection that is only for Raft messages");
     }
     if (calls.containsKey(request.getId())) {
       throw new IllegalArgumentException("an RPC request reuses the id of a request in progress");
@@ -358,7 +362,8 @@ final class AcceptedConnection {
     if (!registry.hasCapacityFor(call.body().length)) {
       answer(
           request.getId(),
-          Reply.of(Reply.Status.BUSY, "the requests in progress on the server use too much memory"));
+          Reply.of(
+              Reply.Status.BUSY, "the requests in progress on the server use too much memory"));
       return;
     }
     // Client agents poll the state, so one that the members have forgotten is admitted again.

@@ -91,9 +91,7 @@ public final class DatacenterConnection {
         loop.owner()
             .setTimer(
                 Math.max(1, call.timeoutMillis()),
-                _ ->
-                    answer.completeExceptionally(
-                        new CallFailure(true, "the request timed out")));
+                _ -> answer.completeExceptionally(new CallFailure(true, "the request timed out")));
     var _ =
         answer.whenComplete(
             (_, failure) -> {
@@ -144,7 +142,11 @@ public final class DatacenterConnection {
       throw new IllegalArgumentException("an RPC request reuses the id of a request in progress");
     }
     if (answering.size() >= MAX_CALLS || answeringBytes + bytes > ConnectionRegistry.MAX_BYTES) {
-      answer(id, Reply.of(Reply.Status.BUSY, "the server of the other datacenter is handling too many requests"));
+      answer(
+          id,
+          Reply.of(
+              Reply.Status.BUSY,
+              "the server of the other datacenter is handling too many requests"));
       return;
     }
     CompletableFuture<Reply> answer;

@@ -134,7 +134,9 @@ final class DatacenterHandshake {
       socket.write(FrameReader.buffer(name(tls != null))).onSuccess(_ -> secure(tls));
     } else if ((hello.getTlsOffer() == TlsOffer.TLS_OFFER_AVAILABLE) != (tls != null)) {
       refuse(
-          ("the servers of %1$s expect TLS, but those of %2$s do not. To use TLS, give the servers of %2$s certificates and enable TLS on both sides. To connect without TLS, edit \"datacenters\" on the servers of %1$s and set \"tls\": false for %2$s")
+          ("the servers of %1$s expect TLS, but those of %2$s do not. To use TLS, give the servers"
+               + " of %2$s certificates and enable TLS on both sides. To connect without TLS, edit"
+               + " \"datacenters\" on the servers of %1$s and set \"tls\": false for %2$s")
               .formatted(
                   tls == null ? datacenter : self.datacenter(),
                   tls == null ? self.datacenter() : datacenter));
@@ -153,7 +155,8 @@ final class DatacenterHandshake {
           !dialed.isEmpty(),
           why ->
               fail(
-                  ("TLS with %s failed: %s (if the datacenters have different CAs, set ca_file in \"datacenters\" on each side to the other side's CA)")
+                  ("TLS with %s failed: %s (if the datacenters have different CAs, set ca_file in"
+                          + " \"datacenters\" on each side to the other side's CA)")
                       .formatted(datacenter, why)));
     }
   }

@@ -137,7 +137,8 @@ public final class MessageCodec {
       }
       case TIMEOUT_NOW -> new Message.TimeoutNow(from, to, term);
       case WHAT_NOT_SET ->
-          throw new IllegalArgumentException("unknown Raft message from a newer version of discovery");
+          throw new IllegalArgumentException(
+              "unknown Raft message from a newer version of discovery");
     };
   }
 

@@ -111,7 +111,8 @@ final class PeerConnection {
       Call call, String datacenter, CompletableFuture<Reply> answer, @Nullable Runnable onLate) {
     OutgoingConnection to = ready();
     if (calls.size() >= MAX_CALLS) {
-      answer.completeExceptionally(new CallFailure(false, "too many requests to that server are in progress"));
+      answer.completeExceptionally(
+          new CallFailure(false, "too many requests to that server are in progress"));
       return;
     }
     long id = ++lastCall;

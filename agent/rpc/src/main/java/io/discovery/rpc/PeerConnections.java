@@ -341,7 +341,9 @@ public final class PeerConnections implements MetricValues.Source {
     refusals.put(address, why);
     @Nullable String before = loggedRefusals.put(address, why);
     if (!why.equals(before)) {
-      LOG.log(System.Logger.Level.WARNING, "this agent does not use the server at " + address + ": " + why);
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "this agent does not use the server at " + address + ": " + why);
     }
   }
 

@@ -115,7 +115,8 @@ class ServerPortLimitsTest {
     Response busy = next(socket).getResponse();
     assertEquals(calls, busy.getId());
     assertEquals(
-        "the requests in progress on the server use too much memory", busy.getBody().toStringUtf8());
+        "the requests in progress on the server use too much memory",
+        busy.getBody().toStringUtf8());
   }
 
   @Test

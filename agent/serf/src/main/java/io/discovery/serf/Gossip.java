@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 public final class Gossip implements MetricValues.Source, AutoCloseable {
 
   private static final String OFF =
-      "this agent takes no part in gossip; either ports.serf_lan is -1 (off), or the agent's log gives the reason";
+      "this agent takes no part in gossip; either ports.serf_lan is -1 (off), or the agent's log"
+          + " gives the reason";
 
   /** Longer than the core takes for {@link #probePaths}. */
   private static final long PROBE_SECONDS = 4;
@@ -322,7 +323,8 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
               return without.isEmpty()
                   ? keys(use, relayFactor)
                   : failed(
-                      "the primary gossip key was not changed, because these members do not have this key, or did not answer: "
+                      "the primary gossip key was not changed, because these members do not have"
+                          + " this key, or did not answer: "
                           + String.join(", ", without)
                           + "; install the key on them first, or use -force, which disconnects"
                           + " members that lack it");

@@ -180,7 +180,8 @@ final class GossipEvents implements GossipThread.Events {
               System.Logger.Level.ERROR,
               "the agent at "
                   + outvoted.other()
-                  + " has the same node name as this agent, and most members say that the name belongs to the other agent; set another node_name on one of the two");
+                  + " has the same node name as this agent, and most members say that the name"
+                  + " belongs to the other agent; set another node_name on one of the two");
       case Output.Event.Noticed noticed ->
           LOG.log(
               noticed.warning() ? System.Logger.Level.WARNING : System.Logger.Level.INFO,

@@ -105,8 +105,8 @@ final class GossipStore {
       System.getLogger("io.discovery.gossip")
           .log(
               System.Logger.Level.WARNING,
-              ("cannot read the saved addresses of members from %s (%s); if this agent does not rejoin, put a member's address"
-                      + " in retry_join")
+              ("cannot read the saved addresses of members from %s (%s); if this agent does not"
+                      + " rejoin, put a member's address in retry_join")
                   .formatted(file, FileFailure.why(e)));
     }
     return GossipSnapshot.NOTHING;
@@ -124,7 +124,10 @@ final class GossipStore {
             Long.parseLong(line.substring(space + 1)));
       }
     } catch (IOException | IllegalArgumentException e) {
-      warnUnreadable(file, "the agent no longer recognizes the addresses of former members; they must be admitted again like new members");
+      warnUnreadable(
+          file,
+          "the agent no longer recognizes the addresses of former members; they must be admitted"
+              + " again like new members");
     }
     return found;
   }

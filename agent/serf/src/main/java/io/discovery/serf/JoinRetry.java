@@ -90,7 +90,8 @@ final class JoinRetry implements AutoCloseable {
         }
         LOG.log(
             pause.equals(longest) ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
-            "this agent has not joined any member yet (next attempt in %ds): %s".formatted(pause.toSeconds(), why));
+            "this agent has not joined any member yet (next attempt in %ds): %s"
+                .formatted(pause.toSeconds(), why));
         TimeUnit.MILLISECONDS.sleep(pause.toMillis());
         Duration twice = pause.multipliedBy(2);
         pause = twice.compareTo(longest) < 0 ? twice : longest;

@@ -199,8 +199,7 @@ final class Streams implements AutoCloseable {
       if (message != null) {
         received(connection, message, report);
       } else if (connection.kind == StreamConnection.Kind.INCOMING && received() > MAX_RECEIVED) {
-        throw new IOException(
-            "the total data received on open gossip streams exceeds the limit");
+        throw new IOException("the total data received on open gossip streams exceeds the limit");
       }
     } catch (MalformedMessage e) {
       malformed.add(connection.other, "stream", String.valueOf(e.getMessage()));

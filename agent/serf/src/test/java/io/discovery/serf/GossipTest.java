@@ -170,7 +170,10 @@ class GossipTest {
     awaitAlive(two, "m1");
     Key next = new Key(OTHER_KEY);
     assertTrue(
-        Pool.failure(one.useKey(next, 0, false)).startsWith("the primary gossip key was not changed, because these members do not have this key"));
+        Pool.failure(one.useKey(next, 0, false))
+            .startsWith(
+                "the primary gossip key was not changed, because these members do not have this"
+                    + " key"));
     assertEquals("", Pool.get(one.keys(new KeyRequest.Install(next), 0)).error());
     assertEquals("", Pool.get(one.useKey(next, 0, false)).error());
     assertEquals("", Pool.get(two.keys(new KeyRequest.Remove(new Key(KEY)), 0)).error());

@@ -105,7 +105,9 @@ final class JoinRequest {
     }
     if (reply == null || !reply.isDone()) {
       String why = reply == null ? Failures.reason(failure) : reply.text();
-      LOG.log(System.Logger.Level.DEBUG, "this server's request to join the cluster is not accepted yet: " + why);
+      LOG.log(
+          System.Logger.Level.DEBUG,
+          "this server's request to join the cluster is not accepted yet: " + why);
       return false;
     }
     peers.receivedMembers(Configuration.decode(reply.body()), leader.status());

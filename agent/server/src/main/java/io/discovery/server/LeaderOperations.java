@@ -61,7 +61,9 @@ final class LeaderOperations {
       return switch (call.method()) {
         case JOIN -> join(Wire.parse("join request", Join::parseFrom, call.body()));
         case OPERATE -> operate(Wire.parse("operation", Operation::parseFrom, call.body()));
-        default -> throw new IllegalArgumentException("internal error: the leader cannot handle this kind of request");
+        default ->
+            throw new IllegalArgumentException(
+                "internal error: the leader cannot handle this kind of request");
       };
     } catch (IllegalArgumentException e) {
       return Reply.refused(e.getMessage()).now();
@@ -75,7 +77,9 @@ final class LeaderOperations {
       case TRANSFER -> transfer(m.getTransfer().isEmpty() ? null : RpcBodies.id(m.getTransfer()));
       case HEALTH -> reportHealth();
       case WHAT_NOT_SET ->
-          throw new IllegalArgumentException("the leader does not know this operation, which comes from a newer version of discovery; upgrade the servers");
+          throw new IllegalArgumentException(
+              "the leader does not know this operation, which comes from a newer version of"
+                  + " discovery; upgrade the servers");
     };
   }
 
@@ -126,7 +130,9 @@ final class LeaderOperations {
     if (!copy.equals(lastCopy.getAndSet(copy))) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "the leader refused to add a server: " + refusal.text() + "; empty the data directory of the copy");
+          "the leader refused to add a server: "
+              + refusal.text()
+              + "; empty the data directory of the copy");
     }
     return refusal.now();
   }
@@ -160,7 +166,8 @@ final class LeaderOperations {
     long alive = others.stream().filter(this::isAlive).count();
     if (alive <= others.size() / 2) {
       return Reply.refused(
-              ("leaving would stop the cluster: it would have %d voters with only %d reachable, and a quorum needs %d; start")
+              ("leaving would stop the cluster: it would have %d voters with only %d reachable, and"
+                          + " a quorum needs %d; start")
                       .formatted(others.size(), alive, others.size() / 2 + 1)
                   + " more servers first, or leave anyway with \"discovery leave -force\"")
           .now();
@@ -177,7 +184,9 @@ final class LeaderOperations {
     UUID to = wanted == null ? mostRecentVoter() : wanted;
     if (to == null || !log.status().configuration().voters().contains(to)) {
       return Reply.refused(
-              to == null ? "cannot transfer the leadership: no other voter answers" : "server " + to + " is not a voter")
+              to == null
+                  ? "cannot transfer the leadership: no other voter answers"
+                  : "server " + to + " is not a voter")
           .now();
     }
     log.transfer(to);

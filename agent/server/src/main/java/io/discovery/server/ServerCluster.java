@@ -346,7 +346,8 @@ public final class ServerCluster
   public void formed(FormedCluster formed) throws IOException {
     ReplicatedCatalog opening = catalog;
     if (opening == null) {
-      throw new IllegalStateException("internal error: the cluster was formed before start() was called");
+      throw new IllegalStateException(
+          "internal error: the cluster was formed before start() was called");
     }
     cluster = formed.cluster();
     InitialState initialState =
@@ -361,8 +362,14 @@ public final class ServerCluster
             machine -> Consensus.open(directory, initialState, machine, transport, fatal));
     if (!opened.identity().equals(initialState.ifNew())) {
       throw new IOException(
-          ("data directory %s cannot be used: raft/forming belongs to server %s of cluster %s, but raft/identity belongs to server %s of cluster %s")
-              .formatted(directory.path(), self, formed.cluster(), opened.identity().server(), opened.identity().cluster()));
+          ("data directory %s cannot be used: raft/forming belongs to server %s of cluster %s, but"
+                  + " raft/identity belongs to server %s of cluster %s")
+              .formatted(
+                  directory.path(),
+                  self,
+                  formed.cluster(),
+                  opened.identity().server(),
+                  opened.identity().cluster()));
     }
     AutopilotLoop loop =
         new AutopilotLoop(opened, opening, connections, serverMembers, joinRequest, settings);

@@ -206,7 +206,10 @@ final class ServerRpcHandler implements RpcHandler {
       case RENEW -> SessionRenewals.renewed(cluster.renewals(), call.body());
       case OPERATE ->
           from.cluster() == null
-              ? Reply.refused("the operation was refused, because the requesting server has not joined the cluster yet").now()
+              ? Reply.refused(
+                      "the operation was refused, because the requesting server has not joined the"
+                          + " cluster yet")
+                  .now()
               : cluster.leader().call(call);
     };
   }
@@ -230,7 +233,10 @@ final class ServerRpcHandler implements RpcHandler {
   private CompletionStage<Reply> submitted(PeerIdentity from, Call call) {
     ReplicatedCatalog catalog = cluster.catalog();
     if (catalog == null || from.cluster() == null) {
-      return Reply.refused("the write was refused: it was forwarded between two servers, and one of them has not joined the cluster yet").now();
+      return Reply.refused(
+              "the write was refused: it was forwarded between two servers, and one of them has not"
+                  + " joined the cluster yet")
+          .now();
     }
     try {
       return (call.method() == Call.Method.RELAY

@@ -182,7 +182,9 @@ class ClientAgentTest {
       assertEquals("one", Fleet.get(fleet.server(0).cluster.agents().ask(change)).about());
       CompletionException refusal =
           assertThrows(CompletionException.class, () -> other.catalog.ask(change).join());
-      assertTrue(refusal.toString().contains("a client agent may not forward a change"), refusal::toString);
+      assertTrue(
+          refusal.toString().contains("a client agent may not forward a change"),
+          refusal::toString);
     }
   }
 

@@ -67,7 +67,8 @@ record DnsCacheFile(
       DataInputStream in =
           new DataInputStream(new ByteArrayInputStream(whole.readNBytes(MAX_BYTES)));
       if (in.readInt() != FORMAT) {
-        throw new IOException("the file is damaged, or was written by a newer version of discovery");
+        throw new IOException(
+            "the file is damaged, or was written by a newer version of discovery");
       }
       long confirmed = in.readLong();
       Permissions permissions = AccessCodec.decodeIdentity(in.readNBytes(in.readInt())).withAcls();

@@ -190,7 +190,8 @@ public final class FallbackDnsCatalog implements DnsCatalog, MetricValues.Source
       if (!inUse) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "no leader is known; the agent answers DNS queries from this machine's services and from cached data as of "
+            "no leader is known; the agent answers DNS queries from this machine's services and"
+                + " from cached data as of "
                 + Instant.ofEpochMilli(known.confirmedMillis()));
       }
       inUse = true;

@@ -84,7 +84,8 @@ public final class FilteredDnsCatalog implements DnsCatalog {
     // Resolvers would cache "no such name", but repeat a query that has failed.
     return identities.settings().acls() && identities.dns() == null
         ? CompletableFuture.failedFuture(
-            new IllegalStateException("the agent does not know yet which ACL permissions apply to DNS queries"))
+            new IllegalStateException(
+                "the agent does not know yet which ACL permissions apply to DNS queries"))
         : whole.fetch(topic);
   }
 }

@@ -128,7 +128,9 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
     TcpConnection evicted = limit.opened(client, connection);
     if (evicted != null) {
       closed.add(
-          client, MAX_CONNECTIONS + " connections are open, which is the limit; check which client opens so many");
+          client,
+          MAX_CONNECTIONS
+              + " connections are open, which is the limit; check which client opens so many");
       connections.remove(evicted);
       evicted.abort();
     }

@@ -132,7 +132,10 @@ final class UdpListener implements AutoCloseable {
     try {
       batch = new DatagramBatch(address, DnsResponder.MAX_QUERY, DnsResponder.MAX_UDP);
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "cannot batch DNS queries on " + address + ", so the agent answers them one at a time", e);
+      LOG.log(
+          Level.DEBUG,
+          "cannot batch DNS queries on " + address + ", so the agent answers them one at a time",
+          e);
     }
   }
 

@@ -157,7 +157,8 @@ final class ZoneNotifier implements AutoCloseable {
           target,
           "the secondary answered with response code "
               + code
-              + "; check that the secondary has the zone, lists this server as a primary and has the same TSIG key");
+              + "; check that the secondary has the zone, lists this server as a primary and has"
+              + " the same TSIG key");
     }
   }
 

@@ -121,7 +121,8 @@ public final class ZoneTransfers implements AutoCloseable {
       refused(
           client,
           MAX_WAITING
-              + " transfers are already waiting; check for a secondary that is slow or requests too many transfers");
+              + " transfers are already waiting; check for a secondary that is slow or requests too"
+              + " many transfers");
       var _ = send.apply(request.failure());
     }
     return true;
@@ -173,7 +174,9 @@ public final class ZoneTransfers implements AutoCloseable {
     } catch (CompletionException e) {
       refused(
           client,
-          "the transfer of the zone " + request.zone() + " began, but the client did not read it to the end; check the client's log");
+          "the transfer of the zone "
+              + request.zone()
+              + " began, but the client did not read it to the end; check the client's log");
     }
   }
 

@@ -64,7 +64,10 @@ public final class KeyDistributor implements GossipAdmission {
                       : Reply.NO_LEADER);
     }
     if (!gossip.encryption().isManaged() || waiting.size() >= MAX_WAITING) {
-      return Reply.of(Reply.Status.BUSY, "cannot watch the gossip keys: this server does not manage them, or too many agents are watching already")
+      return Reply.of(
+              Reply.Status.BUSY,
+              "cannot watch the gossip keys: this server does not manage them, or too many agents"
+                  + " are watching already")
           .now();
     }
     CompletableFuture<Reply> answer = new CompletableFuture<>();

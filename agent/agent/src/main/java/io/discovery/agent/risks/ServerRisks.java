@@ -170,7 +170,9 @@ public final class ServerRisks {
   private static String lag(String node, Duration delay, Path data) {
     return delay.compareTo(MAX_DELAY) < 0
         ? ""
-        : ("The Raft log of %s has been lagging for more than %d s. Check that machine's load and the disk that holds %s. The disk hangs if \"top -H\" keeps showing the thread raft-log in state D.")
+        : ("The Raft log of %s has been lagging for more than %d s. Check that machine's load and"
+                + " the disk that holds %s. The disk hangs if \"top -H\" keeps showing the thread"
+                + " raft-log in state D.")
             .formatted(node, MAX_DELAY.toSeconds(), data);
   }
 

@@ -235,7 +235,9 @@ final class AclBodies {
     if (!given.isEmpty() && !given.equalsIgnoreCase(fromPath)) {
       fields.refuse(
           key,
-          fromPath.isEmpty() ? "is assigned by the servers" : "must be the ID from the URL path, not this value",
+          fromPath.isEmpty()
+              ? "is assigned by the servers"
+              : "must be the ID from the URL path, not this value",
           "leave it out");
     }
     return fromPath.isEmpty() ? UUID.randomUUID().toString() : fromPath;

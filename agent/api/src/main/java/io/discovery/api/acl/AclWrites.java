@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
 public record AclWrites(CatalogAccess catalog) implements Endpoints {
   private static final String CLONE = "/clone";
   private static final String NO_LOGIN =
-      "auth methods, binding rules, login and logout are not supported: a client with a Puppet certificate needs no login; for other clients, use `discovery acl token create` and `discovery acl"
-          + " token delete`";
+      "auth methods, binding rules, login and logout are not supported: a client with a Puppet"
+          + " certificate needs no login; for other clients, use `discovery acl token create` and"
+          + " `discovery acl token delete`";
   private static final String NO_LEGACY =
       "the legacy ACL API is not supported: put the rules into a policy (/v1/acl/policy) and link"
           + " it to a token (/v1/acl/token)";
@@ -142,7 +143,9 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
     if (found == null || found.value().isExpired(now)) {
       throw new HttpProblem(
           status,
-          words + " token with this AccessorID: it does not exist or has expired; see `discovery acl token list`");
+          words
+              + " token with this AccessorID: it does not exist or has expired; see `discovery acl"
+              + " token list`");
     }
     return found;
   }
@@ -184,7 +187,8 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
           AclToken own = state().tokenByHash(AclToken.hash(exchange.secret()));
           if (own != null && own.accessorId().equals(id)) {
             throw HttpProblem.asConsul(
-                "cannot delete the token that this request was sent with; use another token that has acl = \"write\"");
+                "cannot delete the token that this request was sent with; use another token that"
+                    + " has acl = \"write\"");
           }
           return new Command.TokenDelete(id);
         });
@@ -217,8 +221,8 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
     }
     if (state().tokenByHash(AclToken.hash(given)) != null) {
       throw HttpProblem.bad(
-          "the ID in the URL path is a SecretID; use the AccessorID, which `discovery acl token read"
-              + " -self` shows");
+          "the ID in the URL path is a SecretID; use the AccessorID, which `discovery acl token"
+              + " read -self` shows");
     }
     return given.toLowerCase(Locale.ROOT);
   }

@@ -228,7 +228,8 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
   private static String reloadProblems(List<String> quarantined) {
     StringBuilder text =
         new StringBuilder(
-            "reloaded, but not everything is in effect. Fix the problems below (the agent picks up corrected definition files by itself):");
+            "reloaded, but not everything is in effect. Fix the problems below (the agent picks up"
+                + " corrected definition files by itself):");
     int named = Math.min(quarantined.size(), QUARANTINED_NAMED);
     for (String problem : quarantined.subList(0, named)) {
       text.append('\n').append(problem);

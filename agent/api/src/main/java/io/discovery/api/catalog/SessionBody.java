@@ -115,7 +115,8 @@ record SessionBody(String datacenter, String node, Duration shortestTtl) {
       fields.refuse(
           "LockDelay",
           "invalid duration",
-          "write a duration such as \"15s\". A plain number below 1000 means seconds; any other means nanoseconds");
+          "write a duration such as \"15s\". A plain number below 1000 means seconds; any other"
+              + " means nanoseconds");
       return LOCK_DELAY;
     }
     Duration delay = given.get();

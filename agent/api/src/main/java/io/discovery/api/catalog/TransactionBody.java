@@ -76,7 +76,8 @@ final class TransactionBody {
         case Value.Arr list -> list.items();
         case Value.Null _ -> List.of(); // how Go writes a list without elements
         default ->
-            throw HttpProblem.bad("a transaction must be a JSON list: write its operations between [ and ]");
+            throw HttpProblem.bad(
+                "a transaction must be a JSON list: write its operations between [ and ]");
       };
     } catch (DocumentException e) {
       throw ConsulErrorTexts.refusal(List.of(e.problem()), _ -> UNPARSED);
@@ -124,7 +125,10 @@ final class TransactionBody {
       return ofCheck(check);
     }
     if (fields.problems().none()) {
-      fields.refuse("KV", "is missing, and so are Node, Service and Check", "each operation needs one of these four fields");
+      fields.refuse(
+          "KV",
+          "is missing, and so are Node, Service and Check",
+          "each operation needs one of these four fields");
     }
     return null;
   }
@@ -279,7 +283,10 @@ final class TransactionBody {
     writes |= !verb(fields).equals("get");
     Fields body = fields.child(key);
     if (body == null && fields.problems().none()) {
-      fields.refuse(key, "is missing", "add it as a JSON object that describes the " + key.toLowerCase(Locale.ROOT));
+      fields.refuse(
+          key,
+          "is missing",
+          "add it as a JSON object that describes the " + key.toLowerCase(Locale.ROOT));
     }
     return body;
   }

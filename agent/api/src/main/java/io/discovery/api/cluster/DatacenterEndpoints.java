@@ -86,16 +86,16 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
       throw HttpProblem.bad(
           "\""
               + name
-              + "\" is not a remote datacenter, so it cannot be removed; to list the datacenters, run: discovery operator"
-              + " datacenters");
+              + "\" is not a remote datacenter, so it cannot be removed; to list the datacenters,"
+              + " run: discovery operator datacenters");
     }
     if (reports().stream().anyMatch(each -> each.declared() && each.reach().name().equals(name))) {
       throw HttpProblem.bad(
           "datacenter "
               + name
-              + " is declared in the configuration, so it cannot be removed through the API; delete it from \"datacenters\", or remove its"
-              + " discovery::remote_datacenter resource. The servers then forget the datacenter at"
-              + " once");
+              + " is declared in the configuration, so it cannot be removed through the API; delete"
+              + " it from \"datacenters\", or remove its discovery::remote_datacenter resource. The"
+              + " servers then forget the datacenter at once");
     }
     boolean known = agent.datacenters().reach(name) != null;
     exchange.after(

@@ -112,7 +112,8 @@ public record KeyringEndpoint(AgentParts agent) implements Endpoints {
   }
 
   private static HttpProblem inProgress() {
-    return new HttpProblem(409, "another rotation of the gossip key is in progress; try again in ten seconds");
+    return new HttpProblem(
+        409, "another rotation of the gossip key is in progress; try again in ten seconds");
   }
 
   private GossipKeys managedKeys() {
@@ -134,7 +135,8 @@ public record KeyringEndpoint(AgentParts agent) implements Endpoints {
   private void change(HttpExchange exchange, Function<Key, CompletionStage<KeyReport>> change) {
     if (agent.gossip().encryption().isManaged()) {
       throw HttpProblem.bad(
-          "the servers manage the gossip key, so the keyring cannot be changed by hand; replace the key with `discovery keyring -rotate`");
+          "the servers manage the gossip key, so the keyring cannot be changed by hand; replace the"
+              + " key with `discovery keyring -rotate`");
     }
 
     if (exchange.query().flag("local-only")) {

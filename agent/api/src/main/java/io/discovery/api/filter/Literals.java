@@ -80,8 +80,8 @@ final class Literals {
             case "v" -> Character.toString(0x0b);
             case "" ->
                 throw new FilterException(
-                    "a backslash cannot escape a quotation mark: put the value between backticks, or"
-                        + " write \\x22");
+                    "a backslash cannot escape a quotation mark: put the value between backticks,"
+                        + " or write \\x22");
             default -> escape.group().translateEscapes();
           });
     } catch (IllegalArgumentException e) {

@@ -40,7 +40,8 @@ final class SyntaxErrors {
         new Mistake("!", "\"!\" is not an operator: write \"not\""),
         new Mistake(
             "[\\[({]",
-            "lists are not supported (found \"$0\"): write one comparison per value, and join them with \"or\""),
+            "lists are not supported (found \"$0\"): write one comparison per value, and join them"
+                + " with \"or\""),
         new Mistake("-?0[0-9]+(?![^\\s)])", "$0 has a leading zero: remove it, or write \"$0\""),
         new Mistake("[^\\s()]+", "$0 is neither a name nor a number: write \"$0\"")),
     OPERATOR(
@@ -50,7 +51,9 @@ final class SyntaxErrors {
         new Mistake("<>|(?i:ne)\\b", "\"$0\" is not an operator: write \"!=\""),
         new Mistake("=|(?i:eq|equals)\\b", "\"$0\" is not an operator: write \"==\""),
         new Mistake(
-            "[<>]=?", "\"$0\" is not an operator: filters have no ranges, so test each value with \"==\" and join the tests with \"or\""),
+            "[<>]=?",
+            "\"$0\" is not an operator: filters have no ranges, so test each value with \"==\" and"
+                + " join the tests with \"or\""),
         UPPER_CASE),
     NEGATED_OPERATOR(
         "\"in\", \"contains\" or \"matches\"",
@@ -68,7 +71,8 @@ final class SyntaxErrors {
         "a key between quotation marks",
         new Mistake(
             "[0-9]+",
-            "an index such as [$0] is not supported: write `\"VALUE\" in LIST`, or `LIST.FIELD == \"VALUE\"` for a list of objects"),
+            "an index such as [$0] is not supported: write `\"VALUE\" in LIST`, or `LIST.FIELD =="
+                + " \"VALUE\"` for a list of objects"),
         new Mistake("'([^']*)'?", "$0 has single quotation marks: write [\"$1\"]"),
         new Mistake("[^\\s\\]]+", "the key $0 has no quotation marks: write [\"$0\"]")),
     BRACKET("a closing bracket"),
@@ -81,8 +85,8 @@ final class SyntaxErrors {
         UPPER_CASE,
         new Mistake(
             "[^\\s()]+",
-            "unexpected `$0` after a complete comparison: write \"and\" or \"or\" before it; if it is part"
-                + " of the value, quote the whole value"));
+            "unexpected `$0` after a complete comparison: write \"and\" or \"or\" before it; if it"
+                + " is part of the value, quote the whole value"));
 
     private final String words;
 

@@ -246,9 +246,11 @@ public final class Authentication {
         && (settings.acls() || settings.enforcing())
         && access.isOutdated()) {
       throw HttpProblem.denied(
-          "this agent's copy of the ACL policies may be outdated, because no leader has confirmed it for "
+          "this agent's copy of the ACL policies may be outdated, because no leader has confirmed"
+              + " it for "
               + Durations.format(access.config().maxStale())
-              + "; repair the servers, or raise access.max_stale (if acl.down_policy is \"deny\", raise acl.token_ttl instead)");
+              + "; repair the servers, or raise access.max_stale (if acl.down_policy is \"deny\","
+              + " raise acl.token_ttl instead)");
     }
   }
 

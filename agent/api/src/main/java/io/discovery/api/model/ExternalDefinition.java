@@ -79,7 +79,8 @@ public final class ExternalDefinition {
       check.refuse(
           KEY,
           "contains the placeholder " + Secret.HIDDEN + " instead of a secret",
-          "send the real secret; /v1/health/node/NODE shows it if you have write permission on the node");
+          "send the real secret; /v1/health/node/NODE shows it if you have write permission on the"
+              + " node");
     }
     return text.equals("{}") ? "" : text;
   }

@@ -100,7 +100,9 @@ public final class RemoteAgentRequests {
       response.body().drop();
       answer.completeExceptionally(
           noAnswer(
-              node, "no server has a connection to that agent, or a server runs an older version of discovery"));
+              node,
+              "no server has a connection to that agent, or a server runs an older version of"
+                  + " discovery"));
     } else if (response.status() == OK) {
       answer.complete(body);
     } else {

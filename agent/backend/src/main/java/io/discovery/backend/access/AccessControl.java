@@ -159,7 +159,8 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (caller instanceof Caller.Remote remote) {
       return "run the command as root on a server of "
           + remote.datacenter()
-          + "; even root cannot write if the target datacenter sets read_only for yours in \"datacenters\"";
+          + "; even root cannot write if the target datacenter sets read_only for yours in"
+          + " \"datacenters\"";
     }
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser
@@ -168,9 +169,12 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
               + " client's address to access.trusted_addresses";
     }
     if (via instanceof Caller.Host) {
-      return "give the agent on that host a certificate, or add the host's address to access.trusted_addresses";
+      return "give the agent on that host a certificate, or add the host's address to"
+          + " access.trusted_addresses";
     }
-    return "by default a machine may read the catalog, but may change only its own node (the node named like its certname); run the command on a server, or grant the permission with discovery::policy";
+    return "by default a machine may read the catalog, but may change only its own node (the node"
+        + " named like its certname); run the command on a server, or grant the permission"
+        + " with discovery::policy";
   }
 
   private void record(

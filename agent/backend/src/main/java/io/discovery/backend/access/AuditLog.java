@@ -130,7 +130,8 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
     if (!searches.tryAcquire()) {
       return CompletableFuture.failedStage(
           new CommandFailure(
-              CommandFailure.Kind.BUSY, "the audit log cannot be searched now, because too many other searches are running"));
+              CommandFailure.Kind.BUSY,
+              "the audit log cannot be searched now, because too many other searches are running"));
     }
     return CompletableFuture.supplyAsync(
         () -> search(key, index), Threads.forFiles("audit-search"));

@@ -102,7 +102,8 @@ public final class ClientRpcHandler {
                 ? Reply.NO_LEADER.now()
                 : limited(authorization.answer(from, call), Function.identity(), _ -> {});
         case POLL_LOCAL, FOLLOW -> poll(from, call);
-        default -> throw new IllegalArgumentException("a client agent may not send this kind of request");
+        default ->
+            throw new IllegalArgumentException("a client agent may not send this kind of request");
       };
     } catch (IllegalArgumentException e) {
       return Reply.refused(e.getMessage()).now();
@@ -135,7 +136,9 @@ public final class ClientRpcHandler {
     // The other agent cannot check who asks, and trusts a write because it comes from a server.
     if (from.client() && !request.method().equals("GET")) {
       throw new IllegalArgumentException(
-          AccessControl.DENIED + ": a client agent may not forward a change to the agent of another node; send the request to a server");
+          AccessControl.DENIED
+              + ": a client agent may not forward a change to the agent of another node; send the"
+              + " request to a server");
     }
     if (!authorization.permissions(from, call).readsRegistry()) {
       throw new IllegalArgumentException(
@@ -154,7 +157,8 @@ public final class ClientRpcHandler {
     NextPartRequest request = Wire.parse("number", NextPartRequest::parseFrom, body);
     ResponsePart.Continuation nextPart = pendingResponses.take(from.server(), request.getRest());
     if (nextPart == null) {
-      return Reply.refused("the server no longer has the rest of this response; repeat the request").now();
+      return Reply.refused("the server no longer has the rest of this response; repeat the request")
+          .now();
     }
     if (request.getDrop()) {
       nextPart.drop();
@@ -177,7 +181,8 @@ public final class ClientRpcHandler {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     if (inProgress.incrementAndGet() > MAX_CALLS) {
       answer.complete(
-          Reply.of(Reply.Status.BUSY, "the server is handling too many requests from client agents"));
+          Reply.of(
+              Reply.Status.BUSY, "the server is handling too many requests from client agents"));
     }
     var _ =
         answer.whenComplete(

@@ -78,7 +78,8 @@ final class LocalPolls {
             ? FollowCodec.decodePoll(call.body())
             : PollCodec.decodePoll(call.body(), Scope.LOCAL).poll();
     if (poll.topics().size() != 1) {
-      throw new IllegalArgumentException("internal error: a poll for data of this datacenter must ask for exactly one topic");
+      throw new IllegalArgumentException(
+          "internal error: a poll for data of this datacenter must ask for exactly one topic");
     }
     // A little less than the timeout, so that the response arrives in time.
     Duration hold = Duration.ofMillis(call.timeoutMillis() - call.timeoutMillis() / 10);

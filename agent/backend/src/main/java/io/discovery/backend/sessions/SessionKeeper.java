@@ -160,7 +160,8 @@ public final class SessionKeeper implements Renewals {
       case NOT_LEADING -> renewal.fail(NO_LEADER, NO_LEADER_TEXT);
       case UNDECIDED ->
           renewal.fail(
-              CommandFailure.Kind.INDETERMINATE, "the session may have ended before it could be renewed");
+              CommandFailure.Kind.INDETERMINATE,
+              "the session may have ended before it could be renewed");
     }
   }
 

@@ -226,7 +226,9 @@ public final class TopicFollower {
     take(
         cache.evict(System.nanoTime(), reachable.getAsBoolean()),
         scope == Scope.LOCAL
-            ? new CommandFailure(CommandFailure.Kind.BUSY, "this agent's cache cannot hold all the data that is being requested right now")
+            ? new CommandFailure(
+                CommandFailure.Kind.BUSY,
+                "this agent's cache cannot hold all the data that is being requested right now")
             : null);
   }
 

@@ -168,7 +168,10 @@ final class HclScanner {
       }
       lines.add(next);
     }
-    throw refuse(at, "the heredoc is never closed", "end it with a line that contains only its marker, such as EOF");
+    throw refuse(
+        at,
+        "the heredoc is never closed",
+        "end it with a line that contains only its marker, such as EOF");
   }
 
   private String restOfLine() {

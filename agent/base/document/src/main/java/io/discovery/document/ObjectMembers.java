@@ -210,7 +210,8 @@ final class ObjectMembers {
     }
     if (member.suspectKey()) {
       remedy =
-          "this may be part of a value: look for a colon without a space after it, or a comma in an unquoted value; if it really is a key, "
+          "this may be part of a value: look for a colon without a space after it, or a comma in an"
+              + " unquoted value; if it really is a key, "
               + remedy;
     }
     problems.add(member.keyAt(), shown, "", "unknown key", remedy);

@@ -139,14 +139,19 @@ final class SyntaxProblems {
     if (found == '}' || found == ']') {
       String open = context.inArray() ? "a list" : context.inObject() ? "an object" : "nothing";
       return new MessageParts(
-          open + " is open here, so this closing bracket does not match", "check the brackets", true);
+          open + " is open here, so this closing bracket does not match",
+          "check the brackets",
+          true);
     }
     if (message.contains("comma to separate")) {
       return new MessageParts(
           "a comma is missing before this character", "write a comma between two entries", true);
     }
     if (message.contains("colon to separate")) {
-      return new MessageParts("a colon must follow the key, but is missing before this character", "write \"key\": value", true);
+      return new MessageParts(
+          "a colon must follow the key, but is missing before this character",
+          "write \"key\": value",
+          true);
     }
     if (context.inObject() && message.contains("double-quote to start")) {
       return new MessageParts("a key must be in double quotes", "write \"key\": value", false);

@@ -31,10 +31,12 @@ class JsonDocumentTest {
               "{\"a\": 1 \"b\": 2}",
               "f:1:9: a comma is missing before this character ('\"'); write a comma between two"
                   + " entries"),
-          new Refused("{\"a\" 1}", "f:1:6: a colon must follow the key, but is missing before this character; write \"key\": value"),
-          new Refused("{a: 1}", "f:1:2: a key must be in double quotes; write \"key\": value"),
           new Refused(
-              "{\"a\": 'x'}", "f:1:7: the string is in single quotes; use double quotes"),
+              "{\"a\" 1}",
+              "f:1:6: a colon must follow the key, but is missing before this character; write"
+                  + " \"key\": value"),
+          new Refused("{a: 1}", "f:1:2: a key must be in double quotes; write \"key\": value"),
+          new Refused("{\"a\": 'x'}", "f:1:7: the string is in single quotes; use double quotes"),
           new Refused(
               "// hello\n{}",
               "f:1:1: JSON has no comments ('/'); remove the comment, or move its text to the key"
@@ -55,7 +57,8 @@ class JsonDocumentTest {
           new Refused("{\"a\": NaN}", "f:1:10: not a JSON value; put text in double quotes"),
           new Refused(
               "{\"a\": [1}",
-              "f:1:9: a list is open here, so this closing bracket does not match ('}'); check the brackets"),
+              "f:1:9: a list is open here, so this closing bracket does not match ('}'); check the"
+                  + " brackets"),
           new Refused(
               "{\"a\": 1",
               "f:1:8: the text ends in the middle of an object; complete the file; a tool that"
@@ -89,13 +92,16 @@ class JsonDocumentTest {
                   + " the two"),
           new Refused(
               "[1, 2]",
-              "f:1:1: the top level is a list, not an object ([…]); put it under a key, in the form {\"KEY\": ...}"),
+              "f:1:1: the top level is a list, not an object ([…]); put it under a key, in the form"
+                  + " {\"KEY\": ...}"),
           new Refused(
               "\"x\"",
-              "f:1:1: the top level is a string, not an object; put it under a key, in the form {\"KEY\": ...}"),
+              "f:1:1: the top level is a string, not an object; put it under a key, in the form"
+                  + " {\"KEY\": ...}"),
           new Refused(
               "null",
-              "f:1:1: the top level is null, not an object (null); put it under a key, in the form {\"KEY\": ...}"));
+              "f:1:1: the top level is null, not an object (null); put it under a key, in the form"
+                  + " {\"KEY\": ...}"));
 
   @TestFactory
   List<DynamicTest> whatIsNoDocumentIsRefusedInPlainWords() {

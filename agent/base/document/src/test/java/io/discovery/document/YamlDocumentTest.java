@@ -35,16 +35,18 @@ class YamlDocumentTest {
               "f.yaml:2:1: a second document begins here; put it into a file of its own"),
           new Refused(
               "a: !!java.lang.ProcessBuilder [x]\n",
-              "f.yaml:1:4: YAML tags (!NAME) are not supported; remove the tag, or put text that begins"
-                  + " with ! in quotes"),
+              "f.yaml:1:4: YAML tags (!NAME) are not supported; remove the tag, or put text that"
+                  + " begins with ! in quotes"),
           new Refused(
               "a: *b\n",
-              "f.yaml:1:4: this YAML alias (*NAME) refers to an anchor that is not yet fully defined;"
-                  + " define the anchor (&NAME) first, or put text that begins with * in quotes"),
+              "f.yaml:1:4: this YAML alias (*NAME) refers to an anchor that is not yet fully"
+                  + " defined; define the anchor (&NAME) first, or put text that begins with * in"
+                  + " quotes"),
           new Refused(
               "a: &b [*b]\n",
-              "f.yaml:1:8: this YAML alias (*NAME) refers to an anchor that is not yet fully defined;"
-                  + " define the anchor (&NAME) first, or put text that begins with * in quotes"),
+              "f.yaml:1:8: this YAML alias (*NAME) refers to an anchor that is not yet fully"
+                  + " defined; define the anchor (&NAME) first, or put text that begins with * in"
+                  + " quotes"),
           new Refused(
               "a: 1\nb:\u00a02\n",
               "f.yaml:2:3: not valid YAML: this is a no-break space, which is common in text copied"

@@ -234,7 +234,8 @@ public final class DatagramBatch {
           ? InetAddress.getByAddress(address)
           : Inet6Address.getByAddress(null, address, scope);
     } catch (UnknownHostException e) {
-      throw new IllegalStateException("internal error: an IP address has neither 4 nor 16 bytes", e);
+      throw new IllegalStateException(
+          "internal error: an IP address has neither 4 nor 16 bytes", e);
     }
   }
 

@@ -36,7 +36,9 @@ final class NotifySocket {
     boolean isAbstract = to.startsWith("@");
     if ((!isAbstract && !to.startsWith("/")) || path.length < 2 || path.length >= PATH_SIZE) {
       throw new IOException(
-          "NOTIFY_SOCKET must begin with \"/\" or \"@\", and be 2 to " + (PATH_SIZE - 1) + " bytes long");
+          "NOTIFY_SOCKET must begin with \"/\" or \"@\", and be 2 to "
+              + (PATH_SIZE - 1)
+              + " bytes long");
     }
     // The terminating NUL of a path counts; an abstract name begins with a NUL instead.
     address = Arena.global().allocate(PATH_OFFSET + path.length + (isAbstract ? 0 : 1), Long.BYTES);

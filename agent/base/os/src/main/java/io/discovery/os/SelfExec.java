@@ -60,7 +60,8 @@ public final class SelfExec {
     try (Arena arena = Arena.ofConfined()) {
       CFunction execv = new CFunction("execv");
       execv.call(arena.allocateFrom(line.getFirst()).address(), CFunction.strings(arena, line));
-      throw new IllegalStateException("executing " + line.getFirst() + " failed with errno " + execv.errno());
+      throw new IllegalStateException(
+          "executing " + line.getFirst() + " failed with errno " + execv.errno());
     }
   }
 }

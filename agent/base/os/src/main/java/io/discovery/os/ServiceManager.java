@@ -96,7 +96,9 @@ public final class ServiceManager {
     try {
       boolean _ = send("WATCHDOG=1");
     } catch (IOException e) {
-      LOG.log(System.Logger.Level.DEBUG, "cannot reset the service manager's watchdog: " + e.getMessage());
+      LOG.log(
+          System.Logger.Level.DEBUG,
+          "cannot reset the service manager's watchdog: " + e.getMessage());
     }
   }
 
@@ -122,7 +124,10 @@ public final class ServiceManager {
           System.Logger.Level.WARNING,
           "service manager not notified socket="
               + address
-              + ": the agent cannot send its status to this socket (" + e.getMessage() + "); under systemd, set Type=notify in the unit; otherwise unset the environment variable NOTIFY_SOCKET");
+              + ": the agent cannot send its status to this socket ("
+              + e.getMessage()
+              + "); under systemd, set Type=notify in the unit; otherwise unset the environment"
+              + " variable NOTIFY_SOCKET");
     }
     return Loop.UNTIL_WOKEN;
   }
@@ -163,7 +168,8 @@ public final class ServiceManager {
       Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException e) {
       LOG.log(
-          System.Logger.Level.DEBUG, "cannot tell the service manager that the agent is stopping: " + e.getMessage());
+          System.Logger.Level.DEBUG,
+          "cannot tell the service manager that the agent is stopping: " + e.getMessage());
     }
   }
 }

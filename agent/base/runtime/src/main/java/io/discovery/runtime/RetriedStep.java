@@ -28,7 +28,9 @@ final class RetriedStep implements Loop.Step {
       if (!e.toString().equals(lastFailure)) {
         LOG.log(
             System.Logger.Level.ERROR,
-            "internal error in the background task \"" + name + "\", which will be retried; report this bug",
+            "internal error in the background task \""
+                + name
+                + "\", which will be retried; report this bug",
             e);
       }
       lastFailure = e.toString();

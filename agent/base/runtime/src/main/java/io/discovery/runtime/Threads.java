@@ -94,7 +94,10 @@ public final class Threads {
       try {
         task.run();
       } catch (RuntimeException | Error e) {
-        LOG.log(System.Logger.Level.ERROR, "internal error in the background task \"" + name + "\"; report this bug", e);
+        LOG.log(
+            System.Logger.Level.ERROR,
+            "internal error in the background task \"" + name + "\"; report this bug",
+            e);
       }
     };
   }

@@ -311,7 +311,8 @@ public final class Credentials {
       engine.setNeedClientAuth(true);
       return engine;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("internal error: TLS setup failed with certificates that worked before", e);
+      throw new IllegalStateException(
+          "internal error: TLS setup failed with certificates that worked before", e);
     }
   }
 

@@ -57,7 +57,8 @@ public final class ProtectedKey {
     if (prctl.call(PR_SET_DUMPABLE, 0) != 0
         || prctl.call(PR_CAP_AMBIENT, PR_CAP_AMBIENT_LOWER, CAP_NET_BIND_SERVICE) != 0) {
       throw new IOException(
-          ("cannot protect the private key %s from other processes: the system call prctl failed with errno %d; allow prctl in the systemd unit")
+          ("cannot protect the private key %s from other processes: the system call prctl failed"
+                  + " with errno %d; allow prctl in the systemd unit")
               .formatted(file(), prctl.errno()));
     }
   }

@@ -56,8 +56,8 @@ record RevocationLists(List<X509CRL> lists) {
       X509CRL before = newest.put(each.getIssuerX500Principal(), each);
       if (before != null && OLDEST_FIRST.compare(each, before) < 0) {
         throw new IOException(
-            ("CRL number %d from \"%s\" is older than the list in effect, number %d; perhaps the download is"
-                    + " a stale copy, or enable-infra-crl was turned on in Puppet's CA")
+            ("CRL number %d from \"%s\" is older than the list in effect, number %d; perhaps the"
+                    + " download is a stale copy, or enable-infra-crl was turned on in Puppet's CA")
                 .formatted(number(each), each.getIssuerX500Principal(), number(before)));
       }
     }
@@ -84,7 +84,8 @@ record RevocationLists(List<X509CRL> lists) {
               .map(X509CRL.class::cast)
               .toList());
     } catch (GeneralSecurityException e) {
-      throw new IOException("the file contains no valid revocation lists (" + e.getMessage() + ")", e);
+      throw new IOException(
+          "the file contains no valid revocation lists (" + e.getMessage() + ")", e);
     }
   }
 

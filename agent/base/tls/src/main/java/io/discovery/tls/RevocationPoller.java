@@ -36,7 +36,9 @@ public final class RevocationPoller implements AutoCloseable {
 
   /** Puppet has no address for the full list then, and nothing in a list says which one it is. */
   private static final String INFRA_CRL =
-      "if Puppet's CA has enable-infra-crl turned on, its published list covers only infrastructure nodes; in that case, put the CA's full list (ca_crl.pem) on a web server and point crl_url there";
+      "if Puppet's CA has enable-infra-crl turned on, its published list covers only infrastructure"
+          + " nodes; in that case, put the CA's full list (ca_crl.pem) on a web server and point"
+          + " crl_url there";
 
   private final List<RevocationSource> sources;
   private final List<Tls> ports;
@@ -139,8 +141,7 @@ public final class RevocationPoller implements AutoCloseable {
       for (int j = 0; j < failed.size(); j++) {
         warn(
             failed.get(j),
-            "revocation lists now come from a fallback URL in crl_url, because "
-                + reasons.get(j));
+            "revocation lists now come from a fallback URL in crl_url, because " + reasons.get(j));
       }
       store();
       return;
@@ -198,7 +199,8 @@ public final class RevocationPoller implements AutoCloseable {
     if (!now.equals(lists)) {
       for (Tls each : ports) {
         each.revoke(now);
-        LOG.log(System.Logger.Level.INFO, "the downloaded revocation lists are now in effect: " + each);
+        LOG.log(
+            System.Logger.Level.INFO, "the downloaded revocation lists are now in effect: " + each);
       }
       lists = now;
     }

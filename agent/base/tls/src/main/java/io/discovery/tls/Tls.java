@@ -221,7 +221,9 @@ public final class Tls {
       case CertificateExpiredException _ ->
           "the peer's certificate has expired (" + root.getMessage() + "); renew it";
       case CertificateNotYetValidException _ ->
-          "the peer's certificate is not valid yet (" + root.getMessage() + "); compare the clocks of both machines";
+          "the peer's certificate is not valid yet ("
+              + root.getMessage()
+              + "); compare the clocks of both machines";
       case ClosedChannelException _ -> "the peer closed the connection during the TLS handshake";
       default -> String.valueOf(root.getMessage());
     };

@@ -108,7 +108,8 @@ class CredentialsTest {
     TestAuthority impostor = new TestAuthority(otherDirectory);
     authority.write("crl.pem", Files.readString(impostor.directory().resolve("crl.pem")));
     String why = refusal(files);
-    assertTrue(why.contains("contains a revocation list that is damaged or cannot be verified"), why);
+    assertTrue(
+        why.contains("contains a revocation list that is damaged or cannot be verified"), why);
   }
 
   @Test

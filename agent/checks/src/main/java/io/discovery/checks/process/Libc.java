@@ -110,7 +110,9 @@ final class Libc {
   /** Creates a pipe. Reading does not block; writing does, as programs expect. */
   Pipe pipe() throws IOException {
     if (pipe2.call(buffer.address(), O_CLOEXEC) != 0) {
-      throw new IOException("cannot create a pipe for the program's output: the operating system returned errno " + pipe2.errno());
+      throw new IOException(
+          "cannot create a pipe for the program's output: the operating system returned errno "
+              + pipe2.errno());
     }
     Pipe pipe = new Pipe(result.getInt(0), result.getInt(Integer.BYTES));
     fcntl.call(pipe.readEnd(), F_SETFL, O_NONBLOCK);

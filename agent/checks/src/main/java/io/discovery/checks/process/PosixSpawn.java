@@ -190,7 +190,8 @@ final class PosixSpawn {
 
   private static void require(int error) throws IOException {
     if (error != 0) {
-      throw new IOException("cannot start the program: setting up its file descriptors failed with errno " + error);
+      throw new IOException(
+          "cannot start the program: setting up its file descriptors failed with errno " + error);
     }
   }
 }

@@ -43,7 +43,8 @@ public final class AclCommand {
       String secret = file.isEmpty() ? "" : text(file.equals("-") ? file : "@" + file).strip();
       if (secret.isEmpty() && !file.isEmpty()) {
         throw new ApiException(
-            (file.equals("-") ? "Standard input" : file) + " is empty; write a UUID to it, or omit the file to get a random secret.");
+            (file.equals("-") ? "Standard input" : file)
+                + " is empty; write a UUID to it, or omit the file to get a random secret.");
       }
       output.token(new AclBody().set("BootstrapSecret", secret).put(client(), "/v1/acl/bootstrap"));
     }
@@ -76,7 +77,8 @@ public final class AclCommand {
             // The value is not shown: it is the secret if the arguments were swapped.
             default ->
                 throw new ApiException(
-                    "Unknown token type; write \"default\", \"agent\", \"dns\" or \"recovery\" as the first argument, and the token as the second.");
+                    "Unknown token type; write \"default\", \"agent\", \"dns\" or \"recovery\" as"
+                        + " the first argument, and the token as the second.");
           };
       new AclBody().set("Token", text(token).strip()).put(client(), "/v1/agent/token/" + kind);
       println("ACL token \"" + type + "\" set successfully");

@@ -31,7 +31,9 @@ final class AclPolicyCommand {
     @Option(
         names = "-rules",
         paramLabel = "<rules>",
-        description = "Rules in HCL or JSON. Write @FILE to read them from a file, or - to read standard input.")
+        description =
+            "Rules in HCL or JSON. Write @FILE to read them from a file, or - to read standard"
+                + " input.")
     private @Nullable String rules;
 
     @Option(
@@ -74,7 +76,8 @@ final class AclPolicyCommand {
     @Option(
         names = "-no-merge",
         description =
-            "Replaces the whole policy: properties that you omit are cleared. An omitted name is kept.")
+            "Replaces the whole policy: properties that you omit are cleared. An omitted name is"
+                + " kept.")
     private boolean noMerge;
 
     @Override

@@ -32,8 +32,8 @@ final class AclRoleCommand {
       Grants given = grants.given(client());
       if (given.equals(Grants.NONE)) {
         throw new ApiException(
-            "A role needs at least one of -policy-name, -policy-id, -service-identity, -node-identity or"
-                + " -templated-policy.");
+            "A role needs at least one of -policy-name, -policy-id, -service-identity,"
+                + " -node-identity or -templated-policy.");
       }
       AclBody body =
           new AclBody().set("Name", name).set("Description", grants.description()).grants(given);
@@ -53,7 +53,8 @@ final class AclRoleCommand {
     @Option(
         names = "-no-merge",
         description =
-            "Replaces the whole role: properties that you omit are cleared. An omitted name is kept.")
+            "Replaces the whole role: properties that you omit are cleared. An omitted name is"
+                + " kept.")
     private boolean noMerge;
 
     @Override

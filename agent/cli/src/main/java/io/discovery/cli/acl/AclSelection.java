@@ -12,7 +12,11 @@ final class AclSelection {
   @Option(names = "-id", description = "The ID, or a unique prefix of the ID.")
   private String id = "";
 
-  @Option(names = "-name", description = "Name of the policy or role. To rename one, run \"update\" with its -id and the new -name.")
+  @Option(
+      names = "-name",
+      description =
+          "Name of the policy or role. To rename one, run \"update\" with its -id and the new"
+              + " -name.")
   private @Nullable String name;
 
   String id(AclKind kind, ApiClient client) {

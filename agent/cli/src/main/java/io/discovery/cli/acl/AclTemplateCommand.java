@@ -59,7 +59,10 @@ final class AclTemplateCommand {
     @Option(names = "-name", description = "The template, such as builtin/service.")
     private @Nullable String name;
 
-    @Option(names = "-var", paramLabel = "<name:value>", description = "A variable of the template, such as name:web.")
+    @Option(
+        names = "-var",
+        paramLabel = "<name:value>",
+        description = "A variable of the template, such as name:web.")
     private List<String> variables = new ArrayList<>();
 
     @Option(names = "-file", description = "A file with one templated policy.")

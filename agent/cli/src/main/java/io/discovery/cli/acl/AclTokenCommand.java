@@ -124,8 +124,8 @@ final class AclTokenCommand {
       Grants given = grants.given(client()).withRoles(roles.links(client()));
       if (given.equals(Grants.NONE)) {
         throw new ApiException(
-            "A token needs at least one of -policy-name, -policy-id, -role-name, -role-id, -service-identity,"
-                + " -node-identity or -templated-policy.");
+            "A token needs at least one of -policy-name, -policy-id, -role-name, -role-id,"
+                + " -service-identity, -node-identity or -templated-policy.");
       }
       AclBody body =
           new AclBody()
@@ -241,7 +241,8 @@ final class AclTokenCommand {
       String full = self ? AclKind.TOKEN.read(client(), id).as(TokenJson.class).accessorId() : id;
       Response token = AclKind.TOKEN.readExpanded(client(), full);
       if (token.as(TokenJson.class).resolvedByAgent().isEmpty()) {
-        throw new ApiException("The server's version of discovery is too old for -expanded; upgrade all servers.");
+        throw new ApiException(
+            "The server's version of discovery is too old for -expanded; upgrade all servers.");
       }
       output.token(token);
     }

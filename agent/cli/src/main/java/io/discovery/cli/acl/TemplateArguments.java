@@ -43,7 +43,10 @@ final class TemplateArguments {
       String[] parts = word.split(":", -1);
       if (parts.length != 2 || variables.put(parts[0], parts[1]) != null) {
         throw new ApiException(
-            "-var " + word + " is invalid; write it with a colon, such as name:web, and set each variable only once.");
+            "-var "
+                + word
+                + " is invalid; write it with a colon, such as name:web, and set each variable only"
+                + " once.");
       }
     }
     return variables;

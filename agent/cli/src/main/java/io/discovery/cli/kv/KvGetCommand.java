@@ -39,7 +39,8 @@ final class KvGetCommand extends ApiVerb {
   @Option(
       names = "-separator",
       description =
-          "With -keys: lists keys only up to the next separator, like the entries of a directory. Default: \"/\".")
+          "With -keys: lists keys only up to the next separator, like the entries of a directory."
+              + " Default: \"/\".")
   private String separator = "/";
 
   private boolean first = true;

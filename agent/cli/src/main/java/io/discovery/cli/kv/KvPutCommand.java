@@ -93,7 +93,8 @@ final class KvPutCommand extends ApiVerb {
     if (acquire) {
       return "Error! Did not acquire lock on "
           + name
-          + ": another session holds the lock, or the previous holder's lock-delay has not ended yet";
+          + ": another session holds the lock, or the previous holder's lock-delay has not ended"
+          + " yet";
     }
     if (release) {
       return "Error! Did not release lock on " + name + ": the session does not hold it";

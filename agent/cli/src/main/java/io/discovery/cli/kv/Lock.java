@@ -178,7 +178,8 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
       if (each.key().endsWith(KEY) && each.flags().longValue() != flags) {
 
         throw new PermanentFailure(
-            ("Existing key does not match lock use: the key %s was created by another program, or by \"discovery lock\" with a different -n. ")
+            ("Existing key does not match lock use: the key %s was created by another program, or"
+                        + " by \"discovery lock\" with a different -n. ")
                     .formatted(each.key())
                 + "If the key is no longer used, delete it: "
                 + ShellWords.of("discovery", "kv", "delete", each.key()));

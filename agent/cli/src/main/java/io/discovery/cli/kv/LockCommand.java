@@ -44,7 +44,9 @@ public final class LockCommand extends ApiVerb {
   @Option(
       names = "-n",
       paramLabel = "<number>",
-      description = "How many commands may hold the lock at the same time; default 1. All of them must use the same -n.")
+      description =
+          "How many commands may hold the lock at the same time; default 1. All of them must use"
+              + " the same -n.")
   private int limit = 1;
 
   @Option(
@@ -57,7 +59,9 @@ public final class LockCommand extends ApiVerb {
       names = "-monitor-retry",
       paramLabel = "<n>",
       description =
-          "Number of retries when the state of the lock cannot be read; unlimited by default. The lock counts as lost if all retries fail, or if its session cannot be renewed for 11 seconds.")
+          "Number of retries when the state of the lock cannot be read; unlimited by default. The"
+              + " lock counts as lost if all retries fail, or if its session cannot be renewed for"
+              + " 11 seconds.")
   private int monitorRetries = Integer.MAX_VALUE;
 
   @Option(names = "-name", description = "Name of the lock's session.")
@@ -66,7 +70,8 @@ public final class LockCommand extends ApiVerb {
   @Option(
       names = "-child-exit-code",
       description =
-          "Exits with 2 if COMMAND fails. Without this option, the exit status is 0 even if COMMAND fails.")
+          "Exits with 2 if COMMAND fails. Without this option, the exit status is 0 even if COMMAND"
+              + " fails.")
   private boolean childExitCode;
 
   @Option(names = "-pass-stdin", description = "Passes standard input on to the command.")

@@ -13,7 +13,8 @@ import picocli.CommandLine.Parameters;
     name = "force-leave",
     description = {
       "Marks a failed member as \"left\".",
-      "The cluster then no longer tries to reach the member. If the member is in fact still running, it stays in the cluster."
+      "The cluster then no longer tries to reach the member. If the member is in fact still"
+          + " running, it stays in the cluster."
     })
 public final class ForceLeaveCommand extends ApiVerb {
 

@@ -22,7 +22,8 @@ public final class JoinCommand extends ApiVerb {
   @Option(
       names = "-wan",
       description =
-          "Connects this datacenter to another one. ADDRESS is a server of the other datacenter. Run the command on both sides, on one server each.")
+          "Connects this datacenter to another one. ADDRESS is a server of the other datacenter."
+              + " Run the command on both sides, on one server each.")
   private boolean wan;
 
   @Parameters(

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
     description = {
       "Lists or changes the keys of the gossip encryption on all members.",
       "If the servers manage the key, -rotate replaces it.",
-      "To replace a key that you manage yourself, run this command three times: with -install NEW, with -use NEW, and with -remove OLD."
+      "To replace a key that you manage yourself, run this command three times: with -install NEW,"
+          + " with -use NEW, and with -remove OLD."
     })
 public final class KeyringCommand extends ApiVerb {
   private static final String PATH = "/v1/operator/keyring";
@@ -76,7 +77,8 @@ public final class KeyringCommand extends ApiVerb {
 
   @Option(
       names = "-force",
-      description = "With -use: proceeds even if some members lack the key; those members are disconnected.")
+      description =
+          "With -use: proceeds even if some members lack the key; those members are disconnected.")
   private boolean force;
 
   @Option(
@@ -87,8 +89,7 @@ public final class KeyringCommand extends ApiVerb {
 
   @Option(
       names = "-local-only",
-      description =
-          "Has no effect: -list always shows only the keys of this datacenter.")
+      description = "Has no effect: -list always shows only the keys of this datacenter.")
   private boolean localOnly;
 
   @Override

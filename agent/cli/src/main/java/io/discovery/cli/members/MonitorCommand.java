@@ -37,7 +37,8 @@ public final class MonitorCommand extends ApiVerb {
     // The reader may have closed the pipe; a write error is reported after the verb.
     if (!out().checkError()) {
       throw new ApiException(
-          "The agent closed the connection. To check whether the agent is still running, run \"discovery info\".");
+          "The agent closed the connection. To check whether the agent is still running, run"
+              + " \"discovery info\".");
     }
   }
 }

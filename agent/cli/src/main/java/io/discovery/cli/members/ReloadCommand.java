@@ -9,7 +9,9 @@ import picocli.CommandLine.Command;
     name = "reload",
     description = {
       "Makes the agent read its files again.",
-      "A reload applies changes to log_level and the gossip keys, and additions to server_certnames. It also applies changed definitions and watches, although the agent notices those by itself.",
+      "A reload applies changes to log_level and the gossip keys, and additions to"
+          + " server_certnames. It also applies changed definitions and watches, although the agent"
+          + " notices those by itself.",
       "Prints the configuration changes that need a restart.",
       "If a file is refused, the command prints its name and exits with 1; the other"
           + " definition files still take effect."

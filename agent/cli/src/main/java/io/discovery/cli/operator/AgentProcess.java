@@ -134,12 +134,15 @@ final class AgentProcess {
   void start(boolean safe) throws IOException {
     if (!systemd.isAvailable()) {
       throw new ApiException(
-          "The agent does not answer, and this command cannot start it because systemd does not run on this host; start the agent the"
-              + " way it was started before.");
+          "The agent does not answer, and this command cannot start it because systemd does not run"
+              + " on this host; start the agent the way it was started before.");
     }
     if (safe && runsAsServer()) {
       throw new ApiException(
-          ("Not restarted: this server runs but does not answer at %s, so this command cannot check that a restart would keep the quorum. If that address is wrong, specify the right one with -http-addr. If the server hangs, or you have just changed its address, restart it without the check (only one server at a time): %s")
+          ("Not restarted: this server runs but does not answer at %s, so this command cannot check"
+                  + " that a restart would keep the quorum. If that address is wrong, specify the"
+                  + " right one with -http-addr. If the server hangs, or you have just changed its"
+                  + " address, restart it without the check (only one server at a time): %s")
               .formatted(client.address(), ShellWords.of("systemctl", "restart", unit)));
     }
     systemd.run("restart", unit);

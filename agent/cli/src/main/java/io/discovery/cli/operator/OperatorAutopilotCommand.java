@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
 /** {@code operator autopilot}: settings by which the leader manages servers. */
 @Command(
     name = "autopilot",
-    description =
-        "Shows the health of the servers, and manages the autopilot settings.",
+    description = "Shows the health of the servers, and manages the autopilot settings.",
     subcommands = {
       OperatorAutopilotCommand.GetConfig.class,
       OperatorAutopilotCommand.SetConfig.class,
@@ -33,7 +32,8 @@ final class OperatorAutopilotCommand extends VerbGroup {
 
   @Command(
       name = "get-config",
-      description = "Shows the autopilot settings, which tell the leader when to promote or remove a server.")
+      description =
+          "Shows the autopilot settings, which tell the leader when to promote or remove a server.")
   static final class GetConfig extends ApiVerb {
 
     @Override
@@ -94,8 +94,7 @@ final class OperatorAutopilotCommand extends VerbGroup {
 
   @Command(
       name = "set-config",
-      description =
-          "Changes the autopilot settings. Settings that you omit keep their values.")
+      description = "Changes the autopilot settings. Settings that you omit keep their values.")
   static final class SetConfig extends ApiVerb {
 
     @Option(
@@ -108,14 +107,16 @@ final class OperatorAutopilotCommand extends VerbGroup {
         names = "-last-contact-threshold",
         paramLabel = "<duration>",
         description =
-            "A server is unhealthy if it has no contact with the leader for longer than this time, such as 200ms.")
+            "A server is unhealthy if it has no contact with the leader for longer than this time,"
+                + " such as 200ms.")
     private @Nullable String lastContactThreshold;
 
     @Option(
         names = "-max-trailing-logs",
         paramLabel = "<number>",
         description =
-            "A server is unhealthy if it is more than this number of Raft log entries behind the leader.")
+            "A server is unhealthy if it is more than this number of Raft log entries behind the"
+                + " leader.")
     private @Nullable Integer maxTrailingLogs;
 
     @Option(

@@ -1,9 +1,9 @@
 package io.discovery.cli.operator;
 
-import io.discovery.os.FileFailure;
 import io.discovery.catalog.Snapshot;
 import io.discovery.command.ApiException;
 import io.discovery.command.Verb;
+import io.discovery.os.FileFailure;
 import io.discovery.raft.persistent.Member;
 import io.discovery.raft.recovery.ClusterRecovery;
 import io.discovery.raft.recovery.SurvivingServer;
@@ -27,9 +27,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "recover",
     description = {
-      "Rebuilds the cluster as a single server. Use it if a majority of the servers is permanently lost.",
-      "First stop the agent on this machine. Pass its data directory as the first argument. If you have copies of other servers' data directories, pass them as further arguments. The command shows the state of each directory,"
-          + " selects the most complete one, and asks before it changes anything.",
+      "Rebuilds the cluster as a single server. Use it if a majority of the servers is permanently"
+          + " lost.",
+      "First stop the agent on this machine. Pass its data directory as the first argument. If you"
+          + " have copies of other servers' data directories, pass them as further arguments. The"
+          + " command shows the state of each directory, selects the most complete one, and asks"
+          + " before it changes anything.",
       "The first directory becomes the data directory of the new cluster. Its old"
           + " Raft log is kept; the other directories are only read.",
       "The other servers join again by themselves if their data directories are empty."
@@ -44,7 +47,9 @@ final class OperatorRecoverCommand extends Verb {
   @Parameters(
       arity = "0..*",
       paramLabel = "DATA-DIR",
-      description = "Data directory of this server, optionally followed by copies of other servers' data directories.")
+      description =
+          "Data directory of this server, optionally followed by copies of other servers' data"
+              + " directories.")
   private List<Path> directories = new ArrayList<>();
 
   @Override
@@ -89,9 +94,14 @@ final class OperatorRecoverCommand extends Verb {
       return;
     }
     RecoveredCluster rebuilt;
-try { rebuilt = RecoveredCluster.in(directories.getFirst(), recovery, best, state); } catch (IOException e) {
-// The new log may already be in place, so "nothing was changed" could be false.
-throw new ApiException("The recovery has failed: %s. No Raft log was deleted. Correct the error, and run this command again.".formatted(FileFailure.why(e))); }
+    try {
+      rebuilt = RecoveredCluster.in(directories.getFirst(), recovery, best, state);
+    } catch (IOException e) {
+      // The new log may already be in place, so "nothing was changed" could be false.
+      throw new ApiException(
+          "The recovery has failed: %s. No Raft log was deleted. Correct the error, and run this command again."
+              .formatted(FileFailure.why(e)));
+    }
     out.println();
     out.println("Cluster " + rebuilt.identity().cluster() + " is ready. Start the agent now.");
     rebuilt.kept().ifPresent(kept -> out.println("The old Raft log is kept in " + kept + "."));
@@ -133,13 +143,16 @@ throw new ApiException("The recovery has failed: %s. No Raft log was deleted. Co
     int complete = voters - recovery.missing().size();
     if (recovery.lossless()) {
       out.println(
-          ("Nothing that was acknowledged is lost: the data directories of %d of the %d servers are complete, which is a majority.")
+          ("Nothing that was acknowledged is lost: the data directories of %d of the %d servers are"
+                  + " complete, which is a majority.")
               .formatted(complete, voters));
-      out.println("This is only true if each data directory was copied after its server had stopped.");
+      out.println(
+          "This is only true if each data directory was copied after its server had stopped.");
     } else {
       out.println(
-          ("The last acknowledged writes may be lost: only %d of %d servers %s a"
-                  + " complete data directory here, and the others may have stored later writes. Usually only writes just before the failure are affected.")
+          ("The last acknowledged writes may be lost: only %d of %d servers %s a complete data"
+               + " directory here, and the others may have stored later writes. Usually only writes"
+               + " just before the failure are affected.")
               .formatted(complete, voters, complete == 1 ? "has" : "have"));
       out.println(
           "If you can still read the data directory of a server listed below, copy it here and"
@@ -152,14 +165,15 @@ throw new ApiException("The recovery has failed: %s. No Raft log was deleted. Co
       long more = each.survivor().lastIndex() - recovery.best().lastIndex();
       if (more > 0) {
         out.println(
-            ("%s was not selected, although its Raft log has %d more entries. Those entries come from an earlier Raft term and were never acknowledged, so they are dropped.")
+            ("%s was not selected, although its Raft log has %d more entries. Those entries come"
+                 + " from an earlier Raft term and were never acknowledged, so they are dropped.")
                 .formatted(each.directory(), more));
       }
     }
     out.println();
     out.println(
-        ("A new cluster with one server will be created in %s, from the most complete state shown above. The"
-                + " other servers of the old cluster do not belong to the new cluster.")
+        ("A new cluster with one server will be created in %s, from the most complete state shown"
+                + " above. The other servers of the old cluster do not belong to the new cluster.")
             .formatted(directories.getFirst()));
     out.println(
         "To add one of them: stop its agent, move the directory \"raft\" out of its"

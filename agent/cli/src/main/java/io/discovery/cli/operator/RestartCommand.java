@@ -18,10 +18,12 @@ import picocli.CommandLine.Option;
     name = "restart",
     description = {
       "Restarts the agent. With -safe, servers restart one at a time.",
-      "Uses systemd if it manages the agent; otherwise asks the agent to"
-          + " restart itself. The configuration is checked first: if it would prevent a start, the agent is not restarted. That check is skipped if the installed version of discovery is not the one that runs.",
-      "With -safe, a server restarts only if the other healthy servers form a quorum without it. A leader first transfers leadership. So this command can be"
-          + " run on all servers at once."
+      "Uses systemd if it manages the agent; otherwise asks the agent to restart itself. The"
+          + " configuration is checked first: if it would prevent a start, the agent is not"
+          + " restarted. That check is skipped if the installed version of discovery is not the one"
+          + " that runs.",
+      "With -safe, a server restarts only if the other healthy servers form a quorum without it. A"
+          + " leader first transfers leadership. So this command can be run on all servers at once."
     })
 public final class RestartCommand extends ApiVerb {
 
@@ -36,7 +38,8 @@ public final class RestartCommand extends ApiVerb {
       defaultValue = "2m",
       description = {
         "How long to wait for the other servers, and then for the restart; default 2m.",
-        "With -safe and systemd: if the server cannot restart safely within this time, a background job keeps waiting and restarts it later."
+        "With -safe and systemd: if the server cannot restart safely within this time, a background"
+            + " job keeps waiting and restarts it later."
       })
   private Duration wait;
 
@@ -105,7 +108,10 @@ public final class RestartCommand extends ApiVerb {
     try {
       client().put("/v1/agent/reload");
     } catch (ApiException e) {
-      warn("While waiting to restart, this command asked the agent to reload its files. The reload reported an error: " + e.getMessage());
+      warn(
+          "While waiting to restart, this command asked the agent to reload its files. The reload"
+              + " reported an error: "
+              + e.getMessage());
     }
   }
 

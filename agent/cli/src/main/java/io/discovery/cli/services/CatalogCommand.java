@@ -69,7 +69,8 @@ public final class CatalogCommand extends VerbGroup {
     @Option(
         names = "-near",
         paramLabel = "<node>",
-        description = "Sorts by round trip time to the given node. Write _agent for the agent's own node.")
+        description =
+            "Sorts by round trip time to the given node. Write _agent for the agent's own node.")
     private String near = "";
 
     @Option(

@@ -32,7 +32,8 @@ public final class DrainCommand extends ApiVerb {
       names = "-weight",
       paramLabel = "<number>",
       description =
-          "SRV weight during the drain. The default is 0, which removes the instance from DNS. If HAProxy reads the SRV records, use a multiple of 256.")
+          "SRV weight during the drain. The default is 0, which removes the instance from DNS. If"
+              + " HAProxy reads the SRV records, use a multiple of 256.")
   private int weight;
 
   @Option(

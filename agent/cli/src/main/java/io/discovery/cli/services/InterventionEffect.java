@@ -121,11 +121,16 @@ final class InterventionEffect {
       return "";
     }
     if (weight >= highest) {
-      return ("This does not lower the instance's share of the traffic: -weight must be lower than the weight of the other instances, which is at most %d. If necessary, raise \"weights\" in the service's definitions, for example to 25600.")
+      return ("This does not lower the instance's share of the traffic: -weight must be lower than"
+              + " the weight of the other instances, which is at most %d. If necessary, raise"
+              + " \"weights\" in the service's definitions, for example to 25600.")
           .formatted(highest);
     }
     if (Math.ceilDiv(weight, HAPROXY_STEP) == Math.ceilDiv(highest, HAPROXY_STEP)) {
-      return ("HAProxy divides SRV weights by %d and rounds up, so it treats this instance (weight %d) the same as an instance with weight %d. Use multiples of %1$d: for example, set \"weights\" to 25600 in the service's definitions, and drain with -weight=2560.")
+      return ("HAProxy divides SRV weights by %d and rounds up, so it treats this instance (weight"
+              + " %d) the same as an instance with weight %d. Use multiples of %1$d: for"
+              + " example, set \"weights\" to 25600 in the service's definitions, and drain"
+              + " with -weight=2560.")
           .formatted(HAPROXY_STEP, weight, highest);
     }
     return "";

@@ -29,7 +29,8 @@ public final class MaintCommand extends ApiVerb {
   @Option(
       names = "-service",
       paramLabel = "<id>",
-      description = "Id of the service. Without this option, the command applies to the whole node.")
+      description =
+          "Id of the service. Without this option, the command applies to the whole node.")
   private String service = "";
 
   @Option(

@@ -26,8 +26,8 @@ import picocli.CommandLine.Parameters;
     name = "services",
     description = {
       "Registers services with the local agent or deregisters them.",
-      "For a permanent service, you do not need this command: put a definition file into a directory"
-          + " that the agent reads with -config-dir."
+      "For a permanent service, you do not need this command: put a definition file into a"
+          + " directory that the agent reads with -config-dir."
     },
     subcommands = {ServicesCommand.Deregister.class, ServicesCommand.Register.class})
 public final class ServicesCommand extends VerbGroup {
@@ -71,7 +71,8 @@ public final class ServicesCommand extends VerbGroup {
       if (files.isEmpty() == id.isEmpty()) {
         throw new ApiException(
             files.isEmpty()
-                ? "Service deregistration requires at least one argument or -id. Pass a definition file, or -id with the id of the service."
+                ? "Service deregistration requires at least one argument or -id. Pass a definition"
+                    + " file, or -id with the id of the service."
                 : "Service deregistration requires either files or -id, not both.");
       }
       if (files.isEmpty()) {
@@ -135,7 +136,8 @@ public final class ServicesCommand extends VerbGroup {
       if (files.isEmpty() == name.isEmpty()) {
         throw new ApiException(
             files.isEmpty()
-                ? "Service registration requires at least one argument or flags. Pass a definition file, or options such as -name and -port."
+                ? "Service registration requires at least one argument or flags. Pass a definition"
+                    + " file, or options such as -name and -port."
                 : "Service registration requires either files or flags, not both.");
       }
       if (files.isEmpty()) {

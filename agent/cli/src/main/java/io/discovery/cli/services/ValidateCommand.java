@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
       "Checks definition and configuration files with the rules of the agent.",
       "Prints the errors and warnings that the agent would report at startup. Exits with 1 if a"
           + " file is invalid.",
-      "Some problems depend on this host, or could be resolved by other files or by the agent's command-line options. These are reported as warnings; -strict turns them into errors."
+      "Some problems depend on this host, or could be resolved by other files or by the agent's"
+          + " command-line options. These are reported as warnings; -strict turns them into errors."
     })
 public final class ValidateCommand extends Verb {
 
@@ -40,19 +41,23 @@ public final class ValidateCommand extends Verb {
   @Option(
       names = "-as-definition",
       description = {
-        "Checks each file separately as a definition file, regardless of the file name. Messages omit values that may be secret."
+        "Checks each file separately as a definition file, regardless of the file name. Messages"
+            + " omit values that may be secret."
       })
   private boolean asDefinition;
 
   @Option(
       names = "-as-configuration",
-      description = "Checks each file separately as a configuration file, regardless of the file name. Messages omit values that may be secret.")
+      description =
+          "Checks each file separately as a configuration file, regardless of the file name."
+              + " Messages omit values that may be secret.")
   private boolean asConfiguration;
 
   @Option(
       names = "-whole",
       description = {
-        "With -as-configuration: treats the file as the agent's only configuration file. Incomplete TLS settings then count as errors."
+        "With -as-configuration: treats the file as the agent's only configuration file. Incomplete"
+            + " TLS settings then count as errors."
       })
   private boolean whole;
 

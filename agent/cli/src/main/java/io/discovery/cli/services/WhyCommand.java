@@ -37,7 +37,10 @@ public final class WhyCommand extends ApiVerb {
   @Option(names = "-tag", paramLabel = "<tag>", description = "Explains a query with this tag.")
   private String tag = "";
 
-  @Option(names = "-all", description = "Shows the full explanation for every instance, including those that DNS returns.")
+  @Option(
+      names = "-all",
+      description =
+          "Shows the full explanation for every instance, including those that DNS returns.")
   private boolean all;
 
   @Parameters(
@@ -66,7 +69,8 @@ public final class WhyCommand extends ApiVerb {
                 : " is answered: " + answered + " of " + instances.size() + " instances."));
     if (explanation.service().equals(Risk.SERVICE)) {
       println(
-          "That is normal: this service exists only while an agent reports a fault in discovery itself. To check for such faults, run: discovery doctor");
+          "That is normal: this service exists only while an agent reports a fault in discovery"
+              + " itself. To check for such faults, run: discovery doctor");
     }
     // These steps concern all instances.
     explanation.steps().forEach(this::printCause);

@@ -133,7 +133,9 @@ public final class DeclarationSync {
       @Nullable Throwable failure) {
     if (result == null) {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-      retry((cause == null ? "the write returned no result" : cause.getMessage()) + "; this server retries automatically");
+      retry(
+          (cause == null ? "the write returned no result" : cause.getMessage())
+              + "; this server retries automatically");
       return;
     }
     applied = declaration.command();

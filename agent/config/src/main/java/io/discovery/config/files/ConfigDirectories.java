@@ -357,7 +357,10 @@ public final class ConfigDirectories implements AutoCloseable {
     try {
       listener.changed(latest);
     } catch (RuntimeException e) {
-      LOG.log(Level.ERROR, "cannot apply the definition files because of an internal error; report this bug", e);
+      LOG.log(
+          Level.ERROR,
+          "cannot apply the definition files because of an internal error; report this bug",
+          e);
     }
   }
 

@@ -114,7 +114,8 @@ final class FileProbe {
     if (link && loops(path)) {
       return unusable(path, "is a link that leads back to itself", "remove the link");
     }
-    return unusable(path, "could not be read: " + reason(failure), "check the file, its path and its disk");
+    return unusable(
+        path, "could not be read: " + reason(failure), "check the file, its path and its disk");
   }
 
   private static Found unusable(Path path, String reason, String remedy) {

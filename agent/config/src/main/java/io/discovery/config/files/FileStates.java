@@ -35,7 +35,8 @@ final class FileStates {
   /** For files without a visible command; a command that is hidden behind escapes is refused. */
   private static final DefinitionPermissions NO_VISIBLE_COMMAND =
       DefinitionPermissions.withoutCommands(
-          "the name of this key is written with backslash escapes, so the agent refuses its command",
+          "the name of this key is written with backslash escapes, so the agent refuses its"
+              + " command",
           "write the name in plain letters, as in \"args\"");
 
   /** Differs from the attributes of every file. */

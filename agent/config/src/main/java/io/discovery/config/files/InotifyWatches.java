@@ -76,7 +76,8 @@ final class InotifyWatches implements AutoCloseable {
           Level.WARNING,
           "cannot watch the configuration directories with inotify ("
               + FileProbe.reason(e)
-              + "), so the agent checks them for changes every second; raise the sysctl fs.inotify.max_user_instances");
+              + "), so the agent checks them for changes every second; raise the sysctl"
+              + " fs.inotify.max_user_instances");
       return null;
     }
   }

@@ -23,14 +23,16 @@ public final class AccessKeys {
           .describe("access", "Who may do what. See docs/operate/security.md.")
           .describe(
               "access.trusted_users",
-              "Local users whom the API trusts like root: they may read and write whatever this machine may.")
+              "Local users whom the API trusts like root: they may read and write whatever this"
+                  + " machine may.")
           .describe(
               "access.allowed_hosts",
               "Further host names under which clients may reach the API over plain HTTP, such as"
                   + " *.example.lan.")
           .describe(
               "access.allowed_origins",
-              "Other web sites, such as https://tools.example.lan, that may send write requests to the API from a browser.")
+              "Other web sites, such as https://tools.example.lan, that may send write requests to"
+                  + " the API from a browser.")
           .describe("audit", "The log of who has changed what. See docs/operate/security.md.");
 
   private static final ConfigKey<Optional<Boolean>> ENFORCING =
@@ -45,8 +47,9 @@ public final class AccessKeys {
       SECTION
           .list("access.trusted_addresses", AccessKeys::ranges)
           .doc(
-              "Trusted addresses and networks. API clients that connect from them may read and write whatever this machine may. Servers"
-                  + " also admit agents from these addresses.");
+              "Trusted addresses and networks. API clients that connect from them may read and"
+                  + " write whatever this machine may. Servers also admit agents from these"
+                  + " addresses.");
   private static final ConfigKey<List<String>> USERS = SECTION.texts("access.trusted_users");
   private static final ConfigKey<List<String>> HOSTS = SECTION.texts("access.allowed_hosts");
   private static final ConfigKey<List<String>> ORIGINS = SECTION.texts("access.allowed_origins");

@@ -35,7 +35,10 @@ public record HttpConfig(
   static HttpConfig read(Fields fields, HttpConfig before) {
     for (String key : List.of("use_cache", "max_header_bytes")) {
       if (fields.has(key)) {
-        fields.notice(key, "has no effect: this setting is not configurable, so the agent ignores the value", "no change is needed");
+        fields.notice(
+            key,
+            "has no effect: this setting is not configurable, so the agent ignores the value",
+            "no change is needed");
       }
     }
     List<String> blocked = new ArrayList<>(before.blockedEndpoints);
@@ -71,7 +74,8 @@ public record HttpConfig(
                     "contains "
                         + DisplayText.quoted(name)
                         + ", a header that the agent will not send",
-                    "Connection, Content-Encoding, Content-Length and Transfer-Encoding cannot be set; other headers need a valid name and a value in printable ASCII");
+                    "Connection, Content-Encoding, Content-Length and Transfer-Encoding cannot be"
+                        + " set; other headers need a valid name and a value in printable ASCII");
               }
             });
     return headers;

@@ -88,7 +88,8 @@ public final class ListenerKeys {
           .text("ui_dir", "")
           .also("ui_config.dir")
           .doc(
-              "Accepted for compatibility with Consul. Setting it turns the built-in web page on; the directory is not read.");
+              "Accepted for compatibility with Consul. Setting it turns the built-in web page on;"
+                  + " the directory is not read.");
 
   /** Whether HTTP and HTTPS serve the web page. As in Consul, a directory turns it on. */
   public static final ConfigKey<Boolean> UI =
@@ -108,7 +109,8 @@ public final class ListenerKeys {
   public static final ConfigKey<Integer> MAX_CONNECTIONS =
       limit("limits.http_max_conns_per_client", 4096)
           .doc(
-              "Maximum number of HTTP and HTTPS connections, combined, from one address; 0 or -1 means no limit per address. Default: 4096.");
+              "Maximum number of HTTP and HTTPS connections, combined, from one address; 0 or -1"
+                  + " means no limit per address. Default: 4096.");
 
   /**
    * Connections of one address to the server port, as in Consul. An agent has one connection to a
@@ -117,7 +119,8 @@ public final class ListenerKeys {
   public static final ConfigKey<Integer> MAX_RPC_CONNECTIONS =
       limit("limits.rpc_max_conns_per_client", 100)
           .doc(
-              "Maximum number of connections from one address to the server port; 0 or -1 means no limit per address. Default: 100.");
+              "Maximum number of connections from one address to the server port; 0 or -1 means no"
+                  + " limit per address. Default: 100.");
 
   /** A client of the server port that has not identified itself by then is disconnected. */
   public static final ConfigKey<Duration> RPC_HANDSHAKE =
@@ -135,7 +138,8 @@ public final class ListenerKeys {
               (fields, name, before) ->
                   LenientFields.object(fields, name, before, HttpConfig::read))
           .doc(
-              "Settings of the HTTP API: which endpoints are blocked, which networks may write, and which response headers are added.");
+              "Settings of the HTTP API: which endpoints are blocked, which networks may write, and"
+                  + " which response headers are added.");
 
   public static final ConfigKey<SocketPermissions> UNIX_SOCKETS =
       SECTION

@@ -37,8 +37,8 @@ public final class MemberKeys {
               "Number of members that receive gossip messages in each round. Default: 3.")
           .describe(
               "gossip_lan.suspicion_mult",
-              "Scales how long the agent waits before it declares a silent member failed. A higher value tolerates longer pauses, and finds failures later."
-                  + " Default: 4.")
+              "Scales how long the agent waits before it declares a silent member failed. A higher"
+                  + " value tolerates longer pauses, and finds failures later. Default: 4.")
           .describe(
               "gossip_lan.retransmit_mult",
               "Scales how often each member repeats a gossip message. A higher value reaches"
@@ -101,7 +101,8 @@ public final class MemberKeys {
       SECTION
           .integer("retry_max", 0, 0, Integer.MAX_VALUE)
           .doc(
-              "Time limit for retry_join, as a multiple of retry_interval. The agent exits if it has not joined by then. Default: 0, no limit.");
+              "Time limit for retry_join, as a multiple of retry_interval. The agent exits if it"
+                  + " has not joined by then. Default: 0, no limit.");
 
   public static final ConfigKey<Boolean> REJOIN_AFTER_LEAVE =
       SECTION
@@ -207,7 +208,9 @@ public final class MemberKeys {
     if (probeTimeout >= probeInterval) {
       gossip.refuse(
           "probe_timeout",
-          "is too long", "write a time shorter than probe_interval, such as half of it, to leave time for indirect probes");
+          "is too long",
+          "write a time shorter than probe_interval, such as half of it, to leave time for indirect"
+              + " probes");
       return before;
     }
     return new Timing(

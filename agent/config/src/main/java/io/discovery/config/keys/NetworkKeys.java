@@ -25,7 +25,8 @@ public final class NetworkKeys {
       SECTION
           .port("ports.server", DEFAULT_SERVER_PORT)
           .doc(
-              "Port on which servers accept other servers and client agents. It can be turned off only if the datacenter has one server and no client agents. Default: 8300.");
+              "Port on which servers accept other servers and client agents. It can be turned off"
+                  + " only if the datacenter has one server and no client agents. Default: 8300.");
   public static final ConfigKey<Integer> GOSSIP_PORT =
       SECTION.port("ports.serf_lan", 8301).doc("Port of gossip, for UDP and TCP. Default: 8301.");
 

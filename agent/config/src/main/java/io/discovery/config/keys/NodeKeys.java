@@ -108,9 +108,13 @@ public final class NodeKeys {
           .refuseIf(
               time -> time.compareTo(Settings.MAX_SETTLE_RUN) > 0,
               "is too long",
-              "write at most " + Settings.MAX_SETTLE_RUN.toMinutes() + "m, the longest time that the agent waits for a Puppet run")
+              "write at most "
+                  + Settings.MAX_SETTLE_RUN.toMinutes()
+                  + "m, the longest time that the agent waits for a Puppet run")
           .doc(
-              "A new service with `announce` set to `after_run` stays out of DNS until the Puppet run ends. If no run is in progress, it waits this long instead. Default: 10s.");
+              "A new service with `announce` set to `after_run` stays out of DNS until the Puppet"
+                  + " run ends. If no run is in progress, it waits this long instead. Default:"
+                  + " 10s.");
 
   public static final ConfigKey<Boolean> SCRIPT_CHECKS_OVER_HTTP =
       SECTION
@@ -131,7 +135,9 @@ public final class NodeKeys {
     if (!fields.bool(key, true)) {
       fields.notice(
           key,
-          "has no effect: the agent ignores this value", "commands in a definition file always run, unless someone other than root or the agent's user can write the file; remove the checks that must not run");
+          "has no effect: the agent ignores this value",
+          "commands in a definition file always run, unless someone other than root or the agent's"
+              + " user can write the file; remove the checks that must not run");
     }
     return before;
   }

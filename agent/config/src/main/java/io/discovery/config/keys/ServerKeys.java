@@ -72,7 +72,9 @@ public final class ServerKeys {
           .refuseIf(
               ttl -> ttl.isZero() || ttl.compareTo(Session.MAX_TTL) > 0,
               "is out of range",
-              "write a duration above 0 and up to " + Session.MAX_TTL.toHours() + "h, which is the maximum TTL of a session")
+              "write a duration above 0 and up to "
+                  + Session.MAX_TTL.toHours()
+                  + "h, which is the maximum TTL of a session")
           .doc("Shortest TTL of a session. Default: 10s.");
 
   private static final ConfigKey<Boolean> CLEANUP_DEAD_SERVERS =
@@ -135,7 +137,10 @@ public final class ServerKeys {
     if (onlyJoins(config) && isolated) {
       throw new ConfigException(
           Kind.CONDITIONAL,
-          "this server cannot find a cluster, because retry_join is empty and gossip (ports.serf_lan) is off; to join a cluster, set retry_join; to run alone, a server needs bootstrap_expect: write \"bootstrap_expect\": 1, or use -bootstrap-expect=1");
+          "this server cannot find a cluster, because retry_join is empty and gossip"
+              + " (ports.serf_lan) is off; to join a cluster, set retry_join; to run alone, a"
+              + " server needs bootstrap_expect: write \"bootstrap_expect\": 1, or use"
+              + " -bootstrap-expect=1");
     }
     if (expect > 1 && isolated) {
       throw new ConfigException(

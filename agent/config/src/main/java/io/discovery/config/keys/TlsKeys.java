@@ -322,8 +322,8 @@ public final class TlsKeys {
       throw new ConfigException(
           Kind.INCOMPLETE,
           key
-              + " is true, but no certificate authority is configured; set ca_file to the path of the CA"
-              + " certificate");
+              + " is true, but no certificate authority is configured; set ca_file to the path of"
+              + " the CA certificate");
     }
     if (files.certificate().isEmpty()) {
       throw new ConfigException(

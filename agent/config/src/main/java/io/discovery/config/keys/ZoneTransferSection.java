@@ -65,8 +65,7 @@ final class ZoneTransferSection {
             seconds(fields, "expire", EXPIRE));
     if (timers.expire() < timers.refresh() + timers.retry()) {
       fields.refuse(
-          "expire",
-          "is too short", "write at least the sum of \"refresh\" and \"retry\"");
+          "expire", "is too short", "write at least the sum of \"refresh\" and \"retry\"");
     }
     int records = Math.toIntExact(fields.integer("max_records", RECORDS, 1, MAX_RECORDS));
     return secondaries.isEmpty() ? null : new TransferSettings(secondaries, timers, records);
@@ -136,7 +135,10 @@ final class ZoneTransferSection {
       TsigKey key = new TsigKey(name, algorithm, secret);
       String earlier = keys.putIfAbsent(key.toString(), algorithm + text);
       if (earlier != null && !earlier.equals(algorithm + text)) {
-        fields.refuse("key_name", "another TSIG key with a different secret or algorithm has the same name", "give each TSIG key its own name");
+        fields.refuse(
+            "key_name",
+            "another TSIG key with a different secret or algorithm has the same name",
+            "give each TSIG key its own name");
       }
       return key;
     }

@@ -126,7 +126,8 @@ public final class ConfigKey<T> {
   }
 
   T fallback() {
-    return Objects.requireNonNull(fallback, "internal error: a derived configuration key is used before it is computed");
+    return Objects.requireNonNull(
+        fallback, "internal error: a derived configuration key is used before it is computed");
   }
 
   T checked(T value) throws ConfigException {

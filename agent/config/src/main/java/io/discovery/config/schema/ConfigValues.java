@@ -150,7 +150,8 @@ public final class ConfigValues {
     } catch (Unavailable e) {
       refused.add(derived.key());
     } catch (RuntimeException | StackOverflowError e) {
-      String reason = ReadGuard.reason(e) + "; undo your last change to the configuration, and report this bug";
+      String reason =
+          ReadGuard.reason(e) + "; undo your last change to the configuration, and report this bug";
       refusals.add(new ConfigException("the configuration " + reason));
       refused.add(derived.key());
     }

@@ -176,7 +176,8 @@ public final class IgnoredKeys {
           new Row(
               "cache discovery_max_stale dns_config.use_cache dns_config.cache_max_age"
                   + " dns_config.allow_stale",
-              "DNS queries and requests with ?stale or ?cached use a cache that the servers keep up to date",
+              "DNS queries and requests with ?stale or ?cached use a cache that the servers keep up"
+                  + " to date",
               HARMLESS),
           new Row(
               "default_query_time max_query_time",

@@ -133,7 +133,10 @@ class BrokenFilesTest {
             "1:31: there is a comma before"),
         text("missing comma", "{\"service\": {\"name\": \"b\" \"port\": 1}}", "1:26: a comma is m"),
         text("comment", "// web\n" + whole, "1:1: JSON has no comments ('/'); remove the comment"),
-        text("single quotes", "{'service': {}}", "1:2: the string is in single quotes; use double quotes"),
+        text(
+            "single quotes",
+            "{'service': {}}",
+            "1:2: the string is in single quotes; use double quotes"),
         text("HCL", "service {\n  name = \"broken\"\n}", "1:1: this is not JSON; beg"),
         text("YAML", "service:\n  name: broken\n", "1:1: this is not JSON; begin"),
         text(

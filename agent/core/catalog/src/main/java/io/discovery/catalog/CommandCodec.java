@@ -190,7 +190,8 @@ public final class CommandCodec {
       case RESTORE_PART -> RestoreCodec.decode(entry.getRestorePart());
       case RESTORE_END -> RestoreCodec.decode(entry.getRestoreEnd());
       case COMMAND_NOT_SET ->
-          throw new IllegalArgumentException("the change was written by a newer version of discovery");
+          throw new IllegalArgumentException(
+              "the change was written by a newer version of discovery");
     };
   }
 

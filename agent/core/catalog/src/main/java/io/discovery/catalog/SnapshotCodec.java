@@ -214,7 +214,8 @@ public final class SnapshotCodec {
           restoring.accept(record.getRestoringRecord());
         }
         case CONTENT_NOT_SET ->
-            throw new IllegalArgumentException("the snapshot contains data from a newer version of discovery");
+            throw new IllegalArgumentException(
+                "the snapshot contains data from a newer version of discovery");
       }
       seen += record.hasHeader() ? 0 : 1;
     }

@@ -91,8 +91,9 @@ public record StateSizeLimit(long bytes, long heapBytes) {
     if (restoring == null || StateSize.bytes(restoring) <= room) {
       return null;
     }
-    return ("restore refused: the snapshot needs more memory than the leader can spare (%d MiB; its heap is %d MiB, and the current data takes %d MiB); raise -Xmx"
-            + " in DISCOVERY_JAVA_OPTS on all servers")
+    return ("restore refused: the snapshot needs more memory than the leader can spare (%d MiB; its"
+            + " heap is %d MiB, and the current data takes %d MiB); raise -Xmx in"
+            + " DISCOVERY_JAVA_OPTS on all servers")
         .formatted(room / MIB, heapBytes / MIB, size.total() / MIB);
   }
 

@@ -118,7 +118,9 @@ public final class TransactionCodec {
           case SERVICE -> new Subject.OfService(m.getService().getNode(), m.getService().getId());
           case CHECK -> new Subject.OfCheck(m.getCheck().getNode(), m.getCheck().getId());
           case ABOUT_NOT_SET ->
-              throw new IllegalArgumentException("the transaction has an operation that only a newer version of discovery supports");
+              throw new IllegalArgumentException(
+                  "the transaction has an operation that only a newer version of discovery"
+                      + " supports");
         };
     Expected expected =
         switch (m.getExpectedCase()) {
@@ -192,7 +194,9 @@ public final class TransactionCodec {
           new Found.OfCheck(
               m.getCheck().getNode(), versioned(m, RegistryCodec.decode(m.getCheck().getCheck())));
       default ->
-          throw new IllegalArgumentException("cannot read the result of the transaction, because it comes from a newer version of discovery");
+          throw new IllegalArgumentException(
+              "cannot read the result of the transaction, because it comes from a newer version of"
+                  + " discovery");
     };
   }
 }

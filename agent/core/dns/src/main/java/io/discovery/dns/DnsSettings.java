@@ -45,7 +45,8 @@ public record DnsSettings(
   public static final int NEGATIVE_TTL_SECONDS = 1;
 
   /** RFC 2181 §8: a TTL has 31 bits. */
-  private static final String TTL_RULE = " is not between 0 and 2147483647 seconds; set a value in that range, such as 1";
+  private static final String TTL_RULE =
+      " is not between 0 and 2147483647 seconds; set a value in that range, such as 1";
 
   public DnsSettings {
     datacenter = FoldedNames.fold(datacenter);

@@ -124,7 +124,8 @@ public final class RecordDiff {
     try {
       for (int length = diff.getInt(); length != 0; length = diff.getInt()) {
         if (Math.abs((long) length) > maxBytes - next.size()) {
-          throw new IllegalArgumentException("an incremental update from a server makes the cached data too large");
+          throw new IllegalArgumentException(
+              "an incremental update from a server makes the cached data too large");
         }
         if (length < 0) {
           next.write(old, diff.getInt(), -length);
@@ -135,7 +136,8 @@ public final class RecordDiff {
         }
       }
     } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-      throw new IllegalArgumentException("an incremental update from a server does not match the cached data", e);
+      throw new IllegalArgumentException(
+          "an incremental update from a server does not match the cached data", e);
     }
     return next.toByteArray();
   }

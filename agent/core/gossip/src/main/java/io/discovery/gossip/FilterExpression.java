@@ -32,9 +32,7 @@ public final class FilterExpression {
    */
   public static Pattern compile(String expression) {
     if (expression.length() > Limits.QUERY_BYTES) {
-      throw refused(
-          "it is longer than the limit of " + Limits.QUERY_BYTES + " bytes",
-          expression);
+      throw refused("it is longer than the limit of " + Limits.QUERY_BYTES + " bytes", expression);
     }
     if (expandedLength(expression) > MAX_EXPANDED) {
       throw refused("it has too many repetitions", expression);

@@ -152,7 +152,8 @@ public final class GossipCore {
             new Output.Event.KeysAnswered(
                 id, response.from(), Payloads.keyAnswer(response.payload())));
       } catch (MalformedMessage e) {
-        serf.notice(true, "member " + response.from() + " sent a malformed answer to a keyring request");
+        serf.notice(
+            true, "member " + response.from() + " sent a malformed answer to a keyring request");
       }
     }
 

@@ -26,7 +26,8 @@ final class KeyManager {
 
   KeyAnswer answer(KeyRequest request) {
     if (!keyring.encrypts()) {
-      return refused("gossip encryption is disabled on this member: set `encrypt` in its configuration");
+      return refused(
+          "gossip encryption is disabled on this member: set `encrypt` in its configuration");
     }
     return switch (request) {
       case KeyRequest.List _ -> list();

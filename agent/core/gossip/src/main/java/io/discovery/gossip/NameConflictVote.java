@@ -59,7 +59,8 @@ final class NameConflictVote implements PendingQueries.Replies {
                   + self.endpoint()
                   + ") has the same name as the member at address="
                   + other
-                  + "; this agent keeps the name, so set a different node_name on the other member"));
+                  + "; this agent keeps the name, so set a different node_name on the other"
+                  + " member"));
     }
   }
 }

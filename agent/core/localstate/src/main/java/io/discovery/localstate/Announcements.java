@@ -191,7 +191,10 @@ final class Announcements {
     long waited = step.now - wait.since;
     if (waited >= LONGEST) {
       step.warn(
-          "service " + id + " is now announced to clients although the Puppet run has not ended, because the agent waits at most 5m; find out why the run takes so long");
+          "service "
+              + id
+              + " is now announced to clients although the Puppet run has not ended, because the"
+              + " agent waits at most 5m; find out why the run takes so long");
       announce(id);
     } else if (wait.reported && !wait.inProgress && (wait.runSeen || waited >= settleRun)) {
       step.notice("service announced id=" + id + " puppet_run_seen=" + wait.runSeen);

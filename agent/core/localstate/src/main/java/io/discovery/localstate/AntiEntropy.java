@@ -230,7 +230,10 @@ final class AntiEntropy {
       return;
     }
     step.warn(
-        "the catalog refused the update of " + flight.subjects() + ": " + why
+        "the catalog refused the update of "
+            + flight.subjects()
+            + ": "
+            + why
             + "; the agent retries in 30s");
     for (SyncItem subject : flight.subjects()) {
       if (subject instanceof SyncItem.OfCheck

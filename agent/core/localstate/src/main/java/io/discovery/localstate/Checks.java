@@ -136,7 +136,9 @@ final class Checks {
       case ScheduledEvent.Slow slow -> schedule.markSlow(slow.run(), step.now);
       case ScheduledEvent.Overdue overdue -> overdue(overdue.run(), step);
       case ScheduledEvent.OutputShown shown -> show(active(shown.checkId()), step.now);
-      default -> throw new IllegalStateException("invariant broken: this timer does not belong to a check: " + due);
+      default ->
+          throw new IllegalStateException(
+              "invariant broken: this timer does not belong to a check: " + due);
     }
   }
 
@@ -262,7 +264,10 @@ final class Checks {
   private void overdue(long run, StepContext step) {
     step.stop(run);
     String why = "The check returned no result within its timeout";
-    step.warn("a check returned no result within its timeout, so the agent cancels that run and counts it as critical: run=" + run);
+    step.warn(
+        "a check returned no result within its timeout, so the agent cancels that run and counts it"
+            + " as critical: run="
+            + run);
     finished(run, CheckStatus.CRITICAL, why, step);
   }
 

@@ -68,7 +68,13 @@ final class FileDefinitions {
       String what, String id, String first, String path, StepContext step) {
     step.warn(
         what
-            + " " + id + " is declared twice, so the agent uses the definition in " + first + " and ignores the one in " + path + "; give one of them another id");
+            + " "
+            + id
+            + " is declared twice, so the agent uses the definition in "
+            + first
+            + " and ignores the one in "
+            + path
+            + "; give one of them another id");
   }
 
   @Nullable ServiceDefinition service(String id) {

@@ -215,7 +215,8 @@ public final class LocalState {
               + id
               + "\" does not exist: check \""
               + check.id()
-              + "\" refers to a service that is not registered on this agent; register the service first");
+              + "\" refers to a service that is not registered on this agent; register the service"
+              + " first");
     }
   }
 

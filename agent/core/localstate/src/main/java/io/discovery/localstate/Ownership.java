@@ -164,7 +164,8 @@ final class Ownership {
         + id
         + " file="
         + path
-        + "; the definition in this file replaces the registration made over the API, which is deleted";
+        + "; the definition in this file replaces the registration made over the API, which is"
+        + " deleted";
   }
 
   /** Puts all declarations of files in effect again. */
@@ -203,7 +204,11 @@ final class Ownership {
   private void refuseTaken(String id, StepContext step) {
     FileDefinitions.FileService file = files.services.get(id);
     if (ownServices.containsKey(id)) {
-      step.refuse(false, "service \"" + id + "\" cannot be registered: the agent itself uses that id; choose another id");
+      step.refuse(
+          false,
+          "service \""
+              + id
+              + "\" cannot be registered: the agent itself uses that id; choose another id");
     } else if (file != null) {
       step.refuse(false, belongsToFile("service", id, file.path()));
     }
@@ -215,7 +220,11 @@ final class Ownership {
     if (reserved != null) {
       step.refuse(false, "check \"" + id + "\" cannot be registered: " + reserved);
     } else if (ownChecks.containsKey(id)) {
-      step.refuse(false, "check \"" + id + "\" cannot be registered: the agent itself uses that id; choose another id");
+      step.refuse(
+          false,
+          "check \""
+              + id
+              + "\" cannot be registered: the agent itself uses that id; choose another id");
     } else if (file != null) {
       step.refuse(false, belongsToFile("check", id, file.path()));
     }
@@ -227,7 +236,8 @@ final class Ownership {
         + id
         + "\" is declared by "
         + path
-        + ", so it cannot be registered over the API; edit that file instead, or first remove the definition from the file";
+        + ", so it cannot be registered over the API; edit that file instead, or first remove the"
+        + " definition from the file";
   }
 
   /**
@@ -237,7 +247,8 @@ final class Ownership {
   void deregisterService(String id, StepContext step) {
     FileDefinitions.FileService file = files.services.get(id);
     if (ownServices.containsKey(id)) {
-      step.refuse(false, "service \"" + id + "\" is built into this agent and cannot be deregistered");
+      step.refuse(
+          false, "service \"" + id + "\" is built into this agent and cannot be deregistered");
     } else if (service(id) == null) {
       step.refuse(true, unknownService(id));
     } else if (file != null) {
@@ -266,18 +277,19 @@ final class Ownership {
           false,
           "check \""
               + id
-              + "\" cannot be deregistered: the agent itself removes it after the Puppet run; to announce the"
-              + " service now, set \"announce\": \"at_once\" in its definition");
+              + "\" cannot be deregistered: the agent itself removes it after the Puppet run; to"
+              + " announce the service now, set \"announce\": \"at_once\" in its definition");
     } else if (Intervention.Key.ofCheck(id) != null) {
       step.refuse(
           false,
           "check \""
               + id
-              + "\" cannot be deregistered, because it represents maintenance or a drain; end that with"
-              + " \"discovery maint -disable\" or \"discovery drain -disable\", and add \"-service"
-              + " ID\" if it applies to a service");
+              + "\" cannot be deregistered, because it represents maintenance or a drain; end that"
+              + " with \"discovery maint -disable\" or \"discovery drain -disable\", and add"
+              + " \"-service ID\" if it applies to a service");
     } else if (ownChecks.containsKey(id) || id.equals(Check.SERF_HEALTH)) {
-      step.refuse(false, "check \"" + id + "\" is built into this agent and cannot be deregistered");
+      step.refuse(
+          false, "check \"" + id + "\" is built into this agent and cannot be deregistered");
     } else if (check(id) == null) {
       step.refuse(true, "Unknown check \"" + id + "\"; /v1/agent/checks lists the known ids");
     } else if (file != null) {
@@ -299,7 +311,12 @@ final class Ownership {
 
   private static String hidden(String what, String id, String path) {
     return what
-        + " " + id + " was deregistered, but " + path + " still declares it; unless you remove it from that file, it is registered again after a reload, a restart or a change of its definition";
+        + " "
+        + id
+        + " was deregistered, but "
+        + path
+        + " still declares it; unless you remove it from that file, it is registered again after a"
+        + " reload, a restart or a change of its definition";
   }
 
   /**
@@ -313,7 +330,9 @@ final class Ownership {
       String id = definition.service().id();
       if (ownServices.containsKey(id)) {
         step.warn(
-            "the saved API registration of service " + id + " is deleted, because the agent itself uses that id");
+            "the saved API registration of service "
+                + id
+                + " is deleted, because the agent itself uses that id");
         step.store(new Output.Storing.DropService(id));
       } else {
         api.register(definition, false, transientStep);

@@ -22,7 +22,8 @@ final class SyncNotices {
   static final int MAX_LINES = 50;
 
   private static final String NOT_DECLARED =
-      " reason=\"not registered with this node's agent\"; register it with the agent, or in the catalog under a node that runs no agent";
+      " reason=\"not registered with this node's agent\"; register it with the agent, or in the"
+          + " catalog under a node that runs no agent";
 
   private enum Action {
     REGISTERED,
@@ -175,7 +176,8 @@ final class SyncNotices {
     step.notice(
         named(subject, " registered", name)
             + " source=catalog; this agent does not declare it, and will deregister it at the next"
-            + " full sync with the catalog; to keep it, register it with this agent, or in the catalog under a node that runs no agent");
+            + " full sync with the catalog; to keep it, register it with this agent, or in the"
+            + " catalog under a node that runs no agent");
   }
 
   private static String nameOf(@Nullable Service service) {

@@ -100,8 +100,8 @@ class AnnouncementsTest {
     passAndCommit(m, 9);
     assertTrue(m.heldBack("web"));
     assertEquals(
-        "waiting for the end of a Puppet run, in case one starts; otherwise the wait ends after 10.0s"
-            + " (settle_run)",
+        "waiting for the end of a Puppet run, in case one starts; otherwise the wait ends after"
+            + " 10.0s (settle_run)",
         reason(m));
     passAndCommit(m, 1);
     assertTrue(m.announced("web"));

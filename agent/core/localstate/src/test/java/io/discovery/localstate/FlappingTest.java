@@ -81,8 +81,8 @@ class FlappingTest {
     then(CRITICAL, PASSING);
     assertEquals(
         List.of(
-            "check started flapping id=port service=web change=36%; its status changes too often; to see its results, run:"
-                + " discovery history port"),
+            "check started flapping id=port service=web change=36%; its status changes too often;"
+                + " to see its results, run: discovery history port"),
         logged());
     assertEquals(Set.of("port"), machine.view.flapping());
     assertTrue(

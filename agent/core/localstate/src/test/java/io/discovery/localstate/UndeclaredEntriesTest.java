@@ -76,7 +76,8 @@ class UndeclaredEntriesTest {
     assertEquals(1, m.logged("service registered id=backup name=nightly source=catalog").size());
     pass(MAX_UNTIL_COMPARED);
     String why =
-        " reason=\"not registered with this node's agent\"; register it with the agent, or in the catalog under a node that runs no agent";
+        " reason=\"not registered with this node's agent\"; register it with the agent, or in the"
+            + " catalog under a node that runs no agent";
     assertEquals(
         List.of("service deregistered id=backup name=nightly" + why),
         m.logged("service deregistered"));
@@ -239,7 +240,11 @@ class UndeclaredEntriesTest {
     m.commit();
     assertEquals(SyncNotices.MAX_LINES + 1, m.notices.size());
     assertTrue(
-        m.notices.getLast().startsWith("too many of this node's catalog entries changed to log each one; not logged: services=1950 checks=0"),
+        m.notices
+            .getLast()
+            .startsWith(
+                "too many of this node's catalog entries changed to log each one; not logged:"
+                    + " services=1950 checks=0"),
         m.notices.getLast());
   }
 

@@ -74,7 +74,8 @@ final class Followers {
   private Progress voter(UUID id) {
     Progress progress = all.get(id);
     if (progress == null) {
-      throw new IllegalStateException("invariant broken: the leader has no replication state for a voter");
+      throw new IllegalStateException(
+          "invariant broken: the leader has no replication state for a voter");
     }
     return progress;
   }

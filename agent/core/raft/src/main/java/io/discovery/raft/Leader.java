@@ -240,7 +240,8 @@ final class Leader implements RoleHandler {
     Progress progress = markActive(m.from());
     if (progress != null) {
       Invariant.check(
-          m.match() <= server.log.lastIndex(), "followers must acknowledge only entries that were sent");
+          m.match() <= server.log.lastIndex(),
+          "followers must acknowledge only entries that were sent");
       progress.appended(m.match(), server.log.baseIndex());
       progress
           .catchUp()
@@ -369,8 +370,7 @@ final class Leader implements RoleHandler {
   public void end() {
     server.proposals.failWaiting(new Outcome.NotLeader(null), server.effects.outcomes);
     server.proposals.fail(
-        new Outcome.Indeterminate(
-            "this server lost its leadership before the write was confirmed"),
+        new Outcome.Indeterminate("this server lost its leadership before the write was confirmed"),
         server.effects.outcomes);
     reads.fail();
   }

@@ -46,7 +46,8 @@ final class Membership {
       server.effects.outcomes.add(
           new Output.Resolved(
               id,
-              new Outcome.Rejected(Outcome.Reason.MEMBERS, "cannot change the Raft peers: " + why)));
+              new Outcome.Rejected(
+                  Outcome.Reason.MEMBERS, "cannot change the Raft peers: " + why)));
       return;
     }
     Entry entry = append(changed(change));

@@ -130,7 +130,9 @@ final class Progress {
           inflightBytes += bytes;
         }
       }
-      case SNAPSHOT -> throw new IllegalStateException("internal error: a Raft log entry was sent before the snapshot");
+      case SNAPSHOT ->
+          throw new IllegalStateException(
+              "internal error: a Raft log entry was sent before the snapshot");
     }
   }
 

@@ -218,7 +218,8 @@ final class ServerState {
   void truncateAfter(long index) {
     Invariant.check(index >= commitIndex, "committed entries are never replaced");
     Invariant.check(
-        !durable.isOutstanding(), "no disk write may be pending when the end of the log is replaced");
+        !durable.isOutstanding(),
+        "no disk write may be pending when the end of the log is replaced");
     truncateLog(index);
     durable.truncateAfter(index);
   }

@@ -101,7 +101,8 @@ final class SnapshotPolicy {
   void taken(long index, long size) {
     Output.SnapshotWanted wanted = current;
     if (wanted == null || wanted.index() != index) {
-      throw new IllegalStateException("invariant broken: a snapshot was taken without being requested");
+      throw new IllegalStateException(
+          "invariant broken: a snapshot was taken without being requested");
     }
     current = null;
     entries -= entriesAtRequest;

@@ -244,7 +244,9 @@ class MembersTest extends ServerOfThree {
   void aRefusedChangeNamesTheServerAndTheRemedy() {
     established();
     step(new Input.Change(1, new MemberChange.Remove(D)));
-    assertTrue(refusal().contains(D + " is not a member; see \"discovery operator raft list-peers"), refusal());
+    assertTrue(
+        refusal().contains(D + " is not a member; see \"discovery operator raft list-peers"),
+        refusal());
     step(new Input.Change(2, new MemberChange.Add(B, "", true)));
     assertTrue(refusal().contains(B + " is a member already"), refusal());
     step(new Input.Change(3, new MemberChange.Readdress(B, "x".repeat(301))));
@@ -286,7 +288,9 @@ class MembersTest extends ServerOfThree {
     String why =
         String.valueOf(
             assertThrows(UnsupportedFeatureLevel.class, () -> receive(commits)).getMessage());
-    assertTrue(why.contains("feature level 3, but this version of discovery supports levels up to 0"), why);
+    assertTrue(
+        why.contains("feature level 3, but this version of discovery supports levels up to 0"),
+        why);
   }
 
   @Test

@@ -42,7 +42,10 @@ public final class ClientDatacenters implements Datacenters, AutoCloseable {
                 .map(
                     each ->
                         new Reachability(
-                            each.name(), false, "", "this agent cannot reach any server of its own datacenter"))
+                            each.name(),
+                            false,
+                            "",
+                            "this agent cannot reach any server of its own datacenter"))
                 .toList());
     for (String name : List.copyOf(catalogs.keySet())) {
       FollowedCatalog gone = known.find(name) == null ? catalogs.remove(name) : null;

@@ -45,7 +45,8 @@ record DatacenterCalls(
       case POLL -> {
         PollCodec.AddressedPoll asked = PollCodec.decodePoll(call.body(), Scope.REMOTE);
         if (!asked.datacenter().equals(directory.own())) {
-          throw new IllegalArgumentException("the request is for another datacenter, but reached a server of " + directory.own());
+          throw new IllegalArgumentException(
+              "the request is for another datacenter, but reached a server of " + directory.own());
         }
         yield polls.publish(asked.poll());
       }
@@ -57,7 +58,9 @@ record DatacenterCalls(
             InboundRequests.limit(call, from.datacenter(), directory.own(), readOnly));
       }
       case NEXT_PART -> clients.called(from.identity(), call);
-      default -> throw new IllegalArgumentException("this kind of RPC request is not accepted from other datacenters");
+      default ->
+          throw new IllegalArgumentException(
+              "this kind of RPC request is not accepted from other datacenters");
     };
   }
 
@@ -103,7 +106,8 @@ record DatacenterCalls(
                         : ForwardingCodec.refusal(failure));
       }
       if (call.method() != Call.Method.POLL) {
-        throw new IllegalArgumentException("this kind of RPC request is accepted only from servers of other datacenters");
+        throw new IllegalArgumentException(
+            "this kind of RPC request is accepted only from servers of other datacenters");
       }
       PollCodec.AddressedPoll asked = PollCodec.decodePoll(call.body(), Scope.REMOTE);
       FollowedCatalog source = datacenters.followed(asked.datacenter());

@@ -69,7 +69,8 @@ public final class DatacenterChanges implements ConnectedDatacenters.Changes {
       case REMOVE -> local.remove(change.getRemove());
       case WHAT_NOT_SET ->
           throw new IllegalArgumentException(
-              "cannot change the list of datacenters: this server's version of discovery does not support the requested change; upgrade this server");
+              "cannot change the list of datacenters: this server's version of discovery does not"
+                  + " support the requested change; upgrade this server");
     };
   }
 }

@@ -79,7 +79,9 @@ final class DatacenterPolicy {
     try {
       if (own == null) {
         throw new IOException(
-            "the other datacenter's entry in \"datacenters\" sets ca_file, but this server has no certificate or no CA of its own; set cert_file, key_file and ca_file for the server itself");
+            "the other datacenter's entry in \"datacenters\" sets ca_file, but this server has no"
+                + " certificate or no CA of its own; set cert_file, key_file and ca_file for the"
+                + " server itself");
       }
       TlsSettings base = own.settings();
       TlsFiles files =

@@ -34,7 +34,11 @@ final class DirectoryFile {
     } catch (IOException | IllegalArgumentException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "cannot read the list of known datacenters from " + file + " (" + e.getMessage() + "); if you joined datacenters with \"discovery join -wan\", join them again");
+          "cannot read the list of known datacenters from "
+              + file
+              + " ("
+              + e.getMessage()
+              + "); if you joined datacenters with \"discovery join -wan\", join them again");
       return configured;
     }
   }

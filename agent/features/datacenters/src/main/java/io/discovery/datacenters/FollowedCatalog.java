@@ -90,7 +90,8 @@ final class FollowedCatalog implements CatalogAccess {
     } else if (!now.reachable()) {
       fail(result, now.noPath());
     } else if (!canHold(topics)) {
-      fail(result, "the lookup in datacenter " + now.name() + " failed: " + Scope.REMOTE.tooLarge());
+      fail(
+          result, "the lookup in datacenter " + now.name() + " failed: " + Scope.REMOTE.tooLarge());
     } else {
       CompletableFuture<CachedTopic.Content> fetched = follower.fetch(topic);
       var _ = result.whenComplete((_, _) -> fetched.cancel(false));
@@ -166,7 +167,8 @@ final class FollowedCatalog implements CatalogAccess {
     return CompletableFuture.failedStage(
         new CommandFailure(
             CommandFailure.Kind.REFUSED,
-            "the request is refused: this agent has only a cached copy of the other datacenter's catalog, which supports only stale reads"));
+            "the request is refused: this agent has only a cached copy of the other datacenter's"
+                + " catalog, which supports only stale reads"));
   }
 
   @Override

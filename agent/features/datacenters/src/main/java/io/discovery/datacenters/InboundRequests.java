@@ -21,7 +21,8 @@ final class InboundRequests {
     ForwardedRequest request = ForwardingCodec.decodeRequest(call.body());
     if (!(request.caller() instanceof Caller.Remote client) || !request.about().isEmpty()) {
       throw new IllegalArgumentException(
-          "the forwarded request is refused: only ordinary HTTP API requests may be forwarded between datacenters");
+          "the forwarded request is refused: only ordinary HTTP API requests may be forwarded"
+              + " between datacenters");
     }
     Permissions.BuiltIn permissions = client.permissions();
     if (readOnly && permissions == Permissions.BuiltIn.ALL) {

@@ -110,7 +110,11 @@ final class RemoteDatacenter {
       problem = "server " + connection.peer().node() + ": " + why;
       LOG.log(
           System.Logger.Level.WARNING,
-          "datacenter " + name + " is unreachable (" + problem + "); DNS uses the last known data for names that were looked up before");
+          "datacenter "
+              + name
+              + " is unreachable ("
+              + problem
+              + "); DNS uses the last known data for names that were looked up before");
     }
   }
 

@@ -277,7 +277,11 @@ public final class ServerDatacenters
                 CompletableFuture.failedFuture(
                     new CommandFailure(
                         CommandFailure.Kind.NO_SERVER,
-                        "cannot join " + address + " yet (" + Failures.reason(failure) + "); the local servers keep trying")));
+                        "cannot join "
+                            + address
+                            + " yet ("
+                            + Failures.reason(failure)
+                            + "); the local servers keep trying")));
   }
 
   CompletableFuture<?> remove(String datacenter) {

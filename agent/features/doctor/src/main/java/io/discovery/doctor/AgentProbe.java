@@ -37,9 +37,8 @@ final class AgentProbe {
       found.add(
           Finding.problem(
               name + " runs, but " + lack,
-              "see the probes \"servers\" and \"certificate\" in this report; a majority of the servers must"
-                  + " run and reach each"
-                  + " other"));
+              "see the probes \"servers\" and \"certificate\" in this report; a majority of the"
+                  + " servers must run and reach each other"));
     }
     if (!agent.stat("config", "refused").isEmpty()) {
       found.add(
@@ -80,7 +79,8 @@ final class AgentProbe {
               "no agent answers at the default address "
                   + address
                   + ", and this command cannot get the agent's address from the configuration",
-              "see the probe \"configuration\" in this report, or specify the address with -http-addr"));
+              "see the probe \"configuration\" in this report, or specify the address with"
+                  + " -http-addr"));
     }
     List<Finding> found = new ArrayList<>();
     found.add(

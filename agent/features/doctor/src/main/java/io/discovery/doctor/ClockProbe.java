@@ -39,10 +39,12 @@ final class ClockProbe {
     }
     return List.of(
         isSynchronized()
-            ? Finding.ok("the clock is synchronized according to the kernel; it was not compared with a server's clock")
+            ? Finding.ok(
+                "the clock is synchronized according to the kernel; it was not compared with a"
+                    + " server's clock")
             : Finding.warning(
-                "the kernel reports that the clock is not synchronized; the clock was not compared with a server's"
-                    + " clock",
+                "the kernel reports that the clock is not synchronized; the clock was not compared"
+                    + " with a server's clock",
                 REMEDY));
   }
 
@@ -81,7 +83,10 @@ final class ClockProbe {
       CFunction adjtimex = new CFunction("adjtimex");
       if (adjtimex.call(timex.address()) < 0) {
         throw new NotExamined(
-            "cannot ask the kernel whether the clock is synchronized (adjtimex failed with errno " + adjtimex.errno() + ")", "see timedatectl");
+            "cannot ask the kernel whether the clock is synchronized (adjtimex failed with errno "
+                + adjtimex.errno()
+                + ")",
+            "see timedatectl");
       }
       return CFunction.fields(timex).getLong(MAXERROR_AT) < UNSYNCHRONIZED;
     }

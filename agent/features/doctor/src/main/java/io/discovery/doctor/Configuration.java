@@ -46,7 +46,8 @@ record Configuration(@Nullable AgentConfig config, Path directory, List<Finding>
           directory,
           Finding.problem(
               "the command-line options of the agent are invalid",
-              "correct DISCOVERY_OPTS in /etc/default/discovery, or ExecStart in discovery.service"));
+              "correct DISCOVERY_OPTS in /etc/default/discovery, or ExecStart in"
+                  + " discovery.service"));
     }
     options.configFiles.replaceAll(directory::resolve);
     try {

@@ -36,8 +36,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "debug",
     description = {
-      "Writes an archive for a bug report. It contains versions, the findings of \"discovery doctor\", members, Raft status, metrics, the agent's log and thread dumps.",
-      "The archive contains names and addresses, but no secrets and no values from the key/value store."
+      "Writes an archive for a bug report. It contains versions, the findings of \"discovery"
+          + " doctor\", members, Raft status, metrics, the agent's log and thread dumps.",
+      "The archive contains names and addresses, but no secrets and no values from the key/value"
+          + " store."
     })
 public final class DebugCommand extends ApiVerb implements AgentProgram.Receiver {
   /** Consul's names; {@code pprof} stands for the stacks of the threads. */
@@ -74,7 +76,9 @@ public final class DebugCommand extends ApiVerb implements AgentProgram.Receiver
   @Option(
       names = "-output",
       paramLabel = "<path>",
-      description = "Path of the archive or directory to write, without .tar.gz. Default: discovery-debug-TIME.")
+      description =
+          "Path of the archive or directory to write, without .tar.gz. Default:"
+              + " discovery-debug-TIME.")
   private String output = "discovery-debug-" + Instant.now().getEpochSecond();
 
   @Option(

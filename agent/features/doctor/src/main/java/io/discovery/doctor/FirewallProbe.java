@@ -143,7 +143,8 @@ final class FirewallProbe {
     String chain = obstacle.decision().chain();
     String name = obstacle.program() + " chain " + chain;
     String remedy =
-        "add a rule that allows this traffic; put it in that chain, and also in the file or Puppet manifest that creates the chain";
+        "add a rule that allows this traffic; put it in that chain, and also in the file or Puppet"
+            + " manifest that creates the chain";
     IptablesRules table =
         chain.startsWith("filter ")
                 && rulesets.get(obstacle.program()) instanceof IptablesRules rules
@@ -164,7 +165,8 @@ final class FirewallProbe {
         ? Finding.problem(name + " blocks " + traffic, remedy)
         : Finding.unknown(
             "this probe cannot tell whether " + name + " allows " + traffic,
-            "read the rules yourself, or see the probe \"ports\", which tests whether the servers reach this host");
+            "read the rules yourself, or see the probe \"ports\", which tests whether the servers"
+                + " reach this host");
   }
 
   private String firewalld(List<Node.Port> ports) {

@@ -35,7 +35,9 @@ final class PlatformProbe {
     } catch (NotExamined e) {
       found.add(
           Finding.problem(
-              "discovery cannot start other programs, such as script checks; the test with the program \"true\" reports: " + e.getMessage(),
+              "discovery cannot start other programs, such as script checks; the test with the"
+                  + " program \"true\" reports: "
+                  + e.getMessage(),
               "correct that error; if nothing is wrong with the host, report this output as a"
                   + " bug"));
     }

@@ -82,8 +82,8 @@ final class PuppetProbe {
                       current.name(),
                       existing(used.getLast().layout()),
                       used.getLast().layout().name()),
-              "remove the leftover directories, or apply the Puppet class \"discovery\", which configures"
-                  + " the right directories");
+              "remove the leftover directories, or apply the Puppet class \"discovery\", which"
+                  + " configures the right directories");
     }
     return outdatedCopy(current).orElse(result);
   }

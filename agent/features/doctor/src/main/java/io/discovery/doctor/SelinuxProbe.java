@@ -59,7 +59,8 @@ final class SelinuxProbe {
     return denials.isEmpty()
         ? List.of(
             Finding.ok(
-                "SELinux is enforcing; no denial for the agent was found in the last hour (only the end of the audit log was searched)"))
+                "SELinux is enforcing; no denial for the agent was found in the last hour (only the"
+                    + " end of the audit log was searched)"))
         : denials;
   }
 
@@ -69,7 +70,9 @@ final class SelinuxProbe {
         .orElseThrow(
             () ->
                 new NotExamined(
-                    "SELinux is enforcing, but its denials cannot be read because " + LOG + " does not exist",
+                    "SELinux is enforcing, but its denials cannot be read because "
+                        + LOG
+                        + " does not exist",
                     "search the output of \"journalctl -k\" for denials"));
   }
 

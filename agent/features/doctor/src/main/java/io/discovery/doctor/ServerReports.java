@@ -30,7 +30,8 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
           new ServerReports(response.list(ProbeJson.class), asked, System.currentTimeMillis());
       case NOT_FOUND ->
           throw new NotExamined(
-              "the agent or its server runs an older version of discovery, which lacks this probe", "upgrade and restart them");
+              "the agent or its server runs an older version of discovery, which lacks this probe",
+              "upgrade and restart them");
       case LocalInstallation.FORBIDDEN ->
           throw new NotExamined(
               "this user may not ask the servers to probe this host", LocalInstallation.WITH_TOKEN);
@@ -62,7 +63,8 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
         found.add(
             Finding.problem(
                 server.server() + " does not have this node in its member list",
-                "see this agent's log for why it cannot join, and check that the agent and the server have the same gossip key"));
+                "see this agent's log for why it cannot join, and check that the agent and the"
+                    + " server have the same gossip key"));
       } else if (!closed.isEmpty()) {
         found.add(
             Finding.problem(

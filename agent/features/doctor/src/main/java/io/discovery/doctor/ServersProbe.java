@@ -62,7 +62,8 @@ final class ServersProbe {
     Finding.Status status =
         failures.size() == servers.size() ? Finding.Status.PROBLEM : Finding.Status.WARNING;
     String remedy =
-        "run \"discovery doctor\" on that server; also check retry_join on this host, and the firewalls between the two";
+        "run \"discovery doctor\" on that server; also check retry_join on this host, and the"
+            + " firewalls between the two";
     return failures.stream().map(each -> new Finding(status, each, remedy)).toList();
   }
 

@@ -79,7 +79,8 @@ final class UnitProbe {
     if (!"active".equals(path.get("ActiveState"))) {
       return List.of(
           Finding.warning(
-              state(name + ".path", path) + ", so the agent does not notice when Puppet's files change",
+              state(name + ".path", path)
+                  + ", so the agent does not notice when Puppet's files change",
               "run " + ShellWords.of("systemctl", "enable", "--now", name + ".path")));
     }
     Map<String, String> service = show(machine, name + ".service");

@@ -148,10 +148,12 @@ class ProbesTest {
     String blocked = "nft chain ip filter INPUT blocks 8301/tcp, 8301/udp";
     host.prints("nft", nft.formatted("drop", "accept"));
     host.prints("iptables-save", "*filter\n:INPUT DROP [0:0]\n-A INPUT -p tcp -j ACCEPT\n");
-    assertFinding(firewall(host.machine()), PROBLEM, blocked, "add a rule that allows this traffic");
+    assertFinding(
+        firewall(host.machine()), PROBLEM, blocked, "add a rule that allows this traffic");
     // The legacy iptables has a table of the same name.
     host.prints("iptables-save", "*filter\n:INPUT ACCEPT [0:0]\n");
-    assertFinding(firewall(host.machine()), PROBLEM, blocked, "add a rule that allows this traffic");
+    assertFinding(
+        firewall(host.machine()), PROBLEM, blocked, "add a rule that allows this traffic");
 
     host.prints("nft", nft.formatted("accept", "drop"));
     host.prints("iptables-save", "*filter\n:INPUT ACCEPT [0:0]\n-A INPUT -p tcp -j DROP\n");
@@ -267,7 +269,10 @@ class ProbesTest {
         PuppetProbe.examine(host.machine()), PROBLEM, "has not created", "class \"discovery\"");
     written("etc/puppetlabs/puppet/ssl/crl.pem", "", 1);
     assertFinding(
-        PuppetProbe.examine(host.machine()), OK, "they ignore these leftover directories: /var/lib/puppet/ssl", "");
+        PuppetProbe.examine(host.machine()),
+        OK,
+        "they ignore these leftover directories: /var/lib/puppet/ssl",
+        "");
     written(settings, "DISCOVERY_PUPPET_SSL=/var/lib/puppet/ssl\n", 50);
     assertFinding(
         PuppetProbe.examine(host.machine()),

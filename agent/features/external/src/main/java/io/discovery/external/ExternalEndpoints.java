@@ -132,7 +132,8 @@ record ExternalEndpoints(
         .formatted(
             machines,
             of.isLocal()
-                ? " that declares the service; to run a script check, a machine needs the same declaration in its own files"
+                ? " that declares the service; to run a script check, a machine needs the same"
+                    + " declaration in its own files"
                 : "");
   }
 }

@@ -95,7 +95,10 @@ public final class ExternalFeature implements Feature {
                 each ->
                     LOG.log(
                         System.Logger.Level.WARNING,
-                        "an external service in " + each.file() + " has no effect, because this is a client agent; declare the service on the servers"));
+                        "an external service in "
+                            + each.file()
+                            + " has no effect, because this is a client agent; declare the service"
+                            + " on the servers"));
       }
       updateRunner();
     }
@@ -172,7 +175,10 @@ public final class ExternalFeature implements Feature {
                           + each.node()
                           + " is not checked: "
                           + each.problem(),
-                      "check the declaration in " + each.file() + " on " + String.join(", ", each.declaredBy())));
+                      "check the declaration in "
+                          + each.file()
+                          + " on "
+                          + String.join(", ", each.declaredBy())));
     }
 
     private boolean isCheckOf(String service, ServiceJson check) {

@@ -77,7 +77,9 @@ final class ExternalKeys {
     boolean confirm = fields.bool("confirm", false);
     if (confirm && runOn.size() == 1) {
       fields.refuse(
-          "confirm", "confirming a failure needs a second machine, so this value is not allowed", "list two agents in run_on, or remove this key");
+          "confirm",
+          "confirming a failure needs a second machine, so this value is not allowed",
+          "list two agents in run_on, or remove this key");
     }
     ServiceDefinition given = DefinitionParser.service(fields);
     Service own = given.service();
@@ -122,7 +124,10 @@ final class ExternalKeys {
   private static boolean isRunnable(Fields fields, ServiceDefinition given) {
     if (given.announce() != AnnouncePolicy.AT_ONCE || given.service().enableTagOverride()) {
       fields.refuse(
-          "", "sets \"announce\" or \"enable_tag_override\", which need an agent on the service's own machine", "leave out both keys");
+          "",
+          "sets \"announce\" or \"enable_tag_override\", which need an agent on the service's own"
+              + " machine",
+          "leave out both keys");
     }
     String key = fields.has("checks") ? "checks" : "check";
     if (given.checks().size() > MAX_CHECKS) {
@@ -135,13 +140,17 @@ final class ExternalKeys {
       if (!runs && fields.problems().none()) {
         fields.refuse(
             key,
-            "has a " + each.kind().type() + " check, which needs an agent on the service's own machine",
+            "has a "
+                + each.kind().type()
+                + " check, which needs an agent on the service's own machine",
             "use a check with \"tcp\", \"udp\", \"http\", \"grpc\", \"h2ping\" or \"args\"");
       }
       if (!each.handling().deregisterAfter().isZero()) {
         fields.refuse(
             key,
-            "sets deregister_critical_service_after, but an external service is never deregistered while a file declares it", "remove that key");
+            "sets deregister_critical_service_after, but an external service is never deregistered"
+                + " while a file declares it",
+            "remove that key");
       }
     }
     return fields.problems().none();

@@ -178,7 +178,9 @@ final class RunnerLoop {
       warned = why;
       LOG.log(
           System.Logger.Level.WARNING,
-          "cannot fetch external checks from the servers or report their results (" + why + "); the agent will retry");
+          "cannot fetch external checks from the servers or report their results ("
+              + why
+              + "); the agent will retry");
     }
     if (asked != null) {
       asked.cancel(false);

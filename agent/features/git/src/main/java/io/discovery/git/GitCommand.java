@@ -158,7 +158,8 @@ public final class GitCommand extends VerbGroup {
   @Command(
       name = "accept",
       description =
-          "Approves and applies a waiting commit. A commit needs approval if it deletes many keys, follows a force push, or overwrites keys that did not come from this Git source.")
+          "Approves and applies a waiting commit. A commit needs approval if it deletes many keys,"
+              + " follows a force push, or overwrites keys that did not come from this Git source.")
   static final class Accept extends Subcommand {
     @Parameters(
         index = "0",

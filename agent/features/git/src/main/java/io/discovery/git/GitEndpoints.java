@@ -111,7 +111,8 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
     String commit = exchange.query().text("commit").toLowerCase(Locale.ROOT);
     if (!commit.matches("[0-9a-f]{7,40}")) {
       throw HttpProblem.bad(
-          "Invalid commit: set the parameter \"commit\" to at least the first 7 characters of the commit id that \"discovery git status\" shows");
+          "Invalid commit: set the parameter \"commit\" to at least the first 7 characters of the"
+              + " commit id that \"discovery git status\" shows");
     }
     onLeader(
         exchange,
@@ -199,7 +200,8 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
       }
     }
     throw HttpProblem.notFound(
-        ("key \"%s\" has no history, because it is not below the prefix of a Git source; \"discovery git status\" lists the prefixes")
+        ("key \"%s\" has no history, because it is not below the prefix of a Git source;"
+                + " \"discovery git status\" lists the prefixes")
             .formatted(key));
   }
 

@@ -97,7 +97,9 @@ public final class GitKeys {
     } else if (Pattern.matches(OVER_SSH, url)) {
       if (key == null) {
         fields.refuse(
-            "source", "uses SSH, and ssh_key_file is missing", "set ssh_key_file to the path of a private key");
+            "source",
+            "uses SSH, and ssh_key_file is missing",
+            "set ssh_key_file to the path of a private key");
       }
     } else if (!Pattern.matches(OTHER_URL, url)) {
       fields.refuse(
@@ -113,7 +115,10 @@ public final class GitKeys {
     String username = fields.text("username", "");
     Secret password = SecretFields.text(fields, "password");
     if (username.isEmpty() != password.isEmpty()) {
-      fields.refuse("username", "must be set together with \"password\", but only one of the two is set", "set both, or neither");
+      fields.refuse(
+          "username",
+          "must be set together with \"password\", but only one of the two is set",
+          "set both, or neither");
     }
     Path knownHosts = file(fields, "known_hosts_file", KNOWN_HOSTS);
     return new GitSettings.Remote(

@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record GitStatus(
     String name, @Nullable GitSettings settings, GitSource source, @Nullable GitProblem problem) {
-  static final String OLD_SERVERS = "at least one server runs a version of discovery that does not support git_sync; upgrade all servers";
+  static final String OLD_SERVERS =
+      "at least one server runs a version of discovery that does not support git_sync; upgrade all"
+          + " servers";
 
   static GitStatus of(String name, @Nullable GitSettings settings, Snapshot state) {
     GitSource source = state.git().source(name);

@@ -60,7 +60,8 @@ public final class GitSync implements MetricValues.Source, AutoCloseable {
           boolean removed = configured.stream().noneMatch(each -> each.name().equals(name));
           stopping.put(name, loop.stop(removed));
           if (removed) {
-            LOG.log(System.Logger.Level.INFO, "git source removed name=" + name + ": its keys stay");
+            LOG.log(
+                System.Logger.Level.INFO, "git source removed name=" + name + ": its keys stay");
           }
         });
     for (GitSettings each : configured) {

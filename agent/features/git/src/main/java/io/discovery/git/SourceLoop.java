@@ -151,8 +151,8 @@ final class SourceLoop implements LeaderTask.Work {
     if (commit.isEmpty() || repository.commit(commit) == null) {
       throw new SyncFailure(
           SyncFailure.Kind.CLONE,
-          "the key's history is not available: no commit has been applied yet, or the leader has not fetched the applied"
-              + " commit; \"discovery git status\" shows why");
+          "the key's history is not available: no commit has been applied yet, or the leader has"
+              + " not fetched the applied commit; \"discovery git status\" shows why");
     }
     return KeyHistory.of(repository, settings.mapping(), commit, key, limit);
   }
@@ -198,7 +198,8 @@ final class SourceLoop implements LeaderTask.Work {
       each.result()
           .completeExceptionally(
               new CommandFailure(
-                  CommandFailure.Kind.BUSY, "the Git source was reconfigured or stopped while the request was waiting"));
+                  CommandFailure.Kind.BUSY,
+                  "the Git source was reconfigured or stopped while the request was waiting"));
     }
   }
 
@@ -309,7 +310,8 @@ final class SourceLoop implements LeaderTask.Work {
         TemporaryDirectory.remove(directory);
       }
     } catch (IOException e) {
-      LOG.log(Level.WARNING, "cannot remove the local clone of a Git source: " + FileFailure.why(e));
+      LOG.log(
+          Level.WARNING, "cannot remove the local clone of a Git source: " + FileFailure.why(e));
     }
   }
 

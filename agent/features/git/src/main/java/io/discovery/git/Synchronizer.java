@@ -175,7 +175,8 @@ final class Synchronizer {
       case Command.Result.Conflict _ ->
           throw new CommandFailure(
               CommandFailure.Kind.BUSY,
-              "the synchronisation with Git was interrupted by a leader change or by another write to the keys");
+              "the synchronisation with Git was interrupted by a leader change or by another write"
+                  + " to the keys");
     };
   }
 
@@ -218,7 +219,9 @@ final class Synchronizer {
       CatalogAccess.Applied _ = submit(new GitCommands.Reset(settings.name()));
       LOG.log(
           Level.WARNING,
-          "keys that were edited by hand have been reset to their values in Git: " + keys + "; change these keys in Git instead");
+          "keys that were edited by hand have been reset to their values in Git: "
+              + keys
+              + "; change these keys in Git instead");
     } else {
       LOG.log(
           Level.WARNING,
@@ -241,7 +244,8 @@ final class Synchronizer {
     if (!plan.links().isEmpty()) {
       LOG.log(
           Level.WARNING,
-          ("Git source %s creates no keys for symbolic links and submodules (%s); replace them with regular files, or add their paths to \"exclude\"")
+          ("Git source %s creates no keys for symbolic links and submodules (%s); replace them with"
+                  + " regular files, or add their paths to \"exclude\"")
               .formatted(settings.name(), LogText.value(CommitPlan.examples(plan.links()))));
     }
   }

@@ -71,7 +71,8 @@ public final class InventoryCommand extends ApiVerb {
             each.node()
                 + "/"
                 + each.id()
-                + " is left out: Ansible would mistake this instance's node for the control machine (localhost); rename the node");
+                + " is left out: Ansible would mistake this instance's node for the control machine"
+                + " (localhost); rename the node");
       } else if (Member.isHost(each.node()) && Member.isHost(each.nodeAddress())) {
         members.add(each);
       } else {
@@ -79,7 +80,8 @@ public final class InventoryCommand extends ApiVerb {
             each.node()
                 + "/"
                 + each.id()
-                + " is left out: this instance's node has an invalid name or address; each must be a host name or an IP address");
+                + " is left out: this instance's node has an invalid name or address; each must be"
+                + " a host name or an IP address");
       }
     }
     Json.print(

@@ -149,8 +149,8 @@ final class ConsulCatalog {
     // Consul always has its servers. It filters lists by the token without an error.
     if (nodes.isEmpty() || services.isEmpty()) {
       throw new ConsulFailure(
-          ("Consul at %s returns an empty list of nodes or services; use a Consul token that may read all"
-                  + " nodes and services")
+          ("Consul at %s returns an empty list of nodes or services; use a Consul token that may"
+                  + " read all nodes and services")
               .formatted(address()));
     }
     requireAtMost(nodes.size() + instances, MAX_ENTRIES, "nodes and instances");

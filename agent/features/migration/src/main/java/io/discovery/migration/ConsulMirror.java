@@ -68,9 +68,16 @@ public final class ConsulMirror implements LeaderTask.Work, Feature.Running {
     try {
       tick(published);
     } catch (CompletionException e) {
-      LOG.log(System.Logger.Level.DEBUG, "the mirror of Consul is not updated until the discovery servers have elected a leader", e);
+      LOG.log(
+          System.Logger.Level.DEBUG,
+          "the mirror of Consul is not updated until the discovery servers have elected a leader",
+          e);
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.ERROR, "an unexpected error interrupted the update of the mirror of Consul; the leader will try again", e);
+      LOG.log(
+          System.Logger.Level.ERROR,
+          "an unexpected error interrupted the update of the mirror of Consul; the leader will try"
+              + " again",
+          e);
       return IDLE;
     }
     return settings == null && term == null && termNumber == published.term() ? IDLE : TICK;

@@ -26,7 +26,9 @@ public final class MirrorKeys {
               + " See docs/start/consul.md.",
           1,
           MirrorKeys::read,
-          (_, _) -> "only one Consul cluster can be mirrored, but consul_mirror is already configured in");
+          (_, _) ->
+              "only one Consul cluster can be mirrored, but consul_mirror is already configured"
+                  + " in");
 
   private static final String ADDRESS = "127.0.0.1:8500";
 

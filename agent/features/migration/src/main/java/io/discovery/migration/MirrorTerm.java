@@ -83,8 +83,9 @@ final class MirrorTerm {
     if (configured == null || agents == null) {
       // The key may be missing on this server only, and an election must not empty DNS.
       failed(
-          "the leader's configuration has no consul_mirror; to keep mirroring, configure consul_mirror on all servers. To remove"
-              + " the mirrored entries, set \"enabled\": false in consul_mirror");
+          "the leader's configuration has no consul_mirror; to keep mirroring, configure"
+              + " consul_mirror on all servers. To remove the mirrored entries, set \"enabled\":"
+              + " false in consul_mirror");
     } else if (configured.enabled()) {
       follow(agents, configured.handover());
     } else if (settle(Mirror::remove)) {
@@ -119,12 +120,15 @@ final class MirrorTerm {
     String names = String.join(", ", skipped.subList(0, Math.min(skipped.size(), NAMES_SHOWN)));
     log(
         Level.WARNING,
-        ("some services of Consul at %s are not mirrored, because Consul's API cannot look up their names: skipped=%d services=%s; rename or deregister these services in Consul")
+        ("some services of Consul at %s are not mirrored, because Consul's API cannot look up their"
+                + " names: skipped=%d services=%s; rename or deregister these services in Consul")
             .formatted(address, skipped.size(), LogText.value(names)));
   }
 
   private void failed(String why) {
-    log(Level.WARNING, "mirror of Consul is not updated (mirrored services stay in the catalog): " + why);
+    log(
+        Level.WARNING,
+        "mirror of Consul is not updated (mirrored services stay in the catalog): " + why);
     if (System.currentTimeMillis() - updatedAt >= OUTDATED_MILLIS) {
       settledTheirs = null;
       boolean _ = settle(ours -> Mirror.outdate(ours, updatedAt));
@@ -150,7 +154,10 @@ final class MirrorTerm {
         return false;
       }
       if (!failure.isEmpty()) {
-        log(Level.WARNING, "the leader could not write all changes to the mirror of Consul, and will try again: " + failure);
+        log(
+            Level.WARNING,
+            "the leader could not write all changes to the mirror of Consul, and will try again: "
+                + failure);
         return false;
       }
     }

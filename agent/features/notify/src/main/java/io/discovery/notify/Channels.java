@@ -50,8 +50,8 @@ final class Channels {
     if (channel == null) {
       // Puppet may reach the service's machine before it reaches this server.
       throw new DeliveryFailure(
-          "the contact is not a mail address, and notify.channels has no channel of that name; add the channel on all servers, or correct the"
-              + " contact",
+          "the contact is not a mail address, and notify.channels has no channel of that name; add"
+              + " the channel on all servers, or correct the contact",
           false);
     }
     for (String json : Payloads.of(channel, message, datacenter, System.currentTimeMillis())) {

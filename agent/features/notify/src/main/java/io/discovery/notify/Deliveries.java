@@ -106,7 +106,10 @@ final class Deliveries {
 
   private void run(String contact, Outbox.@Nullable Delivery delivery, Attempt attempt) {
     // An Error, such as a lack of memory, must not leave the contact busy for ever.
-    DeliveryFailure failure = new DeliveryFailure("internal error in discovery; see the agent log of the leader, and report this bug", false);
+    DeliveryFailure failure =
+        new DeliveryFailure(
+            "internal error in discovery; see the agent log of the leader, and report this bug",
+            false);
     try {
       attempt.run();
       failure = null;
@@ -166,7 +169,10 @@ final class Deliveries {
 
   private void giveUp(Outbox.Delivery refused, String why) {
     String contact = refused.contact();
-    lose(refused.message(), contact, "the receiver refused it; it will not be sent again, because " + why);
+    lose(
+        refused.message(),
+        contact,
+        "the receiver refused it; it will not be sent again, because " + why);
     results.add(
         new AlertCommands.Delivery(refused.message().id(), contact, true, refusals.get(contact)));
   }

@@ -123,7 +123,10 @@ final class Mailer {
         return "the host name does not resolve; correct smtp.host";
       }
       if (each instanceof CertificateException) {
-        return "its TLS certificate is refused (" + each.getMessage() + "); the certificate must contain the name in smtp.host, and come from a CA that this machine trusts";
+        return "its TLS certificate is refused ("
+            + each.getMessage()
+            + "); the certificate must contain the name in smtp.host, and come from a CA that this"
+            + " machine trusts";
       }
       String text = each.getMessage();
       if (text != null && !causes.toString().contains(text)) {

@@ -119,7 +119,9 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
       return CompletableFuture.failedStage(
           new CommandFailure(
               CommandFailure.Kind.REFUSED,
-              "no test message was sent, because the server " + server.node() + " has no contacts; set notify.contacts on all servers"));
+              "no test message was sent, because the server "
+                  + server.node()
+                  + " has no contacts; set notify.contacts on all servers"));
     }
     if (!testing.compareAndSet(false, true)) {
       return CompletableFuture.failedStage(

@@ -88,7 +88,9 @@ record NotifyEndpoints(AgentParts agent, @Nullable Notifications notifications)
     String name = exchange.tail("Missing name of the service or machine");
     Query query = exchange.query();
     if (query.text("reason").isBlank()) {
-      throw HttpProblem.bad("Missing reason: use the parameter \"reason\" to say what is being done about the failure");
+      throw HttpProblem.bad(
+          "Missing reason: use the parameter \"reason\" to say what is being done about the"
+              + " failure");
     }
     String author =
         query.text("author").isBlank()
@@ -104,7 +106,8 @@ record NotifyEndpoints(AgentParts agent, @Nullable Notifications notifications)
         applied -> {
           if (!(applied.result() instanceof Command.Result.Done)) {
             throw HttpProblem.notFound(
-                ("\"%s\" has no open incident; \"discovery notify\" lists the open incidents; to prevent notifications during planned work, use \"discovery maint\"")
+                ("\"%s\" has no open incident; \"discovery notify\" lists the open incidents; to"
+                        + " prevent notifications during planned work, use \"discovery maint\"")
                     .formatted(name));
           }
           exchange.answer(ResponseContent.TRUE);

@@ -142,10 +142,15 @@ public final class NotifyKeys {
     String username = fields.text("username", "");
     Secret password = SecretFields.text(fields, "password");
     if (username.isEmpty() != password.isEmpty()) {
-      fields.refuse("username", "smtp.password must be set together with the username", "set both, or neither");
+      fields.refuse(
+          "username",
+          "smtp.password must be set together with the username",
+          "set both, or neither");
     } else if (!username.isEmpty() && encryption == Encryption.NONE && !local) {
       fields.refuse(
-          "encryption", "the password would be sent unencrypted, because TLS is off", "write \"starttls\" or \"tls\"");
+          "encryption",
+          "the password would be sent unencrypted, because TLS is off",
+          "write \"starttls\" or \"tls\"");
     }
     int port =
         encryption == Encryption.TLS ? TLS_PORT : username.isEmpty() ? SMTP_PORT : SUBMISSION_PORT;

@@ -294,7 +294,8 @@ final class NotifyLoop {
     if (level > 0 && level < FeatureLevel.ALERTS) {
       throw new CommandFailure(
           CommandFailure.Kind.UNSUPPORTED,
-          "a server runs a version of discovery that does not support notifications; upgrade all servers");
+          "a server runs a version of discovery that does not support notifications; upgrade all"
+              + " servers");
     }
     if (!decisions.isEmpty()) {
       decide(present, published.snapshot().alerts().version(), decisions);
@@ -356,7 +357,8 @@ final class NotifyLoop {
             () ->
                 result.completeExceptionally(
                     new CommandFailure(
-                        CommandFailure.Kind.INDETERMINATE, "the servers have not committed a write in time")));
+                        CommandFailure.Kind.INDETERMINATE,
+                        "the servers have not committed a write in time")));
     try {
       return CommandFailure.await(result);
     } finally {

@@ -68,7 +68,8 @@ record QueryReads() implements Endpoints {
     if (!BodyProblems.isUuid(id)) {
       throw HttpProblem.asConsul(
           context
-              + "failed prepared query lookup: index error: UUID must be 36 characters; use the query's ID, not its name (/v1/query/NAME/explain shows the ID)");
+              + "failed prepared query lookup: index error: UUID must be 36 characters; use the"
+              + " query's ID, not its name (/v1/query/NAME/explain shows the ID)");
     }
     return id;
   }

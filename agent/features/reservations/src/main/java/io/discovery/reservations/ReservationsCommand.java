@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
     name = "reservations",
     description = {
       "Shows which registered instances use a reserved service name without permission.",
-      "By default, tests the current reservations. With -service, tests a reservation that you plan to add. Changes nothing, and exits with 1 if an"
-          + " instance is refused."
+      "By default, tests the current reservations. With -service, tests a reservation that you plan"
+          + " to add. Changes nothing, and exits with 1 if an instance is refused."
     })
 public final class ReservationsCommand extends ApiVerb {
   @Option(
@@ -50,8 +50,7 @@ public final class ReservationsCommand extends ApiVerb {
 
   @Option(
       names = "-own-address",
-      description =
-          "With -service: requires each instance to use the address of its own machine.")
+      description = "With -service: requires each instance to use the address of its own machine.")
   private boolean ownAddress;
 
   @Mixin private FormatOption format;

@@ -125,7 +125,9 @@ record Survey(AgentParts agent) {
     } else if (!node.name().equalsIgnoreCase(agent.node())
         && agent.state().external().servicesOn(node.name()).isEmpty()) {
       verdict = Verdict.UNKNOWN;
-      reason = "the node's certificate is unknown, because no agent with a certificate for this node is connected to a server";
+      reason =
+          "the node's certificate is unknown, because no agent with a certificate for this node is"
+              + " connected to a server";
     } else {
       reason = "reservations do not apply to servers and external services";
     }

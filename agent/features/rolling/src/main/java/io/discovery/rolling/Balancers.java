@@ -66,7 +66,10 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
             _ -> {
               LOG.log(
                   System.Logger.Level.WARNING,
-                  "datacenter " + datacenter + " does not answer, so the restart turn does not wait until the drained instance is removed from that datacenter's rendered files");
+                  "datacenter "
+                      + datacenter
+                      + " does not answer, so the restart turn does not wait until the drained"
+                      + " instance is removed from that datacenter's rendered files");
               return List.of();
             });
   }

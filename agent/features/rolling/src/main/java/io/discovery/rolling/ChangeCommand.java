@@ -24,8 +24,9 @@ import picocli.CommandLine.Option;
     name = "change",
     description = {
       "Used by the Puppet module: takes a turn, and keeps it while Puppet applies changes.",
-      "Reads one step per line from standard input: \"change\", \"drain\", \"withdraw\", or the run's report"
-          + " as JSON. After \"change\" or \"drain\", prints a reply that begins with \"discovery:\".",
+      "Reads one step per line from standard input: \"change\", \"drain\", \"withdraw\", or the"
+          + " run's report as JSON. After \"change\" or \"drain\", prints a reply that begins with"
+          + " \"discovery:\".",
       "Exits with 0 after a completed turn, with 75 if the first change is postponed, with 2 if the"
           + " agent is too old, and with 1 if the turn has failed."
     })
@@ -151,7 +152,8 @@ final class ChangeCommand extends TurnVerb {
     } else if (turn.phase() != Phase.PENDING) {
       warn(
           (turn.phase() == Phase.FAILED
-                  ? "The turn has failed, and keeps its slot until the instance is repaired. Revert or correct the commit, then run Puppet here. Cause: "
+                  ? "The turn has failed, and keeps its slot until the instance is repaired. Revert"
+                      + " or correct the commit, then run Puppet here. Cause: "
                   : "The turn has not completed: ")
               + turn.problemOr("see \"discovery rolling status\""));
       failIf(true);

@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
     },
     description = {
       "Restarts a service or reboots this machine, once enough other instances are available.",
-      "Machines take turns to restart. Puppet also takes a turn before a change, to guard a service against a bad commit; see"
-          + " docs/operate/rolling.md.",
+      "Machines take turns to restart. Puppet also takes a turn before a change, to guard a service"
+          + " against a bad commit; see docs/operate/rolling.md.",
       "Waits for a slot, drains the instance, runs the command after the grace period, and waits"
           + " until the checks pass again and keep passing under traffic. An instance that does"
           + " not come back keeps its slot.",
@@ -135,7 +135,9 @@ public final class RollingCommand extends TurnVerb {
     }
     String result =
         switch (turn.phase()) {
-          case FAILED -> "The instance has not come back, and keeps its slot until it is healthy again. Cause: ";
+          case FAILED ->
+              "The instance has not come back, and keeps its slot until it is healthy again. Cause:"
+                  + " ";
           case DONE -> "The checks pass.";
           default -> "The turn has not completed: ";
         };

@@ -131,7 +131,9 @@ final class RollingControl {
   }
 
   /** {@code rolling pause}. */
-  @Command(name = "pause", description = "Pauses rollouts: only instances that are already unhealthy get a new turn.")
+  @Command(
+      name = "pause",
+      description = "Pauses rollouts: only instances that are already unhealthy get a new turn.")
   static final class Pause extends Decision {
     @Override
     protected void run() {
@@ -157,7 +159,8 @@ final class RollingControl {
   @Command(
       name = "allow",
       description =
-          "Allows a planned outage: every turn is granted, and instances do not have to be healthy afterwards.")
+          "Allows a planned outage: every turn is granted, and instances do not have to be healthy"
+              + " afterwards.")
   static final class Allow extends Decision {
     @Option(
         names = "-for",

@@ -50,7 +50,9 @@ final class TurnClient {
     private static final long serialVersionUID = 1L;
 
     TooOld() {
-      super("The agent still runs an older version, which does not support turns for Puppet runs; restart the agent to load the installed version.");
+      super(
+          "The agent still runs an older version, which does not support turns for Puppet runs;"
+              + " restart the agent to load the installed version.");
     }
   }
 
@@ -65,7 +67,9 @@ final class TurnClient {
       throw new TooOld();
     }
     if (answer.status() == NOT_FOUND) {
-      throw new Undecided("the agent still runs an older version, which does not support rolling restarts; restart the agent to load the installed version");
+      throw new Undecided(
+          "the agent still runs an older version, which does not support rolling restarts; restart"
+              + " the agent to load the installed version");
     }
     if (answer.status() == CONFLICT) {
       throw new Postponed(answer.text().strip());

@@ -141,7 +141,8 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
     List<String> ids = ids(exchange.query().all("service"));
     if (ids.isEmpty()
         || ids.stream().anyMatch(id -> id.isEmpty() || id.length() > RollingState.MAX_TEXT)) {
-      throw HttpProblem.bad("Missing or invalid service ID: write ?service=ID with the id of each instance");
+      throw HttpProblem.bad(
+          "Missing or invalid service ID: write ?service=ID with the id of each instance");
     }
     names(ids).forEach(exchange::requireLocalWrite);
     return ids;

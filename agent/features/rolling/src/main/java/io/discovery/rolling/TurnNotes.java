@@ -89,7 +89,8 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
                 .formatted(node, since)
             : "a %s of %s has been pending since %s"
                 .formatted(reboot ? "reboot" : "restart", node, since),
-        "\"discovery rolling status\" shows the cause, such as another machine's failed turn; to try again, rerun Puppet or your \"discovery rolling\" command");
+        "\"discovery rolling status\" shows the cause, such as another machine's failed turn; to"
+            + " try again, rerun Puppet or your \"discovery rolling\" command");
   }
 
   private void failed(String node, boolean change, String problem) {
@@ -99,7 +100,9 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
                 node,
                 change ? "has failed its turn" : "has not come back from its restart",
                 problem),
-        (change ? "revert or correct the commit, and run Puppet on that machine" : "repair the instance")
+        (change
+                ? "revert or correct the commit, and run Puppet on that machine"
+                : "repair the instance")
             + "; the other machines then go on");
   }
 }

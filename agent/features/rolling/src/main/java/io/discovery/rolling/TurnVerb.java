@@ -73,7 +73,8 @@ abstract class TurnVerb extends ApiVerb {
   @Option(
       names = "-without-leader",
       description =
-          "Proceeds without a slot if the agent or the servers cannot handle the request, for example when there is no leader.")
+          "Proceeds without a slot if the agent or the servers cannot handle the request, for"
+              + " example when there is no leader.")
   private boolean withoutLeader;
 
   @Mixin private RollingControl.Why why;
@@ -164,7 +165,14 @@ abstract class TurnVerb extends ApiVerb {
             obstacle.isEmpty() ? "no slot was granted; see the agent's log" : obstacle);
       }
     }
-    turn.turn().alone().forEach(id -> show(id + " is the only instance of its service, so no other instance can take its traffic."));
+    turn.turn()
+        .alone()
+        .forEach(
+            id ->
+                show(
+                    id
+                        + " is the only instance of its service, so no other instance can take its"
+                        + " traffic."));
   }
 
   private void awaitGrace(TurnClient turn, boolean drain) {
@@ -173,7 +181,9 @@ abstract class TurnVerb extends ApiVerb {
     }
     turn.awaitEndOf(Phase.DRAINING, grace.plus(SETTLING));
     if (turn.phase() == Phase.DRAINING && turn.isDrained()) {
-      show("Waiting until rendered files no longer list the instance, and the programs that read them have reloaded.");
+      show(
+          "Waiting until rendered files no longer list the instance, and the programs that read"
+              + " them have reloaded.");
       turn.awaitEndOf(Phase.DRAINING, grace.plus(TemplateWait.LONGEST));
     }
     if (turn.phase() == Phase.DRAINING) {

@@ -142,9 +142,14 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
     } catch (IOException e) {
       problem = directory.problem(e);
     } catch (RuntimeException bug) {
-      LOG.log(System.Logger.Level.ERROR, "the automatic snapshot has failed because of an internal error", bug);
+      LOG.log(
+          System.Logger.Level.ERROR,
+          "the automatic snapshot has failed because of an internal error",
+          bug);
       problem =
-          "no snapshot was taken because of an internal error (" + bug + "); see the agent log of this server, and report this bug";
+          "no snapshot was taken because of an internal error ("
+              + bug
+              + "); see the agent log of this server, and report this bug";
     } finally {
       runningSince = NEVER;
       if (!problem.isEmpty() && !problem.equals(before)) {

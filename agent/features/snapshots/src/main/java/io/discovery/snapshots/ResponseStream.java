@@ -51,8 +51,7 @@ final class ResponseStream extends OutputStream {
       permits.acquire();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException(
-          "the agent has interrupted the transfer");
+      throw new InterruptedIOException("the agent has interrupted the transfer");
     }
     if (closed) {
       throw new IOException("the client has disconnected");

@@ -97,7 +97,10 @@ final class SnapshotEndpoints implements Endpoints {
     if (saves.incrementAndGet() > HttpLimits.SAVES) {
       saves.decrementAndGet();
       throw new HttpProblem(
-          429, "save refused: " + HttpLimits.SAVES + " other snapshots are already being saved; retry later");
+          429,
+          "save refused: "
+              + HttpLimits.SAVES
+              + " other snapshots are already being saved; retry later");
     }
     Response response = exchange.response();
     exchange.audit(200);
@@ -120,7 +123,10 @@ final class SnapshotEndpoints implements Endpoints {
       LOG.log(System.Logger.Level.DEBUG, "snapshot not sent: " + e.getMessage());
       out.abort();
     } catch (RuntimeException bug) {
-      LOG.log(System.Logger.Level.ERROR, "a snapshot download has failed because of an internal error", bug);
+      LOG.log(
+          System.Logger.Level.ERROR,
+          "a snapshot download has failed because of an internal error",
+          bug);
       out.abort();
     } finally {
       saves.decrementAndGet();
@@ -219,7 +225,9 @@ final class SnapshotEndpoints implements Endpoints {
     if (failure == null) {
       LOG.log(System.Logger.Level.INFO, "snapshot restored index=" + index);
     } else {
-      LOG.log(System.Logger.Level.WARNING, "the restore of a snapshot has failed: " + Failures.reason(failure));
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "the restore of a snapshot has failed: " + Failures.reason(failure));
     }
   }
 

@@ -28,7 +28,9 @@ public final class SnapshotKeys {
               time -> !time.isZero() && time.toSeconds() == 0,
               "is shorter than a second",
               "write a duration such as 24h, or 0 to turn snapshots off")
-          .doc("How often each server takes a snapshot; 0 turns automatic snapshots off. Default: 24h.");
+          .doc(
+              "How often each server takes a snapshot; 0 turns automatic snapshots off. Default:"
+                  + " 24h.");
 
   /**
    * By default one week, in which an accidental deletion can be noticed; at most a year of hours.

@@ -122,7 +122,11 @@ final class SnapshotSaveCommand extends ApiVerb {
       Archive _ = ArchiveReader.read(in, ArchiveReader.State.IGNORED);
     } catch (ArchiveCorruption e) {
       throw new ApiException(
-          "Error verifying snapshot file: " + e.reason() + "; " + target + " was not written; save the snapshot again");
+          "Error verifying snapshot file: "
+              + e.reason()
+              + "; "
+              + target
+              + " was not written; save the snapshot again");
     }
   }
 

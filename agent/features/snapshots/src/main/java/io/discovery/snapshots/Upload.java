@@ -73,8 +73,7 @@ final class Upload {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException(
-          "the agent has interrupted the transfer");
+      throw new InterruptedIOException("the agent has interrupted the transfer");
     }
     if (aborted) {
       throw new EOFException("the client has disconnected");

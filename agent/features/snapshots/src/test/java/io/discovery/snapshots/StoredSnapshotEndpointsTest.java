@@ -181,7 +181,8 @@ class StoredSnapshotEndpointsTest {
     HttpResponse<String> refused = api.put("/v1/snapshot/restore/" + NAME, "");
     assertEquals(404, refused.statusCode());
     assertTrue(
-        refused.body().contains("list the snapshots with \"discovery snapshot list\""), refused.body());
+        refused.body().contains("list the snapshots with \"discovery snapshot list\""),
+        refused.body());
     assertTrue(refused.body().contains("server2 does not answer: no answer"), refused.body());
     assertEquals(404, api.put("/v1/snapshot/restore/node-id?local", "").statusCode());
   }

@@ -111,7 +111,8 @@ class StoredSnapshotVerbsTest extends FakeAgent {
   @Test
   void anUnknownNameIsReportedAsNeitherFileNorSnapshot() {
     status = 404;
-    answer = "no server has a snapshot \"x.snap\"; list the snapshots with \"discovery snapshot list\"";
+    answer =
+        "no server has a snapshot \"x.snap\"; list the snapshots with \"discovery snapshot list\"";
     assertEquals(1, run("snapshot", "restore", "x.snap"));
     assertTrue(
         err.toString()

@@ -88,7 +88,9 @@ final class ContentData {
       Source source = name.contains(".") ? null : template.sources().get(path + name);
       if (source != null && !values.containsKey(name)) {
         if (!evaluating.add(name)) {
-          throw new Stuck("the source \"%s\" depends on itself through a {{…}} tag; remove the circular reference".formatted(name));
+          throw new Stuck(
+              "the source \"%s\" depends on itself through a {{…}} tag; remove the circular reference"
+                  .formatted(name));
         }
         try {
           values.put(name, value(path + name, source));

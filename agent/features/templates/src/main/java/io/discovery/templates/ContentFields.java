@@ -172,7 +172,8 @@ final class ContentFields extends BasicCollector {
   private static Member detailed(Member of) {
     if (of.datacenter().isEmpty()) {
       throw new Rendering.Stuck(
-          "a server runs an older version of discovery, which lacks a field that this template uses; upgrade that server");
+          "a server runs an older version of discovery, which lacks a field that this template"
+              + " uses; upgrade that server");
     }
     return of;
   }
@@ -183,7 +184,9 @@ final class ContentFields extends BasicCollector {
 
   private String ownNode() {
     if (machine.node().isEmpty()) {
-      throw new Rendering.Stuck("the template needs the node name of this machine, but cannot read it; use a token with agent:read");
+      throw new Rendering.Stuck(
+          "the template needs the node name of this machine, but cannot read it; use a token with"
+              + " agent:read");
     }
     return machine.node();
   }

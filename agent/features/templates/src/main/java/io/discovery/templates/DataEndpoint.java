@@ -86,6 +86,8 @@ record DataEndpoint(AgentParts agent) implements Endpoints {
     } catch (IllegalArgumentException e) {
       // refused below
     }
-    throw HttpProblem.bad("Invalid request: this endpoint is internal; use the command \"discovery template render\"");
+    throw HttpProblem.bad(
+        "Invalid request: this endpoint is internal; use the command \"discovery template"
+            + " render\"");
   }
 }

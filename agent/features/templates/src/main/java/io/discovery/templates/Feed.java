@@ -93,14 +93,15 @@ final class Feed {
   private static Source.Answer parse(int status, byte[] body) {
     if (status == 404) {
       throw new Rendering.Stuck(
-          "a server runs a version of discovery that does not support templates; upgrade that server");
+          "a server runs a version of discovery that does not support templates; upgrade that"
+              + " server");
     }
     if (status != 200) {
       String why = new String(body, StandardCharsets.UTF_8).strip();
       throw new Rendering.Stuck(
           why.startsWith("Invalid request")
-              ? "a server runs a version of discovery that does not support this kind of source; upgrade that"
-                  + " server"
+              ? "a server runs a version of discovery that does not support this kind of source;"
+                  + " upgrade that server"
               : why);
     }
     return Json.read(body, Source.Answer.class);

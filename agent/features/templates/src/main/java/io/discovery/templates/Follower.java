@@ -193,8 +193,8 @@ final class Follower {
                     ? ""
                     : status.isPaused()
                         ? "updates of the file are paused by a Puppet run that has not ended"
-                        : "the template helper has not written the file; to see its log, run: journalctl -u"
-                            + " discovery-templates");
+                        : "the template helper has not written the file; to see its log, run:"
+                            + " journalctl -u discovery-templates");
     Duration patience = status.isPaused() && awaited.isEmpty() ? PUPPET_PATIENCE : PATIENCE;
     silentSince = waitsFor.isEmpty() ? NEVER : Math.min(silentSince, now);
     silence = silentSince != NEVER && now - silentSince >= patience.toNanos() ? waitsFor : "";

@@ -68,7 +68,8 @@ final class OwnContent {
    */
   static String problemWithMembers(Template of) {
     if (UNSUPPORTED.matcher(of.content().reveal()).find()) {
-      return "a {{…}} tag uses unsupported syntax (either \"../\", or an \"equals\" value that contains a dot)";
+      return "a {{…}} tag uses unsupported syntax (either \"../\", or an \"equals\" value that"
+          + " contains a dot)";
     }
     String problem = problemWith(of, "", 1);
     return problem.isEmpty()

@@ -50,7 +50,10 @@ record Rendering(String text, List<String> omitted) {
       throw e;
     } catch (RuntimeException | StackOverflowError e) {
       // One loop renders all templates of the machine.
-      throw new Stuck("the template " + ReadGuard.reason(e) + "; report this bug, and change the template to work around it");
+      throw new Stuck(
+          "the template "
+              + ReadGuard.reason(e)
+              + "; report this bug, and change the template to work around it");
     }
   }
 

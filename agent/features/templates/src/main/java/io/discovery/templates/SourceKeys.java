@@ -59,7 +59,10 @@ final class SourceKeys {
     children.forEach(
         (name, each) -> {
           if (!name.matches("\\w+")) {
-            of.refuse("data", "contains a source with an invalid name", "use only letters, digits and underscores");
+            of.refuse(
+                "data",
+                "contains a source with an invalid name",
+                "use only letters, digits and underscores");
           }
           Source source =
               source(each, List.of(Kind.values()), true, path.isEmpty() ? top : Place.NESTED);
@@ -80,7 +83,10 @@ final class SourceKeys {
     List<Kind> given = allowed.stream().filter(kind -> fields.has(kind.key())).toList();
     if (given.size() != 1) {
       String keys = allowed.stream().map(Kind::key).collect(Collectors.joining(", "));
-      fields.refuse("", "needs exactly one of these keys: " + keys, "for example, write \"service\": \"web\"");
+      fields.refuse(
+          "",
+          "needs exactly one of these keys: " + keys,
+          "for example, write \"service\": \"web\"");
     }
     Kind kind = given.isEmpty() ? Kind.SERVICE : given.getFirst();
     boolean ofServices = kind == Kind.SERVICE || kind == Kind.SERVICES;
@@ -99,7 +105,9 @@ final class SourceKeys {
             ofKeys ? keyOptions(fields, kind, place) : Source.KeyOptions.NONE);
     if (source.datacenter().equals(Source.ALL_DATACENTERS) && (ofKeys || kind == Kind.QUERY)) {
       fields.refuse(
-          "datacenter", "only services and nodes can be read from all datacenters", "name one datacenter");
+          "datacenter",
+          "only services and nodes can be read from all datacenters",
+          "name one datacenter");
     }
     if (kind == Kind.SERVICES && source.tags().stream().anyMatch(Source::hasVariables)) {
       fields.refuse(

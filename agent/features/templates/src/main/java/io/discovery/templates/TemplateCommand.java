@@ -71,7 +71,9 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
   /** {@code template render}. */
   @Command(
       name = "render",
-      description = "Renders the templates defined in FILE with current data and prints them; writes nothing.")
+      description =
+          "Renders the templates defined in FILE with current data and prints them; writes"
+              + " nothing.")
   static final class Render extends ApiVerb {
     @ParentCommand private @Nullable TemplateCommand parent;
 

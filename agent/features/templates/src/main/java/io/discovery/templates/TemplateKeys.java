@@ -34,8 +34,9 @@ final class TemplateKeys {
       new ConfigSection()
           .describe(
               "template_helper",
-              "Paths that the agent shares with the template helper (discovery-templates), which writes rendered templates as"
-                  + " root. The defaults match the packaged systemd units.");
+              "Paths that the agent shares with the template helper (discovery-templates), which"
+                  + " writes rendered templates as root. The defaults match the packaged systemd"
+                  + " units.");
 
   static final ConfigKey<String> RENDERED_DIR =
       SECTION
@@ -92,7 +93,8 @@ final class TemplateKeys {
       fields.refuse(
           "path",
           "is not the absolute path of a file",
-          "write a full path such as /etc/nginx/conf.d/web.conf, with no \".\" or \"..\" components");
+          "write a full path such as /etc/nginx/conf.d/web.conf, with no \".\" or \"..\""
+              + " components");
     }
     Format format = fields.has("format") ? word(fields, "format", Format.JSON) : null;
     String content = SecretFields.text(fields, "content").reveal();
@@ -124,7 +126,12 @@ final class TemplateKeys {
         word(fields, "escape", Escape.WORD),
         name,
         format == Format.NFTABLES_SET
-            ? shaped(fields, "table", "", TABLE, "the nftables family and the table name, such as \"inet filter\"")
+            ? shaped(
+                fields,
+                "table",
+                "",
+                TABLE,
+                "the nftables family and the table name, such as \"inet filter\"")
             : "",
         options,
         directives,

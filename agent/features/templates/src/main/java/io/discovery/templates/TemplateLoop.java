@@ -8,7 +8,6 @@ import io.discovery.os.FileFailure;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -189,7 +188,9 @@ final class TemplateLoop {
   }
 
   private void warn(IOException e) {
-    LOG.log(System.Logger.Level.WARNING, "cannot pass updates to the template helper (discovery-templates): " + FileFailure.why(e));
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "cannot pass updates to the template helper (discovery-templates): " + FileFailure.why(e));
   }
 
   private void publish(List<Follower.State> next, long now) {

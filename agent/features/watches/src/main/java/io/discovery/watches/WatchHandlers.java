@@ -66,7 +66,9 @@ public final class WatchHandlers {
       result = withInput(script, Long.toUnsignedString(index), data);
     } catch (IOException e) {
       throw new HandlerFailure(
-          "the program " + script.command() + " cannot be run, because its input cannot be written to a temporary file",
+          "the program "
+              + script.command()
+              + " cannot be run, because its input cannot be written to a temporary file",
           e.toString());
     }
     if (result.status() != CheckStatus.PASSING) {

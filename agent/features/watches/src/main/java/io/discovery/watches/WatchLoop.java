@@ -53,7 +53,10 @@ final class WatchLoop implements Runnable {
     } catch (InterruptedException e) {
       // The watch was removed, or the agent stops.
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.ERROR, "an internal error has stopped the watch on " + watch.title(), e);
+      LOG.log(
+          System.Logger.Level.ERROR,
+          "an internal error has stopped the watch on " + watch.title(),
+          e);
     }
   }
 
@@ -123,7 +126,8 @@ final class WatchLoop implements Runnable {
           "watch handler failed (watch="
               + watch.title()
               + " index="
-              + Long.toUnsignedString(index) + "): "
+              + Long.toUnsignedString(index)
+              + "): "
               + e.getMessage()
               + (e.output().isEmpty() ? "" : ": " + e.output()));
     }

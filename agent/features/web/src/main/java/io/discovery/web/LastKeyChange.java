@@ -102,7 +102,9 @@ record LastKeyChange(AgentParts agent) implements Endpoints {
                 () ->
                     ResponseContent.text(
                         404,
-                        "cannot tell who last changed this key, because the change is not in the audit log of any reachable server; perhaps the value came from Git or a snapshot, the audit log was rotated, or audit.enabled is"
+                        "cannot tell who last changed this key, because the change is not in the"
+                            + " audit log of any reachable server; perhaps the value came from Git"
+                            + " or a snapshot, the audit log was rotated, or audit.enabled is"
                             + " false")));
   }
 

@@ -42,7 +42,8 @@ record PageFiles(boolean enabled) implements Endpoints {
 
   private void serve(HttpExchange exchange) {
     if (!enabled && !exchange.request().isReadOnly()) {
-      throw HttpProblem.notFound("the web page is off on this agent; set \"ui\" to true in its configuration");
+      throw HttpProblem.notFound(
+          "the web page is off on this agent; set \"ui\" to true in its configuration");
     }
     Matcher name = NAME.matcher(exchange.tail().isEmpty() ? "index.html" : exchange.tail());
     byte[] bytes;

@@ -101,7 +101,8 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
       HttpExchange exchange, String node, Intervention.Key key, @Nullable Service service) {
     if (agent.state().external().servicesOn(node).isEmpty()) {
       throw HttpProblem.bad(
-          "node \"%s\" has no agent, so maintenance and weights cannot be set this way; change the node's checks or weights with /v1/catalog/register".formatted(node));
+          "node \"%s\" has no agent, so maintenance and weights cannot be set this way; change the node's checks or weights with /v1/catalog/register"
+              .formatted(node));
     }
     Intervention wanted = InterventionEndpoints.requested(key, exchange.query());
     Command command =

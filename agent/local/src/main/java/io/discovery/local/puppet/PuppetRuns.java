@@ -108,7 +108,10 @@ public final class PuppetRuns {
       if (unreadable.compareAndSet(false, true)) {
         LOG.log(
             Level.WARNING,
-            "cannot read Puppet's lock file (" + e + "), so new services may be announced before a Puppet run has ended; give the agent's user read access to the file");
+            "cannot read Puppet's lock file ("
+                + e
+                + "), so new services may be announced before a Puppet run has ended; give the"
+                + " agent's user read access to the file");
       }
       return 0;
     }

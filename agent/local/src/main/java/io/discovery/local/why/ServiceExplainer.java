@@ -210,7 +210,8 @@ public final class ServiceExplainer {
             new ExplanationStep(
                 ExplanationStep.Link.RESOLVER,
                 ExplanationStep.Finding.NOTE,
-                "programs on " + here.node() + " cannot resolve any service name", "fix what the resolver check found: " + check.output()));
+                "programs on " + here.node() + " cannot resolve any service name",
+                "fix what the resolver check found: " + check.output()));
       }
     }
     return new Explanation(found.question(), steps, found.chains());

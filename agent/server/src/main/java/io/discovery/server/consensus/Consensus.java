@@ -336,7 +336,8 @@ public final class Consensus<R> implements AutoCloseable {
    */
   public CompletionStage<ProposalResult<R>> propose(byte[] payload) {
     if (payload.length == 0) {
-      throw new IllegalArgumentException("internal error: the payload of an entry must not be empty");
+      throw new IllegalArgumentException(
+          "internal error: the payload of an entry must not be empty");
     }
     observer.proposed(payload);
     CompletableFuture<ProposalResult<R>> answer = new CompletableFuture<>();
@@ -377,8 +378,7 @@ public final class Consensus<R> implements AutoCloseable {
       case FULL ->
           new Outcome.Rejected(
               Outcome.Reason.BUSY,
-              "the %s was refused, because too many %ss are waiting"
-                  .formatted(what, what));
+              "the %s was refused, because too many %ss are waiting".formatted(what, what));
       case CLOSED -> new Outcome.NotLeader(null);
     };
   }
@@ -397,8 +397,8 @@ public final class Consensus<R> implements AutoCloseable {
       }
       LOG.log(
           System.Logger.Level.WARNING,
-          "the Raft log was not closed in time during shutdown; acknowledged writes are safe; check the disk if this happens"
-              + " again");
+          "the Raft log was not closed in time during shutdown; acknowledged writes are safe; check"
+              + " the disk if this happens again");
 
     } catch (IOException e) {
       LOG.log(System.Logger.Level.DEBUG, "lock file not closed; the lock ends with the process", e);

@@ -358,9 +358,9 @@ final class RaftThread<R> {
         && stored.term() > message.term()) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "this server has lost Raft log entries that it had acknowledged, for example because its disk"
-              + " was reverted; it"
-              + " votes again when it has caught up; keep the other servers running until then");
+          "this server has lost Raft log entries that it had acknowledged, for example because its"
+              + " disk was reverted; it votes again when it has caught up; keep the other servers"
+              + " running until then");
     }
   }
 

@@ -23,7 +23,8 @@ public record SurvivingDataDirectory(
     DataDirectory.mustBeFree(directory);
     if (!Files.isDirectory(directory.resolve("raft"))) {
       throw new IOException(
-          directory + " contains no Raft log (directory \"raft\"); specify the data_dir of a server");
+          directory
+              + " contains no Raft log (directory \"raft\"); specify the data_dir of a server");
     }
     try {
       SurvivingLog survivingLog = SurvivingLog.read(DataDirectory.toRead(directory));

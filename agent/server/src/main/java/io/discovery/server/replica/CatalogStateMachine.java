@@ -89,7 +89,8 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
   public void installReceived(long index) {
     Received next = received;
     if (next == null || next.snapshot().index() != index) {
-      throw new IllegalStateException("internal error: the state after entry " + index + " was not received");
+      throw new IllegalStateException(
+          "internal error: the state after entry " + index + " was not received");
     }
     received = null;
     snapshot = next.snapshot();

@@ -9,7 +9,8 @@ public interface LeaderConnection {
   /** For a cluster of one server, which never sends commands. */
   LeaderConnection NONE =
       (_, _, _) -> {
-        throw new IllegalStateException("internal error: the only server of a cluster tried to forward a write");
+        throw new IllegalStateException(
+            "internal error: the only server of a cluster tried to forward a write");
       };
 
   /**

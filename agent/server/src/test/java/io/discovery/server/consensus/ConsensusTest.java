@@ -190,7 +190,8 @@ class ConsensusTest {
     assertTrue(await(stopped).contains("a command of a newer version"));
     consensus.close();
     IOException e = assertThrows(IOException.class, () -> open(new WordStateMachine()));
-    assertTrue(String.valueOf(e.getMessage()).contains("start the version of discovery that wrote it"));
+    assertTrue(
+        String.valueOf(e.getMessage()).contains("start the version of discovery that wrote it"));
   }
 
   @Test

@@ -86,7 +86,8 @@ public enum Metric implements MetricFamily {
   CATALOG_AGE(
       "discovery_catalog_age_seconds",
       Kind.GAUGE,
-      "Time since a server last confirmed this client agent's cached catalog. While connections to servers stall, at least the duration of the stall."),
+      "Time since a server last confirmed this client agent's cached catalog. While connections to"
+          + " servers stall, at least the duration of the stall."),
 
   RISK(
       "discovery_risk",
@@ -96,7 +97,8 @@ public enum Metric implements MetricFamily {
   TLS_EXPIRY(
       "discovery_tls_expiry_seconds",
       Kind.GAUGE,
-      "Time until a certificate or revocation list expires. Covers this agent's certificate and the CA certificates in its chain.",
+      "Time until a certificate or revocation list expires. Covers this agent's certificate and the"
+          + " CA certificates in its chain.",
       "kind"),
   ACCESS_ENFORCING(
       "discovery_access_enforcing",

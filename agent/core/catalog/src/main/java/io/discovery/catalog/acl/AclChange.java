@@ -187,8 +187,8 @@ public final class AclChange {
 
   private @Nullable String check(AclGrants grants) {
     if (grants.count() > AclLimits.MAX_GRANTS) {
-      return ("the token or role would have %d policies, roles and identities, but at most %d are allowed; combine"
-              + " policies")
+      return ("the token or role would have %d policies, roles and identities, but at most %d are"
+              + " allowed; combine policies")
           .formatted(grants.count(), AclLimits.MAX_GRANTS);
     }
     String unsupported = grants.refusalAt(featureLevel);

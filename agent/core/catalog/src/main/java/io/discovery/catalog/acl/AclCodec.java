@@ -158,7 +158,8 @@ public final class AclCodec {
               m.getDeclaration().getServer(),
               versioned(record, AclModelCodec.decode(m.getDeclaration())));
       case KIND_NOT_SET ->
-          throw new IllegalArgumentException("the snapshot contains ACL data from a newer version of discovery");
+          throw new IllegalArgumentException(
+              "the snapshot contains ACL data from a newer version of discovery");
     }
     return next.build(state.index(), state.bootstrapIndex());
   }

@@ -60,7 +60,8 @@ public final class AlertCodec {
             d.hasFailure() ? decode(d.getFailure()) : null);
       }
       case COMMAND_NOT_SET ->
-          throw new IllegalArgumentException("the change was written by a newer version of discovery");
+          throw new IllegalArgumentException(
+              "the change was written by a newer version of discovery");
     };
   }
 
@@ -113,7 +114,8 @@ public final class AlertCodec {
               s.outbox(),
               s.failures().plus(m.getFailure().getContact(), decode(m.getFailure())));
       case CONTENT_NOT_SET ->
-          throw new IllegalArgumentException("the snapshot contains data from a newer version of discovery");
+          throw new IllegalArgumentException(
+              "the snapshot contains data from a newer version of discovery");
     };
   }
 

@@ -176,7 +176,9 @@ public final class ExternalChange {
       return Apply.CONFLICT;
     }
     if (c.findings().stream().anyMatch(each -> each.output().length() > MAX_OUTPUT)) {
-      return new Command.Result.Refused("the results of external checks were refused, because the output of one check is too long");
+      return new Command.Result.Refused(
+          "the results of external checks were refused, because the output of one check is too"
+              + " long");
     }
     next = next.withRunners(next.runners().plus(name, new Runner(runner.index(), index)));
     for (Finding each : c.findings()) {

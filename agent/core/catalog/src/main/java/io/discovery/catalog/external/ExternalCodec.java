@@ -116,13 +116,15 @@ public final class ExternalCodec {
           new ExternalCommands.EndIntervention(
               m.getEnd().getNode(), m.getEnd().getCheckId(), m.getEnd().getUntil());
       case KIND_NOT_SET ->
-          throw new IllegalArgumentException("the change was written by a newer version of discovery");
+          throw new IllegalArgumentException(
+              "the change was written by a newer version of discovery");
     };
   }
 
   private static ExternalService decode(ExternalWire.Declaration m) {
     if (!m.hasService() && m.getChecksCount() != 1) {
-      throw new IllegalArgumentException("the declaration of an external service must contain a service or exactly one check");
+      throw new IllegalArgumentException(
+          "the declaration of an external service must contain a service or exactly one check");
     }
     return new ExternalService(
         m.getNode(),
@@ -218,7 +220,8 @@ public final class ExternalCodec {
         yield state.withInterventions(state.interventions().plus(of.key(), of));
       }
       case KIND_NOT_SET ->
-          throw new IllegalArgumentException("the snapshot contains data from a newer version of discovery");
+          throw new IllegalArgumentException(
+              "the snapshot contains data from a newer version of discovery");
     };
   }
 }

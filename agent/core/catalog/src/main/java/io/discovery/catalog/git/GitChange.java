@@ -75,7 +75,8 @@ public final class GitChange {
     // A commit may delete all old keys and add as many new ones.
     if (changes.byName().size() > 2 * GitState.MAX_KEYS
         || changes.bytes() > 2 * GitState.MAX_BYTES) {
-      return ApplyResult.refused(at, "the commit changes more keys or bytes than are allowed for one Git source");
+      return ApplyResult.refused(
+          at, "the commit changes more keys or bytes than are allowed for one Git source");
     }
     return ApplyResult.done(with(source.with(new GitSource.Staged(c.part() + 1, changes))));
   }

@@ -64,7 +64,8 @@ public final class GitCodec {
       case RESET -> new GitCommands.Reset(source);
       case FORGET -> new GitCommands.Forget(source);
       case COMMAND_NOT_SET ->
-          throw new IllegalArgumentException("the change was written by a newer version of discovery");
+          throw new IllegalArgumentException(
+              "the change was written by a newer version of discovery");
     };
   }
 
@@ -117,7 +118,8 @@ public final class GitCodec {
   public static GitState plus(GitState git, Git.Stored m, KvStore store) {
     GitSource source = git.sources().get(m.getSource());
     if ((source == null) != m.hasBegin() || git.sources().size() > GitState.MAX_SOURCES) {
-      throw new IllegalArgumentException("the snapshot has too many Git sources, or their records are in the wrong order");
+      throw new IllegalArgumentException(
+          "the snapshot has too many Git sources, or their records are in the wrong order");
     }
     source = git.source(m.getSource());
     GitSource next =
@@ -130,7 +132,8 @@ public final class GitCodec {
                       source.staged().parts(),
                       source.staged().changes().plus(decode(m.getStaged()))));
           case CONTENT_NOT_SET ->
-              throw new IllegalArgumentException("the snapshot contains data from a newer version of discovery");
+              throw new IllegalArgumentException(
+                  "the snapshot contains data from a newer version of discovery");
         };
     return git.with(m.getSource(), next);
   }

@@ -73,7 +73,8 @@ public final class QueryCodec {
               m.getDeclare().getQueriesList().stream().map(QueryCodec::decode).toList(),
               m.getDeclare().getBrokenFilesList());
       case COMMAND_NOT_SET ->
-          throw new IllegalArgumentException("the change was written by a newer version of discovery");
+          throw new IllegalArgumentException(
+              "the change was written by a newer version of discovery");
     };
   }
 

@@ -129,7 +129,9 @@ public record QueryTemplate(boolean enabled, String regexp, boolean removeEmptyT
     if (expandsTooFar()) {
       throw new Invalid(
           true,
-          "the regular expression exceeds " + MAX_EXPANDED + " characters once repetitions are expanded");
+          "the regular expression exceeds "
+              + MAX_EXPANDED
+              + " characters once repetitions are expanded");
     }
     try {
       return Pattern.compile(regexp);

@@ -308,7 +308,8 @@ public final class RegistryCodec {
     private NodeEntry on(String node) {
       NodeEntry entry = nodes.get(FoldedNames.fold(node));
       if (entry == null) {
-        throw new IllegalArgumentException("the snapshot refers to a node that it does not contain");
+        throw new IllegalArgumentException(
+            "the snapshot refers to a node that it does not contain");
       }
       return entry;
     }

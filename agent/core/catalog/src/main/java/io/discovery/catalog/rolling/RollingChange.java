@@ -97,7 +97,10 @@ public final class RollingChange {
     }
     if (c.requests().size() > RollingState.MAX_TURNS
         || !c.requests().stream().allMatch(RollingChange::isBounded)) {
-      return new Command.Result.Refused("node " + c.node() + " requests too many restart turns, or one of its requests is too large");
+      return new Command.Result.Refused(
+          "node "
+              + c.node()
+              + " requests too many restart turns, or one of its requests is too large");
     }
     NodeTurns old = next.of(c.node());
     if (old.version() != c.version()) {
@@ -212,7 +215,8 @@ public final class RollingChange {
 
   private Command.Result pause(Decision decision) {
     if (next.pauses().size() >= RollingState.MAX_PAUSES) {
-      return new Command.Result.Refused("cannot pause restarts, because too many services are paused already; resume some first");
+      return new Command.Result.Refused(
+          "cannot pause restarts, because too many services are paused already; resume some first");
     }
     next = next.plus(new RollingState.Pause(decision, at.clusterTime()));
     // An allowance goes before a pause, so the later decision must end the earlier one.
@@ -236,7 +240,8 @@ public final class RollingChange {
     next = next.with(next.budgets().withoutExpired(at.clusterTime()));
     if (next.budgets().allowances().size() >= RollingState.MAX_PAUSES) {
       return new Command.Result.Refused(
-          "cannot allow the outage, because outages are already allowed for too many services; withdraw some with \"discovery rolling resume\"");
+          "cannot allow the outage, because outages are already allowed for too many services;"
+              + " withdraw some with \"discovery rolling resume\"");
     }
     long until = at.clusterTime() + Math.clamp(c.millis(), 0, RollingState.MAX_ALLOWANCE_MILLIS);
     setAllowances(next.budgets().plus(new BudgetState.Allowance(c.decision(), until)).allowances());

@@ -146,7 +146,8 @@ public final class RollingCodec {
           new RollingCommands.Allow(decode(m.getAllow().getDecision()), m.getAllow().getMillis());
       case STOP -> new RollingCommands.Stop(m.getStop());
       case KIND_NOT_SET ->
-          throw new IllegalArgumentException("the change was written by a newer version of discovery");
+          throw new IllegalArgumentException(
+              "the change was written by a newer version of discovery");
     };
   }
 
@@ -157,7 +158,8 @@ public final class RollingCodec {
   @SuppressWarnings("EnumOrdinal") // the order is part of the format
   private static Turn.Request decode(RollingWire.Request m) {
     if (m.getState() == RollingWire.State.UNRECOGNIZED) {
-      throw new IllegalArgumentException("a restart turn has a state that only a newer version of discovery supports");
+      throw new IllegalArgumentException(
+          "a restart turn has a state that only a newer version of discovery supports");
     }
     return new Turn.Request(
         m.getId(),
@@ -231,7 +233,8 @@ public final class RollingCodec {
       case REPAIR ->
           state.with(state.budgets().repaired(m.getRepair().getService(), m.getRepair().getTime()));
       case KIND_NOT_SET ->
-          throw new IllegalArgumentException("the snapshot contains data from a newer version of discovery");
+          throw new IllegalArgumentException(
+              "the snapshot contains data from a newer version of discovery");
     };
   }
 }

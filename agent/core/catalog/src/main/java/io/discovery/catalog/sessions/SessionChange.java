@@ -83,7 +83,9 @@ public final class SessionChange {
         return "Missing check '" + id + "' registration: register it on the session's node first";
       }
       if (check.value().status() == CheckStatus.CRITICAL) {
-        return "Check '" + id + "' is in critical state: the session was not created, because it would end at once";
+        return "Check '"
+            + id
+            + "' is in critical state: the session was not created, because it would end at once";
       }
     }
     return null;

@@ -129,7 +129,8 @@ public final class TransferRequest {
    */
   public void transfer(Registry visible, int serial, Consumer<byte[]> out) {
     if (!needsZone(serial)) {
-      throw new IllegalStateException("internal error: a zone transfer was started for a request that needs none");
+      throw new IllegalStateException(
+          "internal error: a zone transfer was started for a request that needs none");
     }
     Consumer<ResourceRecord> each =
         record -> {

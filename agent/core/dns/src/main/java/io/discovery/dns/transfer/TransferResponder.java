@@ -130,7 +130,8 @@ public final class TransferResponder {
           Rcode.REFUSED,
           "no entry of zone_transfer.secondaries allows requests from this address "
               + (key == null ? "without a key" : "with the key " + key)
-              + "; add an entry for this client, or, if it has one, configure the client with that entry's TSIG key");
+              + "; add an entry for this client, or, if it has one, configure the client with that"
+              + " entry's TSIG key");
     }
     return request;
   }

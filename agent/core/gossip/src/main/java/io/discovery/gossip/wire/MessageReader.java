@@ -95,7 +95,9 @@ final class MessageReader {
     }
     if (versions.length < 6) {
       throw new MalformedMessage(
-          "the member in the message has " + versions.length + " protocol version numbers instead of 6");
+          "the member in the message has "
+              + versions.length
+              + " protocol version numbers instead of 6");
     }
     return new ProtocolVersions(
         versions[0] & 0xff,

@@ -53,7 +53,8 @@ final class SerfReader {
   static SerfState state(byte[] bytes, int at, int end) throws MalformedMessage {
     int type = type(bytes, at, end);
     if (type != SerfType.PUSH_PULL) {
-      throw new MalformedMessage("the sender's gossip state has the unexpected message type " + type);
+      throw new MalformedMessage(
+          "the sender's gossip state has the unexpected message type " + type);
     }
     Fields fields = new Fields(bytes, at + 1, end);
     return new SerfState(

@@ -96,7 +96,9 @@ final class AnswerSteps {
     if (name.contains(".") || name.getBytes(StandardCharsets.UTF_8).length > MAX_LABEL) {
       steps.add(
           Link.NAME.stops(
-              "the service \"" + name + "\" cannot be looked up in DNS: its name must be one label of at most "
+              "the service \""
+                  + name
+                  + "\" cannot be looked up in DNS: its name must be one label of at most "
                   + MAX_LABEL
                   + " bytes, without a dot",
               "rename the service, or select it with a prepared query; the HTTP API accepts the"
@@ -113,7 +115,8 @@ final class AnswerSteps {
           tag,
           met,
           tag.isEmpty()
-              ? "remove the empty tag from the query; if it is a query template, set remove_empty_tags"
+              ? "remove the empty tag from the query; if it is a query template, set"
+                  + " remove_empty_tags"
               : "add the tag to the definition, or remove it from the tags of the query");
     }
     String excluded = "the tag \"" + tag.substring(1) + "\", which the query excludes";
@@ -207,8 +210,8 @@ final class AnswerSteps {
         : Optional.of(
             Link.ADDRESS.note(
                 address
-                    + "is a host name outside the agent's DNS domain, so DNS returns only an alias (CNAME), which the"
-                    + " client's resolver must follow",
+                    + "is a host name outside the agent's DNS domain, so DNS returns only an alias"
+                    + " (CNAME), which the client's resolver must follow",
                 "if programs cannot resolve the name, set \"recursors\" or register the IP"
                     + " address"));
   }

@@ -73,7 +73,10 @@ final class InstanceSteps {
             why ->
                 steps.add(
                     Link.REGISTRATION.note(
-                        "its earlier definition is still in effect; the new one is not registered, because " + why, RESERVED)));
+                        "its earlier definition is still in effect; the new one is not registered,"
+                            + " because "
+                            + why,
+                        RESERVED)));
     MirrorSteps.of(instance, evidence.now()).ifPresent(steps::add);
     boolean external = !whole && ExternalSteps.applyTo(instance);
     if (external) {
@@ -189,8 +192,8 @@ final class InstanceSteps {
         selection.protects()
             ? Link.THRESHOLD.note(
                 share + "; below this protect_threshold, unhealthy instances are returned, too",
-                "repair the unhealthy instances; to keep unhealthy instances out of DNS, set protect_threshold to"
-                    + " 0 in the definition of every instance")
+                "repair the unhealthy instances; to keep unhealthy instances out of DNS, set"
+                    + " protect_threshold to 0 in the definition of every instance")
             : Link.THRESHOLD.fine(share));
   }
 

@@ -43,7 +43,8 @@ public final class QueryExplanation {
       steps.add(
           Link.QUERY.stops(
               subject + " yields no service name for \"" + question.query() + '"',
-              "check that the query template's regexp matches the name you asked for, and check the variables in its service name"));
+              "check that the query template's regexp matches the name you asked for, and check the"
+                  + " variables in its service name"));
     } else {
       steps.add(Link.QUERY.fine(subject + " selects the service \"" + selection.service() + '"'));
     }
@@ -57,7 +58,8 @@ public final class QueryExplanation {
   public static Explanation missing(ExplanationRequest question, Collection<String> names) {
     List<String> near = NearNames.of(question.query(), names);
     String list =
-        "list the queries with GET /v1/query (a query template is looked up by name, not by its ID); if a query from a file is missing, look for that file in a server's log";
+        "list the queries with GET /v1/query (a query template is looked up by name, not by its"
+            + " ID); if a query from a file is missing, look for that file in a server's log";
     return stopped(
         question,
         Link.QUERY.stops(

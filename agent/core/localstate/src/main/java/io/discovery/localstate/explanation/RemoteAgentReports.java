@@ -124,7 +124,9 @@ public final class RemoteAgentReports {
     String service = known.question().service();
     String why =
         account instanceof Report.Unavailable silent
-            ? silent.why() + "; without its answer, this output cannot show the definition file or when the checks ran"
+            ? silent.why()
+                + "; without its answer, this output cannot show the definition file or when the"
+                + " checks ran"
             : "its agent was not asked, because this command asks at most "
                 + MAX_AGENTS
                 + " agents; to ask that agent, run: "

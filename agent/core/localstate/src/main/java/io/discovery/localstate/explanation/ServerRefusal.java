@@ -5,7 +5,8 @@ import io.discovery.localstate.explanation.ExplanationStep.Link;
 /** Explains that servers run, but refuse this agent. */
 public final class ServerRefusal {
   /** For the steps that fail as a consequence. */
-  public static final String REMEDY = "fix the problem that the server reported when it refused this agent";
+  public static final String REMEDY =
+      "fix the problem that the server reported when it refused this agent";
 
   private ServerRefusal() {}
 

@@ -8,7 +8,8 @@ final class CheckKeys {
       DefinitionKey.text("id", NameRules.LONGEST)
           .alias("check_id")
           .byDefault(
-              "the check's `name`; for a check inside a service, `service:SERVICE_ID` (with several checks, `service:SERVICE_ID:1` and so on)")
+              "the check's `name`; for a check inside a service, `service:SERVICE_ID` (with several"
+                  + " checks, `service:SERVICE_ID:1` and so on)")
           .doc("The id of the check; it must be unique on this machine.");
 
   static final DefinitionKey NAME =

@@ -131,7 +131,10 @@ final class CheckReader {
         return interval;
       }
       if (kind.equals(AliasKeys.KIND)) {
-        fields.notice(key.name(), "an alias check does not run at intervals, so this value has no effect", "no change is needed");
+        fields.notice(
+            key.name(),
+            "an alias check does not run at intervals, so this value has no effect",
+            "no change is needed");
       } else {
         key.refuse(
             fields,
@@ -146,7 +149,8 @@ final class CheckReader {
     } else if (!key.given(fields)) {
       key.refuse(fields, "must be greater than zero", "write \"interval\": \"10s\"");
     } else if (!interval.isZero() && interval.compareTo(MIN_INTERVAL) < 0) {
-      fields.notice(key.name(), "the minimum of 1s is used instead of this value", "write 1s or more");
+      fields.notice(
+          key.name(), "the minimum of 1s is used instead of this value", "write 1s or more");
       return MIN_INTERVAL;
     }
     return interval;

@@ -38,7 +38,10 @@ final class DockerKeys {
     }
     String shell = SHELL.text(fields);
     if (!shell.isEmpty() && !ScriptKeys.SCRIPT.given(fields)) {
-      fields.notice(SHELL.name(), "\"args\" runs without a shell, so this value has no effect", "no change is needed");
+      fields.notice(
+          SHELL.name(),
+          "\"args\" runs without a shell, so this value has no effect",
+          "no change is needed");
     }
     return new CheckKind.Docker(
         CONTAINER.text(fields),

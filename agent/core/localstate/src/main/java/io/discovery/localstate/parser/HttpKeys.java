@@ -43,13 +43,16 @@ final class HttpKeys {
 
   private static final DefinitionKey DISABLE_REDIRECTS =
       DefinitionKey.bool("disable_redirects")
-          .doc("If true, the check does not follow redirects; the redirect response itself decides the result.");
+          .doc(
+              "If true, the check does not follow redirects; the redirect response itself decides"
+                  + " the result.");
 
   private static final DefinitionKey EXPECT_STATUS =
       DefinitionKey.of("expect_status", new ValueForm.IntList(100, 599))
           .byDefault("200 to 299")
           .doc(
-              "The HTTP statuses that pass; every other status is critical. Without this key, 200 to 299 pass, and 429 (Too Many Requests) is a warning.");
+              "The HTTP statuses that pass; every other status is critical. Without this key, 200"
+                  + " to 299 pass, and 429 (Too Many Requests) is a warning.");
 
   private static final DefinitionKey EXPECT_BODY =
       DefinitionKey.text("expect_body", 1024)

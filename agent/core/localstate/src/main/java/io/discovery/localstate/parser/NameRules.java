@@ -41,14 +41,13 @@ final class NameRules {
     if (AnnouncePolicy.isCheckId(checkId)) {
       fields.refuse(
           key,
-          "the prefix \"" + AnnouncePolicy.CHECK_PREFIX + "\" is reserved for the agent's own checks, so this id is not allowed",
+          "the prefix \""
+              + AnnouncePolicy.CHECK_PREFIX
+              + "\" is reserved for the agent's own checks, so this id is not allowed",
           "choose another id");
     }
     if (Intervention.Key.ofCheck(checkId) != null) {
-      fields.refuse(
-          key,
-          "only the agent's own checks may use this id",
-          "choose another id");
+      fields.refuse(key, "only the agent's own checks may use this id", "choose another id");
     }
   }
 

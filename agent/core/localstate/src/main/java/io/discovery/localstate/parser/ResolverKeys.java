@@ -38,7 +38,8 @@ final class ResolverKeys {
   private static final DefinitionKey RESOLVER =
       DefinitionKey.of("resolver", new ValueForm.Part(List.of(DOMAIN, FILE, SHA256, UNIT)))
           .doc(
-              "Tests that the machine's resolver forwards the domain to the agent. All its keys are optional, so `{}` is enough.");
+              "Tests that the machine's resolver forwards the domain to the agent. All its keys are"
+                  + " optional, so `{}` is enough.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("resolver", List.of(RESOLVER), List.of(), true, ResolverKeys::read);

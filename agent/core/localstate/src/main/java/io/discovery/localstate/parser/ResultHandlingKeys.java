@@ -38,8 +38,7 @@ final class ResultHandlingKeys {
   private static final DefinitionKey RETRY =
       DefinitionKey.time("retry_interval")
           .byDefault("`interval`")
-          .doc(
-              "Replaces `interval` while the check needs more results to confirm a new status.");
+          .doc("Replaces `interval` while the check needs more results to confirm a new status.");
 
   private static final DefinitionKey DEREGISTER =
       DefinitionKey.time("deregister_critical_service_after")
@@ -86,7 +85,9 @@ final class ResultHandlingKeys {
     int output = OUTPUT.whole(fields, 0);
     if (output > ResultHandling.MAX_OUTPUT) {
       fields.notice(
-          OUTPUT.name(), "the maximum of 4096 bytes is used instead of this value", "no change is needed");
+          OUTPUT.name(),
+          "the maximum of 4096 bytes is used instead of this value",
+          "no change is needed");
     }
     return new ResultHandling(
         SUCCESSES.whole(fields, 0),
@@ -105,7 +106,9 @@ final class ResultHandlingKeys {
     high = high == 0 ? ResultHandling.Flaps.DEFAULT.high() : high;
     if (low > high) {
       LOW_FLAPS.refuse(
-          fields, "must not exceed high_flap_threshold (" + high + "), but is higher", "write at most " + high);
+          fields,
+          "must not exceed high_flap_threshold (" + high + "), but is higher",
+          "write at most " + high);
     }
     low = low == 0 ? Math.min(high, ResultHandling.Flaps.DEFAULT.low()) : low;
     return new ResultHandling.Flaps(low, high, HOLD.bool(fields));
@@ -126,7 +129,8 @@ final class ResultHandlingKeys {
       }
     }
     if (kind.equals(AliasKeys.KIND.name()) && HOLD.bool(fields)) {
-      String reason = "an alias check only mirrors the status of other checks, so this value has no effect";
+      String reason =
+          "an alias check only mirrors the status of other checks, so this value has no effect";
       fields.notice(HOLD.name(), reason, "set it on those checks");
     }
   }
@@ -138,7 +142,9 @@ final class ResultHandlingKeys {
     }
     if (serviceId.isEmpty()) {
       fields.notice(
-          DEREGISTER.name(), "the check belongs to no service, so this value has no effect", "no change is needed");
+          DEREGISTER.name(),
+          "the check belongs to no service, so this value has no effect",
+          "no change is needed");
       return Duration.ZERO;
     }
     if (end.compareTo(MIN_DEREGISTER_AFTER) < 0) {

@@ -56,7 +56,9 @@ final class ServiceKeys {
   static final DefinitionKey TAGGED_ADDRESSES =
       DefinitionKey.of("tagged_addresses", new ValueForm.Named(List.of(ADDRESS, PORT)))
           .doc(
-              "Additional addresses by role, each with `address` and `port`. If the service has an IPv4 address, `lan_ipv4` and `wan_ipv4` default to that address; likewise `lan_ipv6` and `wan_ipv6` for IPv6.");
+              "Additional addresses by role, each with `address` and `port`. If the service has an"
+                  + " IPv4 address, `lan_ipv4` and `wan_ipv4` default to that address; likewise"
+                  + " `lan_ipv6` and `wan_ipv6` for IPv6.");
 
   static final DefinitionKey META =
       DefinitionKey.of(
@@ -91,7 +93,8 @@ final class ServiceKeys {
           .byDefault("0")
           .doc(
               "If fewer than this percentage of the instances are healthy, the unhealthy ones are"
-                  + " returned too; the HTTP API marks them as `Protected`. If the instances set different values, the highest applies.");
+                  + " returned too; the HTTP API marks them as `Protected`. If the instances set"
+                  + " different values, the highest applies.");
 
   static final ValueForm.Shape RESTART_LIMIT =
       ValueForm.Shape.of(
@@ -167,7 +170,10 @@ final class ServiceKeys {
       Stream.of("connect", "proxy", "ai")
           .map(name -> DefinitionKey.of(name, new ValueForm.EmptyObject()))
           .map(
-              key -> key.doc("Not supported. The key is accepted only if all values inside it are empty, 0 or `false`."))
+              key ->
+                  key.doc(
+                      "Not supported. The key is accepted only if all values inside it are empty, 0"
+                          + " or `false`."))
           .toList();
 
   static final List<DefinitionKey> ALL =

@@ -294,7 +294,8 @@ final class ServiceReader {
     if (!isMetaKey(key)) {
       META.refuse(
           fields,
-          "has an invalid key", "use 1 to " + ServiceKeys.MAX_META_KEY + " letters, digits, - or _ in each key");
+          "has an invalid key",
+          "use 1 to " + ServiceKeys.MAX_META_KEY + " letters, digits, - or _ in each key");
     } else if (key.startsWith(RESERVED_META)) {
       META.refuse(
           fields, "has a key with the reserved prefix \"" + RESERVED_META + "\"", "rename it");

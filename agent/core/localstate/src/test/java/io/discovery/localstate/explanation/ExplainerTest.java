@@ -119,7 +119,9 @@ class ExplainerTest {
             "it is under maintenance by al",
             "discovery maint -disable -service web, on there"),
         unanswered(
-            fixture().registered("there", WEB, waits), "it is new, so the agent is waiting for", "at_once"),
+            fixture().registered("there", WEB, waits),
+            "it is new, so the agent is waiting for",
+            "at_once"),
         unanswered(
             fixture().registered("there", WEB, UNHEALTHY, NODE_FAILED),
             "the agent on there cannot be reached",

@@ -104,8 +104,8 @@ class DefinitionParserTest {
                 assertEquals(announce, accepted(json).services().getFirst().announce(), json));
     byte[] waits = bytes("{\"Name\": \"web\", \"Announce\": \"after_run\"}");
     assertEquals(
-        "body:1:29: announce: only a definition file may set this value (\"after_run\"); remove the key,"
-            + " and register the service only once it is listening",
+        "body:1:29: announce: only a definition file may set this value (\"after_run\"); remove the"
+            + " key, and register the service only once it is listening",
         refuse(DefinitionParser.service("body", waits, false)).problems().getFirst().toString());
     accept(
         DefinitionParser.service(
@@ -196,7 +196,8 @@ class DefinitionParserTest {
             "f:1:22: service.name: cannot be looked up in DNS, because it is not a valid DNS label"
                 + " (\"my.web\"); use my-web",
             "f:1:41: service.token: a token in a definition has no effect; no change is needed",
-            "f:2:72: service.check.output_max_size: the maximum of 4096 bytes is used instead of this value (5000); no change is needed",
+            "f:2:72: service.check.output_max_size: the maximum of 4096 bytes is used instead of"
+                + " this value (5000); no change is needed",
             "f:3:13: service.check.method: has no effect on a check of the kind script;"
                 + " no change is needed",
             "f:2:15: service.check.interval: the minimum of 1s is used instead of this value"
@@ -271,8 +272,8 @@ class DefinitionParserTest {
   void commandsOverTheApiNeedPermission() {
     byte[] check = bytes("{\"Name\": \"m\", \"Args\": [\"/bin/true\"], \"Interval\": \"10s\"}");
     assertEquals(
-        "body:1:23: args: checks that run commands are not accepted over the API ([…]); declare the check in a"
-            + " file, or set enable_script_checks",
+        "body:1:23: args: checks that run commands are not accepted over the API ([…]); declare the"
+            + " check in a file, or set enable_script_checks",
         refuse(DefinitionParser.check("body", check, false)).problems().getFirst().toString());
     accept(DefinitionParser.check("body", check, true));
     byte[] service =

@@ -63,7 +63,8 @@ class RefusedDefinitionsTest {
                   + " host name"),
           new Refused(
               service("\"meta\": {\"a b\": \"x\"}"),
-              "service.meta: has an invalid key ({…}); use 1 to 128 letters, digits, - or _ in each key"),
+              "service.meta: has an invalid key ({…}); use 1 to 128 letters, digits, - or _ in each"
+                  + " key"),
           new Refused(
               service("\"weights\": {\"passing\": 0}"),
               "service.weights.passing: is not between 1 and 65535 (0); write a whole number from"
@@ -89,7 +90,8 @@ class RefusedDefinitionsTest {
               "service.announce: is not a known value (\"later\"); write at_once or after_run"),
           new Refused(
               service("\"check\": {\"id\": \"announce:web\", \"ttl\": 5}"),
-              "service.check.id: the prefix \"announce:\" is reserved for the agent's own checks, so this id is not allowed (\"announce:web\"); choose another id"),
+              "service.check.id: the prefix \"announce:\" is reserved for the agent's own checks,"
+                  + " so this id is not allowed (\"announce:web\"); choose another id"),
           new Refused(
               service("\"ports\": [{\"name\": \"a\", \"port\": 1}]"),
               "service.ports: has 0 default ports ([…]); write \"default\": true in"
@@ -113,9 +115,9 @@ class RefusedDefinitionsTest {
               "check.id: is the id of the cluster's own check (\"serfHealth\"); choose another id"),
           new Refused(
               check("\"notes\": \"\""),
-              "check: the check has no key that selects its kind; add one of the keys alias_service, args,"
-                  + " docker_container_id, grpc, h2ping, http, os_service, puppet, resolver, tcp,"
-                  + " ttl or udp"),
+              "check: the check has no key that selects its kind; add one of the keys"
+                  + " alias_service, args, docker_container_id, grpc, h2ping, http, os_service,"
+                  + " puppet, resolver, tcp, ttl or udp"),
           new Refused(
               check("\"http\": \"http://x/\", \"udp\": \"x:1\", \"interval\": 5"),
               "check.udp: a check can have only one kind, but this one has http and udp;"
@@ -189,12 +191,12 @@ class RefusedDefinitionsTest {
                   + " write [100]"),
           new Refused(
               check("\"tcp\": \"x:1\", \"interval\": 5, \"failures_before_warning\": 2"),
-              "check.failures_before_warning: must not exceed failures_before_critical (0), but is higher"
-                  + " (2); write at most 0"),
+              "check.failures_before_warning: must not exceed failures_before_critical (0), but is"
+                  + " higher (2); write at most 0"),
           new Refused(
               check("\"tcp\": \"x:1\", \"interval\": 5, \"low_flap_threshold\": 40"),
-              "check.low_flap_threshold: must not exceed high_flap_threshold (30), but is higher (40); write"
-                  + " at most 30"),
+              "check.low_flap_threshold: must not exceed high_flap_threshold (30), but is higher"
+                  + " (40); write at most 30"),
           new Refused(
               check("\"puppet\": {\"max_age\": \"0s\"}, \"interval\": 60"),
               "check.puppet.max_age: must be greater than zero (\"0s\"); write \"max_age\":"

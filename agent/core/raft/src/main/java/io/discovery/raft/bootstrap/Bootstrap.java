@@ -95,8 +95,8 @@ public final class Bootstrap {
   }
 
   /**
-   * The progress, for an operator: "found 1 of 3 servers; waiting for …". Empty once the server belongs
-   * to a cluster.
+   * The progress, for an operator: "found 1 of 3 servers; waiting for …". Empty once the server
+   * belongs to a cluster.
    */
   public String statusText() {
     return durable.cluster() == null

@@ -51,7 +51,8 @@ final class BootstrapCodec {
       int found = in.readByte();
       if (found != format) {
         throw new IllegalArgumentException(
-            "%s has format %d, but this version of discovery supports only format %d".formatted(what, found, format));
+            "%s has format %d, but this version of discovery supports only format %d"
+                .formatted(what, found, format));
       }
       T read = content.read(in);
       if (in.available() > 0) {

@@ -166,10 +166,12 @@ final class BootstrapReport {
     List<String> at = promise.members().stream().map(Member::address).toList();
     parts.add(
         (gone.isEmpty()
-                    ? "if a missing server is gone for good, start over: make sure that none of the servers at %s belongs to a cluster"
+                    ? "if a missing server is gone for good, start over: make sure that none of the"
+                        + " servers at %s belongs to a cluster"
                     : String.join(", ", gone)
-                        + ": its data directory was created again, so this cluster cannot"
-                        + " form. To start over, make sure that none of the servers at %s belongs to a cluster")
+                        + ": its data directory was created again, so this cluster cannot form. To"
+                        + " start over, make sure that none of the servers at %s belongs to a"
+                        + " cluster")
                 .formatted(String.join(", ", at))
             + ", then stop their agents, remove raft/forming in their data directories, and start"
             + " them");

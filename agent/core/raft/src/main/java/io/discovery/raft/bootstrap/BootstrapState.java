@@ -52,7 +52,9 @@ public record BootstrapState(
     replaces = Collections.unmodifiableSet(new TreeSet<>(replaces));
     check(replaces.size() <= MAX_REPLACED, "it lists more than 8 replaced clusters");
     check(refused.size() <= MAX_REFUSED, "it lists refused plans of more than 32 servers");
-    check(promise == null || promise.names(self), "the accepted plan to form a cluster does not include this server");
+    check(
+        promise == null || promise.names(self),
+        "the accepted plan to form a cluster does not include this server");
     check(
         cluster == null || promise == null || promise.cluster().equals(cluster),
         "this server belongs to one cluster, but has accepted a plan to form another");

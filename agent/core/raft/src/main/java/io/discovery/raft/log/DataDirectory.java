@@ -110,14 +110,20 @@ public final class DataDirectory implements Closeable {
       try {
         Files.writeString(file, FORMAT + "\n");
       } catch (IOException e) {
-        LOG.log(System.Logger.Level.DEBUG, "cannot write the data directory's format file; the agent tries again at its next start", e);
+        LOG.log(
+            System.Logger.Level.DEBUG,
+            "cannot write the data directory's format file; the agent tries again at its next"
+                + " start",
+            e);
       }
       return;
     }
     String found = Files.readString(file).strip();
     if (!found.equals(FORMAT)) {
       throw new IOException(
-          ("data directory %s has format \"%s\", but this program supports only %s: a newer version of discovery has used the directory; start that version, or use another directory (data_dir)")
+          ("data directory %s has format \"%s\", but this program supports only %s: a newer version"
+                  + " of discovery has used the directory; start that version, or use another"
+                  + " directory (data_dir)")
               .formatted(path, found, FORMAT));
     }
   }
@@ -137,7 +143,8 @@ public final class DataDirectory implements Closeable {
     } catch (IOException e) {
       // A full disk must not prevent the agent from starting; the lock is valid without a pid in
       // the file.
-      LOG.log(System.Logger.Level.DEBUG, "cannot write the pid to the data directory's lock file", e);
+      LOG.log(
+          System.Logger.Level.DEBUG, "cannot write the pid to the data directory's lock file", e);
     }
   }
 

@@ -112,7 +112,8 @@ final class DurableMark {
       long before = count;
       write(durable);
       if (count == before) {
-        throw new StorageFull("the disk is too full to write raft/" + FileNames.MARK + "; free some space");
+        throw new StorageFull(
+            "the disk is too full to write raft/" + FileNames.MARK + "; free some space");
       }
       sync();
     }

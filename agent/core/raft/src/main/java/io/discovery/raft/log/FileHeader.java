@@ -100,7 +100,11 @@ record FileHeader(int magic, UUID cluster, long first, long second, int flags) {
 
   private static LogCorruption damage(String name, String what) {
     return new LogCorruption(
-        name, 0, what, "The file's content was changed or lost after it had been written.", LogCorruption.RESTORE);
+        name,
+        0,
+        what,
+        "The file's content was changed or lost after it had been written.",
+        LogCorruption.RESTORE);
   }
 
   private static int crc(byte[] header) {

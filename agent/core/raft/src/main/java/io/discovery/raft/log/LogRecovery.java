@@ -218,7 +218,8 @@ final class LogRecovery {
     }
     for (String name : damagedSnapshots) {
       notices.add(
-          ("the damaged snapshot raft/%s was removed; nothing is lost, because the Raft log still has the entries that the snapshot covered;")
+          ("the damaged snapshot raft/%s was removed; nothing is lost, because the Raft log still"
+                      + " has the entries that the snapshot covered;")
                   .formatted(name)
               + " check the disk (its kernel messages, SMART)");
       disk.delete(name);
@@ -230,8 +231,9 @@ final class LogRecovery {
       notices.add(
           "torn tail cut "
               + where(tail)
-              + "; the agent removed incomplete entries from the end of the Raft log; they were being written when the process stopped, and none was"
-              + " acknowledged; nothing to do");
+              + "; the agent removed incomplete entries from the end of the Raft log; they were"
+              + " being written when the process stopped, and none was acknowledged; nothing to"
+              + " do");
     } else if (tail.torn()) {
       // The hard state is written before the tail is cut: without the tail, a restart could not
       // detect that entries are missing. The new term invalidates the acknowledgements of the old
@@ -241,9 +243,10 @@ final class LogRecovery {
       notices.add(
           "torn tail cut "
               + where(tail)
-              + "; the agent removed incomplete entries from the end of the Raft log; they were being written when the machine stopped; if this is the only"
-              + " server, nothing is lost; otherwise this server votes again once it has caught up with a"
-              + " leader; nothing to do");
+              + "; the agent removed incomplete entries from the end of the Raft log; they were"
+              + " being written when the machine stopped; if this is the only server, nothing is"
+              + " lost; otherwise this server votes again once it has caught up with a leader;"
+              + " nothing to do");
     }
     tail.makeDurable();
   }

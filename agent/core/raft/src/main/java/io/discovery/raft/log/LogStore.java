@@ -336,7 +336,8 @@ public final class LogStore implements Closeable {
       installation.begin(mark, segments);
       installation.end(segments, files.snapshots());
     } catch (StorageFull e) {
-      throw new IOException("the Raft log could not be replaced by the leader's snapshot: " + e.getMessage(), e);
+      throw new IOException(
+          "the Raft log could not be replaced by the leader's snapshot: " + e.getMessage(), e);
     }
     active.close();
     active = active.empty(beginning, file.index() + 1);

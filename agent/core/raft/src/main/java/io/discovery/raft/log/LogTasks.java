@@ -158,7 +158,8 @@ public final class LogTasks {
   private void begin(Job.Save wanted) {
     Output.SnapshotWanted what = wanted.wanted();
     if (saved != null) {
-      throw new IllegalStateException("internal error: a snapshot was started while another was being saved");
+      throw new IllegalStateException(
+          "internal error: a snapshot was started while another was being saved");
     }
     if (what.index() < store.newestSnapshot()) {
       // Requested while a leader's snapshot was being installed.
@@ -306,8 +307,8 @@ public final class LogTasks {
       problems.accept(
           "cannot read the Raft snapshot at index "
               + wanted.index()
-              + "; a new snapshot is taken for the server that has to catch up; check the disk if this"
-              + " happens repeatedly",
+              + "; a new snapshot is taken for the server that has to catch up; check the disk if"
+              + " this happens repeatedly",
           e);
       answers.accept(new Input.ChunkUnreadable(wanted.to(), wanted.index()));
     }

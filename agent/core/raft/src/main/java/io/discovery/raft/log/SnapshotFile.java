@@ -165,7 +165,8 @@ public final class SnapshotFile extends OutputStream {
    */
   long finish() throws IOException {
     if (!complete) {
-      throw new IllegalStateException("internal error: a snapshot must be complete before it is renamed");
+      throw new IllegalStateException(
+          "internal error: a snapshot must be complete before it is renamed");
     }
     disk.rename(unfinished, name);
     disk.syncNames();

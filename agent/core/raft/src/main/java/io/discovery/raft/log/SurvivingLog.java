@@ -99,7 +99,8 @@ public final class SurvivingLog {
       if (state.tailCut()) {
         whole = false;
         findings.add(
-            "the Raft log lost its last entries earlier, and this server has not caught up with a leader since");
+            "the Raft log lost its last entries earlier, and this server has not caught up with a"
+                + " leader since");
       }
       return state;
     } catch (LogCorruption damage) {

@@ -31,7 +31,8 @@ public record RestoredState(
       next++;
       term = entry.term();
     }
-    Invariant.check(term <= hardState.term(), "an entry's term must not be later than the server's term");
+    Invariant.check(
+        term <= hardState.term(), "an entry's term must not be later than the server's term");
   }
 
   /** The state of a server that has never taken part in a cluster. */

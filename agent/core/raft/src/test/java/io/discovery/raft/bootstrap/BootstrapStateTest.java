@@ -103,7 +103,9 @@ class BootstrapStateTest {
     newer[0]++;
     IllegalArgumentException e =
         assertThrows(IllegalArgumentException.class, () -> BootstrapState.decode(newer));
-    assertEquals("the bootstrap state has format 2, but this version of discovery supports only format 1", e.getMessage());
+    assertEquals(
+        "the bootstrap state has format 2, but this version of discovery supports only format 1",
+        e.getMessage());
   }
 
   @Test

@@ -186,8 +186,8 @@ class BootstrapTest {
     output = server.step(10 * SECOND, new Input.TimePassed());
     assertTrue(output.queries().stream().map(PeerQuery::address).toList().contains("b:1"));
     assertEquals(
-        "found 1 of 2 servers; waiting for 1 more with bootstrap_expect 2 in datacenter dc1; tried a:1"
-            + " (connection refused), b:1 (no answer within 10 s)",
+        "found 1 of 2 servers; waiting for 1 more with bootstrap_expect 2 in datacenter dc1; tried"
+            + " a:1 (connection refused), b:1 (no answer within 10 s)",
         output.waiting());
   }
 

@@ -30,7 +30,9 @@ class DataDirectoryTest {
     assertEquals("1\n", Files.readString(format));
     Files.writeString(format, "2\n");
     IOException e = assertThrows(IOException.class, () -> DataDirectory.take(directory));
-    assertTrue(String.valueOf(e.getMessage()).contains("a newer version of discovery has used the directory"));
+    assertTrue(
+        String.valueOf(e.getMessage())
+            .contains("a newer version of discovery has used the directory"));
     Files.writeString(format, "1\n");
     DataDirectory.take(directory).close();
   }

@@ -186,7 +186,10 @@ public final class ExternalChecks {
           .toList();
     }
     step.warn(
-        "cannot run the checks of an external service on node " + item.node() + ", because this agent cannot parse their definition; a server probably runs a newer version of discovery, so upgrade this agent");
+        "cannot run the checks of an external service on node "
+            + item.node()
+            + ", because this agent cannot parse their definition; a server probably runs a newer"
+            + " version of discovery, so upgrade this agent");
     return List.of();
   }
 

@@ -38,7 +38,8 @@ final class AclImport {
           AclPolicy.READ_ONLY_NAME);
 
   private static final String BUILT_IN = "00000000-0000-0000-0000-0000000000";
-  private static final String INCOMPLETE = "each is refused because one of its policies or roles is refused";
+  private static final String INCOMPLETE =
+      "each is refused because one of its policies or roles is refused";
 
   private record Rules(String name, String description, String rules, List<String> datacenters) {
     static Rules of(Policy of) {
@@ -150,7 +151,8 @@ final class AclImport {
       String why =
           secret.equals("<hidden>")
               ? "Consul hides the token's SecretID; give a management token with -consul-token-file"
-              : "the secret is not a UUID; create a new token instead. To keep using a management token, put its secret in acl.tokens.initial_management";
+              : "the secret is not a UUID; create a new token instead. To keep using a management"
+                  + " token, put its secret in acl.tokens.initial_management";
       run.count("tokens", name(theirs), Outcome.NEW, why);
       return;
     }

@@ -90,7 +90,8 @@ final class ConsulSnapshot {
       throw new ApiException("Cannot read the snapshot: " + FileFailure.why(e));
     } catch (MalformedMessage | IllegalArgumentException e) {
       throw new ApiException(
-          ("Cannot decode the snapshot %s (%s). Restore the snapshot in Consul, and import with -from.")
+          ("Cannot decode the snapshot %s (%s). Restore the snapshot in Consul, and import with"
+                  + " -from.")
               .formatted(file, e.getMessage()));
     }
   }

@@ -109,11 +109,12 @@ final class ConsulStateReader {
     } catch (ConsulFailure e) {
       if (e.status() == 403 && parts.contains(ConsulState.Part.ACLS)) {
         throw new ApiException(
-            "Nothing was imported: the token for Consul lacks permission to read Consul's ACLs. Give a"
-                + " management token with -consul-token-file.");
+            "Nothing was imported: the token for Consul lacks permission to read Consul's ACLs."
+                + " Give a management token with -consul-token-file.");
       } else if (e.status() == 403) {
         run.note(
-            "The import may be incomplete: the token for Consul is not a management token, and Consul hides entries that the token cannot read.");
+            "The import may be incomplete: the token for Consul is not a management token, and"
+                + " Consul hides entries that the token cannot read.");
       } else if (e.status() != 401) {
         throw e;
       }

@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "consul",
     description = {
-      "Copies data from Consul: keys, prepared queries, policies, roles, tokens, and nodes that have no agent. Lists what is not imported.",
+      "Copies data from Consul: keys, prepared queries, policies, roles, tokens, and nodes that"
+          + " have no agent. Lists what is not imported.",
       "Writes only what differs, and deletes nothing. Exits with 1 if an entry"
           + " was refused, or if Consul's token lacks permission to read some"
           + " entries."
@@ -77,8 +78,9 @@ final class ImportConsulCommand extends ApiVerb {
     }
     if (!state.hidden.isEmpty()) {
       throw new ApiException(
-          ("The import is incomplete: the token for Consul lacks permission to read every %s. Consul silently omits what the token cannot read. Give a"
-                  + " management token with -consul-token-file.")
+          ("The import is incomplete: the token for Consul lacks permission to read every %s."
+               + " Consul silently omits what the token cannot read. Give a management token with"
+               + " -consul-token-file.")
               .formatted(String.join(", ", state.hidden)));
     }
     failIf(run.hasRefusals());

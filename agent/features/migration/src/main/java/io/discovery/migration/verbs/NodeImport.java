@@ -53,14 +53,15 @@ final class NodeImport {
 
   private void omit(String name, ConsulState.Machine machine) {
     run.omitted(
-        "nodes with a Consul agent: they register themselves once they run a discovery agent; until then, use consul_mirror to copy their services",
+        "nodes with a Consul agent: they register themselves once they run a discovery agent; until"
+            + " then, use consul_mirror to copy their services",
         name);
     for (CheckEntry check : machine.checks()) {
       String id = check.checkId();
       if (id.equals("_node_maintenance") || id.startsWith("_service_maintenance:")) {
         run.omitted(
-            "nodes or instances in maintenance: maintenance ends when you replace the node's Consul agent;"
-                + " afterwards, enable it again with `discovery maint`",
+            "nodes or instances in maintenance: maintenance ends when you replace the node's Consul"
+                + " agent; afterwards, enable it again with `discovery maint`",
             (name + " " + check.serviceId()).strip());
       }
     }

@@ -39,7 +39,8 @@ final class QueryImport {
       Query ours = existing.get(id);
       Outcome outcome = Outcome.of(compared(each), ours == null ? null : compared(ours));
       if (!each.session().isEmpty()) {
-        run.omitted("temporary prepared queries: Consul deletes them together with their session", name);
+        run.omitted(
+            "temporary prepared queries: Consul deletes them together with their session", name);
       } else if (outcome != Outcome.EQUAL && each.token().equals(HIDDEN)) {
         String why =
             "Consul hides the query's token; give a management token with -consul-token-file";

@@ -52,7 +52,8 @@ public final class LeaderWatch {
             List.of(
                 "Meanwhile DNS answers with the last known health, and no other failure is"
                     + " reported.",
-                "Check the disks of the servers. The agent log of each affected server has a warning."),
+                "Check the disks of the servers. The agent log of each affected server has a"
+                    + " warning."),
             " is no longer stalled; the stall lasted "));
   }
 

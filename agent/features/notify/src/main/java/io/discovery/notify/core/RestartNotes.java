@@ -32,6 +32,8 @@ final class RestartNotes {
                 : "not come back from its " + restart,
             request.author(),
             request.reason().isEmpty() ? "" : " (" + request.reason() + ")",
-            changed.isEmpty() ? "" : " The Puppet run has changed " + String.join(", ", changed) + ".");
+            changed.isEmpty()
+                ? ""
+                : " The Puppet run has changed " + String.join(", ", changed) + ".");
   }
 }

@@ -44,9 +44,9 @@ public final class UnreportedWatch {
       reported = LeaderWatch.incident(id, since, summary, now, 1, contacts);
       List<String> notes = new ArrayList<>(unreported);
       notes.add(
-          "Until this is fixed, new failures are not reported either."
-              + " Run \"discovery notify\" on the leader, and read its agent log. All servers need the same \"notify\" settings and a disk with free"
-              + " space.");
+          "Until this is fixed, new failures are not reported either. Run \"discovery notify\" on"
+              + " the leader, and read its agent log. All servers need the same \"notify\" settings"
+              + " and a disk with free space.");
       return new Notification(reported, Event.PROBLEM, List.of(), notes);
     }
     if (open != null && !behind && now - since >= timing.hold()) {

@@ -10,12 +10,13 @@ public enum ArchiveOrigin {
 
   /** Consul: a MessagePack map whose only key is {@code LastIndex} ({@code fsm.snapshotHeader}). */
   CONSUL(
-      "this snapshot was made by Consul, and discovery cannot restore Consul's state; to import the data, run \"discovery import consul -snapshot FILE\""),
+      "this snapshot was made by Consul, and discovery cannot restore Consul's state; to import the"
+          + " data, run \"discovery import consul -snapshot FILE\""),
 
   /** Another program, or a newer version of this one. */
   UNKNOWN(
-      "this version of discovery cannot read the data format of this snapshot; restore the snapshot with"
-          + " the version that saved it, or a newer one");
+      "this version of discovery cannot read the data format of this snapshot; restore the snapshot"
+          + " with the version that saved it, or a newer one");
 
   /** Format and version, as a line of text that {@code head -1} shows. */
   static final byte[] HEADER = "discovery state 1\n".getBytes(StandardCharsets.US_ASCII);
