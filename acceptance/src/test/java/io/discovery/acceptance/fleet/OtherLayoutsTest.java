@@ -100,7 +100,8 @@ class OtherLayoutsTest extends Scenario {
         .requireSuccess();
     String findings = client.run("discovery", "doctor").out();
     assertTrue(
-        findings.matches("(?sm).*^ok +puppet [^\\n]*not read: /var/lib/puppet/ssl.*"), findings);
+        findings.matches("(?sm).*^ok +puppet [^\\n]*leftover directories: /var/lib/puppet/ssl.*"),
+        findings);
     assertFalse(findings.matches("(?sm).*^problem .*"), findings);
   }
 

@@ -67,7 +67,7 @@ class GitFilesTest {
           Keys.below(agent, "", ""));
       assertEquals(
           "u", agent.http().get("/v1/kv/application/a%20dir/%C3%BC%20%3F%23%25+.txt?raw").body());
-      assertTrue(agent.logged().contains("paths=\"link, module\""), agent.logged());
+      assertTrue(agent.logged().contains("submodules (\"link, module\")"), agent.logged());
 
       String _ = repository.push("printf new > crlf; head -c 10M /dev/zero > large");
       assertBlocked(agent, "large: the file is larger than 512 KiB");
