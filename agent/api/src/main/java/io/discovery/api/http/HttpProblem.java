@@ -67,7 +67,7 @@ public final class HttpProblem extends RuntimeException {
           switch (command.kind()) {
             case NO_LEADER -> noLeader();
             case NO_SERVER -> new HttpProblem(500, message);
-            case BUSY -> new HttpProblem(429, "temporary failure, retry later: " + message);
+            case BUSY -> new HttpProblem(429, "the request cannot be handled now: " + message);
             // RFC 4918, Insufficient Storage: clients of Consul do not retry after it.
             case STORAGE_FULL -> new HttpProblem(507, message);
             case TOO_LARGE -> new HttpProblem(413, message);

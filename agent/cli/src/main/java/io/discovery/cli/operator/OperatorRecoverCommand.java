@@ -99,7 +99,7 @@ final class OperatorRecoverCommand extends Verb {
     } catch (IOException e) {
       // The new log may already be in place, so "nothing was changed" could be false.
       throw new ApiException(
-          "The recovery has failed: %s. No Raft log was deleted. Correct the error, and run this command again."
+          "The recovery has failed: %s. No Raft log was deleted. Correct the error. If the data directory now has raft.rebuilt but no raft, start the agent, which completes the recovery. Otherwise remove raft.rebuilt if it exists, and run this command again."
               .formatted(FileFailure.why(e)));
     }
     out.println();

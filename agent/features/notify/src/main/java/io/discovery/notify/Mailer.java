@@ -130,7 +130,7 @@ final class Mailer {
       }
       String text = each.getMessage();
       if (text != null && !causes.toString().contains(text)) {
-        causes.add(text.replace("[EOF]", "none (the connection was closed)"));
+        causes.add(text.replace("[EOF]", "no reply (the connection was closed)"));
       }
     }
     return causes.length() == 0 ? failure.toString() : causes.toString();

@@ -47,7 +47,8 @@ final class NameRules {
           "choose another id");
     }
     if (Intervention.Key.ofCheck(checkId) != null) {
-      fields.refuse(key, "only the agent's own checks may use this id", "choose another id");
+      fields.refuse(
+          key, "the prefix of this id is reserved for the agent's own checks", "choose another id");
     }
   }
 

@@ -80,7 +80,7 @@ class RefusedDefinitionsTest {
                   + " \"meta\""),
           new Refused(
               service("\"check\": {\"id\": \"_node_maintenance\", \"ttl\": 5}"),
-              "service.check.id: only the agent's own checks may use this id"
+              "service.check.id: the prefix of this id is reserved for the agent's own checks"
                   + " (\"_node_maintenance\"); choose another id"),
           new Refused(
               service("\"connect\": {\"native\": true}"),
