@@ -61,7 +61,7 @@ class RemoteAgentRequestsTest {
           504,
           "the agent of far did not answer (no server has a connection to that agent, or"
               + " a server runs"
-              + " an older version)",
+              + " an older version of discovery)",
           agent.get(history));
       agent.remoteAgents = new LocalAgentHandler("far", far.answering);
       assertAnswer(

@@ -41,8 +41,8 @@ class ValidateLikeAStartTest {
           """
           log_level = 'loud'                            | 1 | 1 | a.hcl:1:13: log_level "loud" is not a log level
           recursors = ['x']                             | 1 | 1 | recursors "x" is not an IP address
-          verify_incoming = true                        | 0 | 1 | verify_incoming is true, but no authority
-          WHOLE verify_incoming = true                  | 1 | 1 | verify_incoming is true, but no authority
+          verify_incoming = true                        | 0 | 1 | verify_incoming is true, but no certificate authority
+          WHOLE verify_incoming = true                  | 1 | 1 | verify_incoming is true, but no certificate authority
           node_name = 'a'                               | 0 | 1 | data_dir is not set
           WHOLE server = true ports { serf_lan = -1 }   | 0 | 1 | a server needs bootstrap_expect
           WHOLE server = true                           | 0 | 0 | this server knows no cluster and is not configured to form a new one

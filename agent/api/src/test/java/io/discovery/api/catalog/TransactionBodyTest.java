@@ -41,7 +41,7 @@ class TransactionBodyTest {
           """
           {"KV": {"Verb": "put", "Key": "a"}}  | unknown KV verb | ("put"); write set, cas
           {"KV": {"Verb": "set"}}              | Must provide key | [1].KV.Key: is missing; write the key
-          {"Node": {"Verb": "get"}}            | Must provide node | [1].Node.Node: is missing; write the object
+          {"Node": {"Verb": "get"}}            | Must provide node | [1].Node.Node: is missing; add it as a JSON object
           {"Node": {"Verb": "set", "Node": {"Node": "a", "ID": "1"}}} | Bad node ID | is not a UUID
           {"Service": {"Verb": "get", "Service": {"ID": "a"}}} | Missing node registration | write the name of the node
           {"Service": {"Verb": "set", "Node": "a", "Service": {"ID": "a"}}} | Must provide service name | a service needs a name

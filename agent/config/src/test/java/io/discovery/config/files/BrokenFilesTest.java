@@ -153,7 +153,10 @@ class BrokenFilesTest {
             "1:5022: a number"),
         text("merge conflict", "<<<<<<< HEAD\n" + whole, "1:1: this is not JSON"),
         text("top level is a list", "[" + whole + "]", "1:1: the top level is a list, not an obje"),
-        text("top level is null", "null", "1:1: the top level is null, not an object (null); wrap"),
+        text(
+            "top level is null",
+            "null",
+            "1:1: the top level is null, not an object (null); put it under a key"),
         bytes("UTF-16", StandardCharsets.UTF_16, whole, "1:1: the text is in UTF-16 or UTF-32, n"),
         bytes("Latin-1", StandardCharsets.ISO_8859_1, "{\"größe\": 1}", "1:5: not valid UTF-8 (by"),
         bytes("NUL bytes", StandardCharsets.UTF_8, whole + "\0\0", "1:44: contains a NUL byte"),

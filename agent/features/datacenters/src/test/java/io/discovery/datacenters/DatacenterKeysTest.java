@@ -74,8 +74,8 @@ class DatacenterKeysTest {
           'name': 'paris', 'servers': ['http://a']                             | is not the address of a server
           'name': 'paris', 'servers': ['a'], 'ca_file': 'ca.pem'               | is not an absolute path
           'name': 'paris', 'servers': ['a'], 'crl_file': '/crl.pem'            | the entry has no ca_file
-          'name': 'paris', 'servers': ['a'], 'tls': false, 'ca_file': '/a'     | configures certificates
-          'name': 'paris', 'servers': ['a'], 'tls': false, 'server_certnames': ['a'] | configures certificates
+          'name': 'paris', 'servers': ['a'], 'tls': false, 'ca_file': '/a'     | certificates are configured
+          'name': 'paris', 'servers': ['a'], 'tls': false, 'server_certnames': ['a'] | certificates are configured
           'name': 'paris', 'servers': ['a'], 'read_onyl': true                 | read_onyl
           """)
   void aMistakeIsRefused_andTheLastGoodEntryStays(String keys, String reason) {

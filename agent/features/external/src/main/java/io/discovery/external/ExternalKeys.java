@@ -77,9 +77,7 @@ final class ExternalKeys {
     boolean confirm = fields.bool("confirm", false);
     if (confirm && runOn.size() == 1) {
       fields.refuse(
-          "confirm",
-          "confirming a failure needs a second machine, so this value is not allowed",
-          "list two agents in run_on, or remove this key");
+          "confirm", "needs a second machine", "list two agents in run_on, or remove this key");
     }
     ServiceDefinition given = DefinitionParser.service(fields);
     Service own = given.service();

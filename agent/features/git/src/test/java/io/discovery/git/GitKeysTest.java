@@ -93,7 +93,7 @@ class GitKeysTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "name: ../a, source: /r | git_sync[0].name: is not the name",
+        "name: ../a, source: /r | git_sync[0].name: is not a valid name",
         "name: a | source: is missing",
         "name: a, source: 'ftp://h/r' | is not the URL",
         "name: a, source: 'git@h:r' | ssh_key_file is missing",

@@ -87,6 +87,6 @@ class ReservationsFeatureTest {
         VerbRun.of(
                 new ReservationsFeature(), "reservations " + agent.addressOption(), "-service=w*")
             .succeeds();
-    assertTrue(table.matches("(?s).*web +silent +web +unknown +no agent.*"), table);
+    assertTrue(table.matches("(?s).*web +silent +web +unknown +[^\\n]*because no agent.*"), table);
   }
 }

@@ -70,7 +70,7 @@ class HostileTest {
           08                                     | the message of the Serf layer is empty
           04 82 'Node' 'one' 'Addr' a3010203     | an address has 3 bytes, not 4 or 16
           04 81 'Addr' a401020304                | the member in the message has no name
-          04 83 'Node' 'one' 'Addr' a401020304 'Vsn' a3010502 | the member in the message has 3 versions, not 6
+          04 83 'Node' 'one' 'Addr' a401020304 'Vsn' a3010502 | the member in the message has 3 protocol version numbers instead of 6
           08 04 82 'Addr' a401020304 'Filters' 91 a107 | a query has a filter of unknown type 7
           08 09 81 'DestAddr' 81 'IP' a401020304 09 80 | a relayed message contains another relay
           """)

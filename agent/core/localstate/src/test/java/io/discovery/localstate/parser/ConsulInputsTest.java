@@ -161,8 +161,8 @@ class ConsulInputsTest {
   @Test
   void keysThatConsulIgnoresGetANotice() {
     assertNotice(HTTP, "'TCP': ':1'", "tcp: is ignored, because the check also has http");
-    assertNotice("'AliasNode': 'db'", "'Interval': '5s'", "interval: has no effect");
-    assertNotice("'TTL': '5s'", "'ServiceID': 'db'", "service_id: has no effect");
+    assertNotice("'AliasNode': 'db'", "'Interval': '5s'", "interval: an alias check does not run");
+    assertNotice("'TTL': '5s'", "'ServiceID': 'db'", "service_id: a check inside a service");
   }
 
   private static void assertNotice(String kind, String member, String notice) {

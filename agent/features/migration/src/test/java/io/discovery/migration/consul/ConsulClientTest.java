@@ -71,6 +71,6 @@ class ConsulClientTest {
   @Test
   void anAnswerIsLimitedInSize() {
     consul.answer("/v1/x", 200, "['" + "x".repeat(MOST_BYTES) + "']");
-    assertTrue(failure("").contains("more than 1 MiB"));
+    assertTrue(failure("").contains("exceeds the limit of 1 MiB"));
   }
 }
