@@ -90,7 +90,7 @@ final class AgentProbe {
                 "run \"systemctl start discovery\", or specify the agent's address with"
                     + " -http-addr")
             : Finding.problem(
-                ("%s answers with status %d, but does not seem to be a running discovery agent")
+                "%s answers with status %d, but does not seem to be a running discovery agent"
                     .formatted(address, agent.answer()),
                 "if Consul or another program uses the port, stop that program or"
                     + " change ports.http"));
