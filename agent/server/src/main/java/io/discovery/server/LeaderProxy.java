@@ -30,6 +30,11 @@ public final class LeaderProxy implements LeaderConnection {
   /** Longest wait for the successor of a transfer, ns; it needs one round of votes. */
   private static final long TRANSFER_NANOS = 5_000_000_000L;
 
+  /** Longest wait for an earlier change of members to be committed, ns. */
+  private static final long BUSY_NANOS = 3_000_000_000L;
+
+  private static final Duration BUSY_PAUSE = Duration.ofMillis(200);
+
   private static final long POLL_MILLIS = 20;
 
   /** The connections to other servers. */
@@ -126,9 +131,19 @@ public final class LeaderProxy implements LeaderConnection {
   }
 
   private CompletionStage<Reply> operate(Operation.Builder operation) {
-    return call(new Call(
-            Call.Method.OPERATE, "", OPERATION_MILLIS, operation.build().toByteArray()))
-        .thenCompose(LeaderCalls::done);
+    Call call =
+        new Call(Call.Method.OPERATE, "", OPERATION_MILLIS, operation.build().toByteArray());
+    return retryWhileBusy(call, scheduler.nanos() + BUSY_NANOS).thenCompose(LeaderCalls::done);
+  }
+
+  /** Raft accepts one change of members at a time, and none right after an election. */
+  private CompletionStage<Reply> retryWhileBusy(Call call, long end) {
+    return call(call)
+        .thenCompose(
+            reply ->
+                reply.status() == Reply.Status.BUSY && scheduler.nanos() - end < 0
+                    ? scheduler.delay(BUSY_PAUSE).thenCompose(_ -> retryWhileBusy(call, end))
+                    : reply.now());
   }
 
   /** Removes a server from the cluster; fails with {@link CommandFailure}. */

@@ -200,6 +200,28 @@ class ServerClusterTest {
   }
 
   @Test
+  void twoServersCanLeaveAtTheSameTime() throws Exception {
+    try (Fleet fleet = new Fleet(root, 5, 5)) {
+      List<Fleet.Server> followers = new ArrayList<>();
+      for (int i = 0; i < 5; i++) {
+        followers.add(fleet.start(i));
+      }
+      fleet.leader().put("key", "value");
+      followers.remove(fleet.leader());
+      for (Fleet.Server each : followers) {
+        assertEquals("value", each.read("key", ReadConsistency.QUORUM));
+      }
+
+      var first = followers.get(0).cluster.leader().leaveCluster(false);
+      var second = followers.get(1).cluster.leader().leaveCluster(false);
+      Object _ = Fleet.get(first);
+      Object _ = Fleet.get(second);
+
+      fleet.await("three voters", () -> voters(fleet.leader()) == 3);
+    }
+  }
+
+  @Test
   void aWipedServerJoinsAsANewServer() throws Exception {
     try (Fleet fleet = new Fleet(root, 3, 3)) {
       for (int i = 0; i < 3; i++) {
