@@ -72,7 +72,8 @@ final class ExternalMachines {
     leader = new AgentServerConnection(firstSlot, cluster);
     IntStream.rangeClosed(1, SERVICES).forEach(this::declare);
     for (String name : Stream.concat(SERVERS.stream(), AGENTS.stream()).toList()) {
-      ServerConnection servers = new AgentServerConnection(firstSlot + 1 + runners.size(), cluster);
+      AgentServerConnection servers =
+          new AgentServerConnection(firstSlot + 1 + runners.size(), cluster);
       runners.put(
           name,
           new ExternalRunner(

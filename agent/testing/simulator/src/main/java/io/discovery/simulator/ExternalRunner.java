@@ -8,7 +8,6 @@ import io.discovery.external.core.ExternalChecks;
 import io.discovery.external.core.ExternalChecks.Event;
 import io.discovery.localstate.Output;
 import io.discovery.localstate.definition.CheckDefinition;
-import io.discovery.simulator.agents.ServerConnection;
 import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;
 import java.util.List;
@@ -27,7 +26,7 @@ final class ExternalRunner {
 
   private final String name;
   private final World world;
-  private final ServerConnection servers;
+  private final AgentServerConnection servers;
   private final Map<String, List<CheckDefinition>> copies;
   private final Function<CheckDefinition, CheckStatus> targets;
   private final RandomSource random;
@@ -43,7 +42,7 @@ final class ExternalRunner {
   ExternalRunner(
       String name,
       World world,
-      ServerConnection servers,
+      AgentServerConnection servers,
       Map<String, List<CheckDefinition>> copies,
       Function<CheckDefinition, CheckStatus> targets) {
     this.name = name;
@@ -92,7 +91,7 @@ final class ExternalRunner {
     if (process == null) {
       return;
     }
-    Snapshot state = servers.publishedState();
+    Snapshot state = servers.stateOfServerWithLeader();
     reached = state != null;
     if (state != null
         && (process.needsAssignments() || state.indexOf(new Topic.RunnerOf(name)) > index)) {

@@ -31,6 +31,11 @@ class ExternalSimulationTest {
   }
 
   @Test
+  void aRunnerDoesNotStayWithAServerThatHasNoLeader() {
+    assertEquals("no violation", SimulationRunner.trace(4_073_000_881L).getLast());
+  }
+
+  @Test
   void aSeedAlwaysGivesTheSameRun() {
     List<String> once = SimulationRunner.trace(FIRST);
 
