@@ -28,7 +28,7 @@ public final class LogCorruption extends IOException {
    */
   LogCorruption(String file, long offset, String what, String meaning, String remedy) {
     this(
-        "raft/%s is damaged at byte %d: %s. %s %s".formatted(file, offset, what, meaning, remedy),
+        "cannot use raft/%s (byte %d): %s. %s %s".formatted(file, offset, what, meaning, remedy),
         "raft/%s, byte %d: %s".formatted(file, offset, what));
   }
 

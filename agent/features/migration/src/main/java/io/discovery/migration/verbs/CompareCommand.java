@@ -155,7 +155,7 @@ public final class CompareCommand extends ApiVerb {
     } catch (ApiException e) {
       throw new ApiException(
           e.getMessage()
-              + " This request looks up the agent's DNS settings; alternatively, specify "
+              + " To compare without asking the agent for its DNS settings, specify "
               + option
               + ".");
     }

@@ -125,7 +125,7 @@ class BootstrapFileTest {
       disk.flip(FILE);
       LogCorruption damage =
           assertThrows(LogCorruption.class, () -> BootstrapFile.open(disk, OTHER));
-      assertTrue(String.valueOf(damage.getMessage()).startsWith("raft/forming is damaged"));
+      assertTrue(String.valueOf(damage.getMessage()).startsWith("cannot use raft/forming"));
     }
   }
 
