@@ -241,6 +241,10 @@ class TwoDatacentersTest extends Scenario {
     paris.subList(0, 2).forEach(Agent::kill);
     awaitOutput(client().command("why", WEB), "has no leader");
     assertTrue(dig(rome.get(1), WEB).contains("1 1 81 "));
+    // Nobody has looked this name up, and the last server of Paris may never have been polled.
+    Eventually.awaitTrue(
+        "the last server of Paris answers",
+        () -> rome.get(1).dig().full("n3.node.paris.discovery", "A", "+tcp").contains("10.0.0.3"));
   }
 
   @Test

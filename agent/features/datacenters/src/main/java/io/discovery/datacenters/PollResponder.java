@@ -69,6 +69,17 @@ final class PollResponder {
     topics = new CatalogTopics(catalog, Scope.REMOTE);
   }
 
+  /**
+   * A server that nobody polls must know the age of its state, too: it may be the last one left.
+   */
+  void confirmPeriodically() {
+    thread.every(
+        HOLD,
+        () -> {
+          var _ = confirm();
+        });
+  }
+
   /** Answers another datacenter. It reads what this datacenter's DNS may read. */
   CompletableFuture<Reply> publish(Poll poll) {
     long arrivedAt = System.nanoTime();

@@ -123,6 +123,8 @@ public final class ServerDatacenters
     dialer = new Dialer(thread, port, byName::get);
     polls = new PollResponder(thread, catalog, access.identities(), () -> self.get().cluster());
     changes = new DatacenterChanges(ownServers, settings.address(), this);
+    // A client agent may ask before use() has run, and drops its copies of unlisted datacenters.
+    add(directory.learned().keySet());
   }
 
   /** Starts to connect and to answer. */
@@ -163,16 +165,21 @@ public final class ServerDatacenters
         each.catalog.close();
       }
     }
-    for (String name : now.names()) {
-      byName.computeIfAbsent(
-          name, _ -> new RemoteDatacenter(name, thread, () -> known.of(name), settings.maxStale()));
-    }
-    publish();
+    add(now.names());
     if (!running) {
       running = true;
       thread.every(Duration.ofMillis(DIAL_MILLIS), this::dial);
       thread.every(Duration.ofMillis(UPDATE_MILLIS), () -> policy.update(directory));
+      polls.confirmPeriodically();
     }
+  }
+
+  private void add(Set<String> names) {
+    for (String name : names) {
+      byName.computeIfAbsent(
+          name, _ -> new RemoteDatacenter(name, thread, () -> known.of(name), settings.maxStale()));
+    }
+    publish();
   }
 
   private void dial() {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class ManyRemoteSubscribersTest {
   private static final Reachability PARIS = new Reachability("paris", true, "10.0.0.1:8300", "");
 
-  private static final IdentitySource WITHOUT_ACLS =
+  static final IdentitySource WITHOUT_ACLS =
       new IdentitySource() {
         @Override
         public AccessSettings settings() {
