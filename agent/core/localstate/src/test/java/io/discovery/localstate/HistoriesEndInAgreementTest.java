@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 class HistoriesEndInAgreementTest {
   private static final int HISTORIES = Integer.getInteger("local.histories", 600);
+  private static final int FIRST = Integer.getInteger("local.first", 0);
   private static final int STEPS = 150;
 
   /** Port of the services that other clients register; this machine never uses it. */
@@ -42,7 +43,7 @@ class HistoriesEndInAgreementTest {
 
   @Test
   void afterFaultsEndTheCatalogMatchesTheLocalState() {
-    for (int seed = 0; seed < HISTORIES; seed++) {
+    for (int seed = FIRST; seed < FIRST + HISTORIES; seed++) {
       try {
         new History(seed).run();
       } catch (AssertionError | RuntimeException e) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class QuietPoolTest {
   private static final int MEMBERS = Integer.getInteger("gossip.members", 100);
   private static final int MINUTES = Integer.getInteger("gossip.minutes", 30);
+  private static final long SEED = Long.getLong("gossip.first", 2);
   private static final double LOSS = 0.01;
 
   @Test
@@ -32,7 +33,7 @@ class QuietPoolTest {
             }
           }
         };
-    Pool pool = new Pool(2, MEMBERS, LOSS, false, observer).formed();
+    Pool pool = new Pool(SEED, MEMBERS, LOSS, false, observer).formed();
     World world = pool.world;
     for (int minute = 1; minute <= MINUTES; minute++) {
       Machine one = pool.machines.get(world.random.nextInt(MEMBERS));

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The gossip of the restarts in {@code bench/scale.py}; {@code -Dgossip.members} sets the size. */
 class RestartedMemberTest {
   private static final int MEMBERS = Integer.getInteger("gossip.members", 100);
+  private static final long SEED = Long.getLong("gossip.first", 3);
   private static final int SERVERS = 3;
 
   @Test
@@ -30,7 +31,7 @@ class RestartedMemberTest {
             }
           }
         };
-    Pool pool = new Pool(3, MEMBERS, 0.01, false, observer).formed();
+    Pool pool = new Pool(SEED, MEMBERS, 0.01, false, observer).formed();
     World world = pool.world;
     List<Machine> servers = pool.machines.subList(0, SERVERS);
     Machine killed = servers.getFirst();
