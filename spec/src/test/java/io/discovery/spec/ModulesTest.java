@@ -44,7 +44,7 @@ class ModulesTest {
   }
 
   private static String archive(String module) {
-    return "discovery-" + module + "-0.4.0.tar.gz";
+    return "discovery-" + module + "-0.5.0.tar.gz";
   }
 
   @Test
