@@ -10,6 +10,7 @@ import io.discovery.os.ServiceManager;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
+import io.discovery.tls.ProtectedKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -162,6 +163,14 @@ final class AgentControl implements Lifecycle {
         .validate()
         .thenRun(() -> afterResponse(() -> announceRestart(exit::restart)))
         .thenApply(_ -> null);
+  }
+
+  /**
+   * Restarts the agent on its own initiative, also under a service manager. A protected key needs
+   * the capability that only a start by the service manager gives.
+   */
+  void restartInPlace() {
+    announceRestart(ProtectedKey.isUsed() ? exit::failForRestart : exit::restart);
   }
 
   /** Handles a signal: the agent stops, and the service manager starts it again at once. */

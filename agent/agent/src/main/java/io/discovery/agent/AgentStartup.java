@@ -365,7 +365,8 @@ final class AgentStartup implements AutoCloseable {
   @Override
   public void close() {
     StatusReport status = report;
-    if (status != null) {
+    // systemd would kill a process that says it stops and then goes on.
+    if (status != null && !exit.isRestart()) {
       status.stopping();
     }
     parts.stop();

@@ -33,6 +33,12 @@ final class ProcessExit {
     status.complete(0);
   }
 
+  /** The agent stops with the status after which the service manager starts it again. */
+  void failForRestart() {
+    LOG.log(System.Logger.Level.INFO, "agent stops, so that the service manager starts it again");
+    status.complete(FAILED);
+  }
+
   /** The process restarts itself. */
   void restart() {
     LOG.log(System.Logger.Level.INFO, "agent restarts");

@@ -63,6 +63,11 @@ public final class ProtectedKey {
     }
   }
 
+  /** Returns whether this process has such a key. */
+  public static boolean isUsed() {
+    return file() != null;
+  }
+
   /** Returns whether a {@code key_file} is this key. */
   static boolean is(String keyFile) {
     String file = file();
