@@ -141,7 +141,7 @@ final class PuppetRunner {
   }
 
   /** The content, or null if the file is not a regular file or larger than allowed. */
-  private static byte @Nullable [] bytes(Path file, int largest) throws IOException {
+  static byte @Nullable [] bytes(Path file, int largest) throws IOException {
     if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
       return null;
     }

@@ -30,6 +30,7 @@ class PuppetStateTest {
   private static final String SUMMARY = "last_run_summary.yaml";
   private static final String REPORT = "last_run_report.yaml";
   private static final String CACHED = "cached_catalog_status: on_failure\n";
+  private static final String CONF = "puppet.conf";
   private static final String RUN = "agent_catalog_run.lock";
   private static final String DISABLED = "agent_disabled.lock";
 
@@ -52,6 +53,7 @@ class PuppetStateTest {
     environment =
         Map.of(
             "DISCOVERY_PUPPET_DIRS", debian + " " + allInOne + " " + dir.resolve("missing"),
+            "DISCOVERY_PUPPET_CONF", debian.resolve(CONF).toString(),
             "DISCOVERY_PUPPET_OUT", out.toString(),
             "DISCOVERY_GROUP", Command.run("id", "-gn").text().strip());
   }
