@@ -41,6 +41,7 @@ final class AgentAdmission {
     return new GossipAccess(
         backend.access(),
         this::introduce,
+        server -> backend.isOfAnotherCluster(serverPort(server)),
         config.get(MemberKeys.ALLOWED_NETWORKS)::allows,
         keyManagement());
   }
@@ -80,9 +81,13 @@ final class AgentAdmission {
     return backend
         .connections()
         .call(
-            new HostPort(server.getHostAddress(), config.get(NetworkKeys.SERVER_PORT)).toString(),
+            serverPort(server),
             new Call(Call.Method.INTRODUCE, tokens, INTRODUCTION_MILLIS, new byte[0]))
         .thenAcceptAsync(this::introduced, Threads.SHARED);
+  }
+
+  private String serverPort(InetAddress server) {
+    return new HostPort(server.getHostAddress(), config.get(NetworkKeys.SERVER_PORT)).toString();
   }
 
   private void introduced(Reply reply) {

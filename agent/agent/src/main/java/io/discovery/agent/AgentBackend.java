@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +95,11 @@ interface AgentBackend extends AgentParts.Backend {
 
   /** The connections that this agent opens to servers. */
   PeerConnections connections();
+
+  /** Whether this is a server, and the one at an address has another cluster. Never fails. */
+  default CompletionStage<Boolean> isOfAnotherCluster(String address) {
+    return CompletableFuture.completedStage(false);
+  }
 
   /** Starts to follow the gossip keys that the servers manage, once gossip has started. */
   void followKeys(Gossip members, Tls tls, Path data, ShutdownStack parts) throws IOException;

@@ -162,6 +162,7 @@ final class ServerBackend implements AgentBackend {
     parts.started(opened.datacenters::close);
     cluster.start(opened.catalog);
     cluster.renewWith(opened.sessions);
+    parts.started(ReturningServer.start(config, data, cluster)::close);
     opened.sessions.start();
     parts.started(() -> ShutdownStack.await(opened.sessions.stop()));
     AccessConfig.Acl acl = config.access().acl();
@@ -403,6 +404,11 @@ final class ServerBackend implements AgentBackend {
   @Override
   public PeerConnections connections() {
     return cluster.connections();
+  }
+
+  @Override
+  public CompletionStage<Boolean> isOfAnotherCluster(String address) {
+    return cluster.isOfAnotherCluster(address);
   }
 
   @Override

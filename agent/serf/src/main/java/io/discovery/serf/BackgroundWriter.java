@@ -1,7 +1,6 @@
 package io.discovery.serf;
 
 import io.discovery.catalog.GossipKeys;
-import io.discovery.gossip.GossipSnapshot;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.os.FileFailure;
 import io.discovery.runtime.Loop;
@@ -33,7 +32,8 @@ final class BackgroundWriter {
 
   private final GossipStore store;
   private final Loop loop = Scheduler.SYSTEM.loop(NAME, this::step);
-  private final AtomicReference<@Nullable GossipSnapshot> snapshot = new AtomicReference<>();
+  private final AtomicReference<@Nullable StoredMembers> snapshot = new AtomicReference<>();
+  private final AtomicReference<@Nullable KeyringHistory> history = new AtomicReference<>();
   private final AtomicReference<@Nullable Keyring> keyring = new AtomicReference<>();
   private final AtomicReference<@Nullable GossipKeys> managed = new AtomicReference<>();
   private final AtomicReference<@Nullable Map<InetAddress, Long>> addresses =
@@ -44,7 +44,7 @@ final class BackgroundWriter {
   }
 
   /** Writes the snapshot a little later. */
-  void write(GossipSnapshot now) {
+  void write(StoredMembers now) {
     snapshot.set(now);
     loop.wakeWithin(PAUSE);
   }
@@ -53,6 +53,12 @@ final class BackgroundWriter {
   void write(Map<InetAddress, Long> now) {
     addresses.set(now);
     loop.wakeWithin(PAUSE);
+  }
+
+  /** Writes the keyrings of a start at once. */
+  void write(KeyringHistory now) {
+    history.set(now);
+    loop.wake();
   }
 
   /** Writes the keys at once. */
@@ -122,6 +128,7 @@ final class BackgroundWriter {
   @Nullable IOException flush() {
     synchronized (store) {
       try {
+        flush(history, store::store);
         flush(keyring, store::store);
         flush(managed, store::store);
         flush(snapshot, store::store);

@@ -88,8 +88,9 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
    */
   public void start() throws IOException {
     Codec codec = encryption.open(access.keys());
-    GossipSnapshot before = store.snapshot();
-    events.setSnapshot(before);
+    ClusterMove move = new ClusterMove(settings, store.members(), System::currentTimeMillis);
+    events.restore(move);
+    GossipSnapshot before = events.snapshot();
     known().restore(store.addresses(), settings.reconnectTimeout());
     // Older versions have stored only the snapshot.
     before.others().forEach(each -> known().invite(each.address()));
@@ -99,6 +100,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
             keys -> new GossipCore(member(keys), events.snapshot()),
             codec,
             new SenderPolicy(settings, access.enforcement(), known(), addresses::resolveAgain),
+            move,
             events);
     started.start();
     thread = started;
@@ -146,6 +148,14 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     if (running != null) {
       running.collectMetrics(metrics);
     }
+  }
+
+  /**
+   * Returns the addresses whose gossip has lately arrived, but could not be decrypted or decoded.
+   */
+  public List<String> unreadableSenders() {
+    GossipThread running = thread;
+    return running == null ? List.of() : running.unreadableSenders();
   }
 
   /** Whether it is started. */

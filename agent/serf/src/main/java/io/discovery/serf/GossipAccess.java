@@ -11,12 +11,15 @@ import java.util.function.Predicate;
  *
  * @param introduction proves this agent's identity to the server at an address, before it joins
  *     there
+ * @param foreign whether this agent is a server, and the one at an address belongs to another
+ *     cluster
  * @param networks whether a member may have an address
  * @param keys who manages the keys if the operator has set none
  */
 public record GossipAccess(
     Enforcement enforcement,
     Function<InetAddress, CompletionStage<?>> introduction,
+    Function<InetAddress, CompletionStage<Boolean>> foreign,
     Predicate<InetAddress> networks,
     KeyManagement keys) {
   /** Whether the servers manage the keys. */

@@ -58,29 +58,30 @@ public final class GossipEncryption {
     return codec;
   }
 
-  /** Returns the stored keys; the configured one is only for the first start. */
+  /** Returns the keys that belong to the configured one. */
   private Keyring keyring() throws IOException {
     String configured = settings.encryption().key();
-    Keyring kept = settings.encryption().kept() ? store.keyring() : null;
-    if (kept != null) {
-      if (!configured.isEmpty() && !kept.keys().contains(new Key(configured))) {
-        LOG.log(
-            System.Logger.Level.WARNING,
-            "the key in \"encrypt\" is ignored, because it is not in the agent's stored keyring;"
-                + " use `discovery"
-                + " keyring -install` to add it, or remove serf/local.keyring from the data"
-                + " directory");
-      }
-      return kept;
+    if (!settings.encryption().kept()) {
+      return configured.isEmpty() ? Keyring.NONE : new Keyring(List.of(new Key(configured)));
     }
-    if (configured.isEmpty()) {
-      return Keyring.NONE;
+    KeyringHistory before = store.history(configured);
+    KeyringHistory now = before.startedWith(configured);
+    Keyring keyring = now.current();
+    if (keyring.encrypts() || now.entries().size() > 1) {
+      writer.write(now);
     }
-    Keyring first = new Keyring(List.of(new Key(configured)));
-    if (settings.encryption().kept()) {
-      writer.write(first);
+    if (before.current().encrypts() && !keyring.equals(before.current())) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "\"encrypt\" has changed, so the gossip keys of the last run are not used; they return with the previous value. To replace the key of a running cluster, use `discovery keyring`");
     }
-    return first;
+    if (keyring.encrypts()
+        && (configured.isEmpty() || !keyring.keys().contains(new Key(configured)))) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "gossip uses the keys in serf/local.keyring of the data directory, and \"encrypt\" is not one of them; set it to the key in use, or remove that file and restart the agent");
+    }
+    return keyring;
   }
 
   synchronized void started(GossipThread running) {

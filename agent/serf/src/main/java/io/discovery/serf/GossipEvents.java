@@ -57,12 +57,14 @@ final class GossipEvents implements GossipThread.Events {
   private final CompletableFuture<@Nullable Void> left = new CompletableFuture<>();
   private volatile GossipSnapshot snapshot = GossipSnapshot.NOTHING;
   private volatile boolean permanently;
+  private volatile ClusterMove move;
   private long snapshotAt = System.nanoTime();
 
   GossipEvents(GossipSettings settings, Gossip.Listener listener, BackgroundWriter writer) {
     this.settings = settings;
     this.listener = listener;
     this.writer = writer;
+    move = new ClusterMove(settings, StoredMembers.NOTHING, System::currentTimeMillis);
   }
 
   List<Member> members() {
@@ -218,6 +220,7 @@ final class GossipEvents implements GossipThread.Events {
   public void iterationEnded(GossipCore core) {
     boolean changed = members.publish();
     if (changed) {
+      move.changed(members.members());
       if (known.setMembers(members.members())) {
         writer.write(known.snapshot());
       }
@@ -226,12 +229,11 @@ final class GossipEvents implements GossipThread.Events {
     }
     long now = System.nanoTime();
     if (left.isDone()) {
-      GossipSnapshot last = core.snapshot();
-      writer.write(permanently ? last.withoutOthers() : last);
+      writer.write(move.toStore(core.snapshot(), permanently));
     } else if (changed || now - snapshotAt > SNAPSHOT_NANOS) {
       snapshotAt = now;
       snapshot = core.snapshot();
-      writer.write(snapshot);
+      writer.write(move.toStore(snapshot, /* left= */ false));
     }
   }
 
@@ -245,8 +247,9 @@ final class GossipEvents implements GossipThread.Events {
     return snapshot;
   }
 
-  /** Sets that snapshot. */
-  void setSnapshot(GossipSnapshot now) {
-    snapshot = now;
+  /** Continues from the last run. */
+  void restore(ClusterMove restored) {
+    move = restored;
+    snapshot = restored.start();
   }
 }

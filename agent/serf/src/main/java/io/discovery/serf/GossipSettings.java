@@ -60,7 +60,7 @@ public record GossipSettings(
   /**
    * Encryption of messages.
    *
-   * @param key in base64, used if no keys are stored yet; empty for none
+   * @param key in base64, selects the stored keys ({@link KeyringHistory}); empty for none
    * @param verifyIncoming whether unencrypted messages are dropped
    * @param verifyOutgoing whether this member encrypts its messages
    * @param kept whether the keys are stored

@@ -4,8 +4,10 @@ import io.discovery.catalog.GossipKeys;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
+import io.discovery.document.Position;
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
+import io.discovery.document.ValueJson;
 import io.discovery.gossip.GossipSnapshot;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.Keyring;
@@ -23,6 +25,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GossipStore {
   private static final String KEYRING = "local.keyring";
+  private static final String HISTORY = "keyring-history";
   private static final String MEMBERS = "members.json";
   private static final String ADDRESSES = "addresses";
   private static final String MANAGED = "managed.keyring";
@@ -77,29 +81,47 @@ final class GossipStore {
     }
   }
 
+  /** Returns the keyrings of the earlier runs. Fails like {@link #keyring}. */
+  KeyringHistory history(String configured) throws IOException {
+    Keyring inUse = Objects.requireNonNullElse(keyring(), Keyring.NONE);
+    Path file = directory.resolve(HISTORY);
+    try {
+      if (Files.exists(file)) {
+        return KeyringHistory.decode(Files.readString(file), inUse);
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      warnUnreadable(
+          file, "the agent keeps its stored gossip keys even if \"encrypt\" has changed");
+    }
+    return KeyringHistory.assumed(inUse, configured, Files.exists(directory.resolve(MEMBERS)));
+  }
+
   /**
-   * Returns the stored snapshot, or an empty one if it cannot be read: the other members have the
-   * same data.
+   * Returns the stored members, or none if they cannot be read: the other members have the same
+   * data.
    */
-  GossipSnapshot snapshot() {
+  StoredMembers members() {
     Path file = directory.resolve(MEMBERS);
     if (!Files.exists(file)) {
-      return GossipSnapshot.NOTHING;
+      return StoredMembers.NOTHING;
     }
     Problems problems = new Problems(file.toString());
     try {
       if (read(file) instanceof Value.Obj stored) {
         Fields fields = Fields.of(stored, problems);
-        List<Endpoint> others = new ArrayList<>();
-        for (String each : fields.textList("members")) {
-          others.add(endpoint(each));
-        }
-        return new GossipSnapshot(
-            fields.integer("incarnation", 0, 0, Long.MAX_VALUE),
-            fields.integer("time", 0, 0, Long.MAX_VALUE),
-            fields.integer("event_time", 0, 0, Long.MAX_VALUE),
-            fields.integer("query_time", 0, 0, Long.MAX_VALUE),
-            others);
+        GossipSnapshot snapshot =
+            new GossipSnapshot(
+                fields.integer("incarnation", 0, 0, Long.MAX_VALUE),
+                fields.integer("time", 0, 0, Long.MAX_VALUE),
+                fields.integer("event_time", 0, 0, Long.MAX_VALUE),
+                fields.integer("query_time", 0, 0, Long.MAX_VALUE),
+                endpoints(fields, "members"));
+        return new StoredMembers(
+            snapshot,
+            fields.textList("joins"),
+            fields.textList("servers"),
+            fields.integer("moved_at", 0, 0, Long.MAX_VALUE),
+            endpoints(fields, "former_members"));
       }
     } catch (IOException | DocumentException | IllegalArgumentException e) {
       System.getLogger("io.discovery.gossip")
@@ -109,7 +131,7 @@ final class GossipStore {
                       + " rejoin, put a member's address in retry_join")
                   .formatted(file, FileFailure.why(e)));
     }
-    return GossipSnapshot.NOTHING;
+    return StoredMembers.NOTHING;
   }
 
   /** Returns the stored {@link KnownAddresses#snapshot}, as far as it can be read. */
@@ -154,6 +176,10 @@ final class GossipStore {
     return JsonDocument.read(file.toString(), Files.readAllBytes(file));
   }
 
+  private static List<Endpoint> endpoints(Fields fields, String key) {
+    return fields.textList(key).stream().map(GossipStore::endpoint).toList();
+  }
+
   private static Endpoint endpoint(String text) {
     HostPort at = HostPort.of(text);
     return new Endpoint(InetAddress.ofLiteral(at.host()), at.port());
@@ -162,6 +188,19 @@ final class GossipStore {
   /** Stores the keys. */
   void store(Keyring keyring) throws IOException {
     write(KEYRING, list(keyring.keys().stream().map(Key::base64).toList()) + "\n");
+  }
+
+  /** Stores the history and its current keys. A crash between the steps loses no keyring. */
+  void store(KeyringHistory history) throws IOException {
+    if (!history.current().equals(Objects.requireNonNullElse(keyring(), Keyring.NONE))) {
+      write(HISTORY, history.encode(/* inUse= */ false));
+      if (history.current().encrypts()) {
+        store(history.current());
+      } else {
+        Files.delete(directory.resolve(KEYRING));
+      }
+    }
+    write(HISTORY, history.encode(/* inUse= */ true));
   }
 
   /** Stores the keys of the servers. */
@@ -178,24 +217,29 @@ final class GossipStore {
     write(ADDRESSES, text.toString());
   }
 
-  /** Stores the snapshot. */
-  void store(GossipSnapshot now) throws IOException {
+  /** Stores the members. */
+  void store(StoredMembers members) throws IOException {
+    GossipSnapshot now = members.snapshot();
     write(
         MEMBERS,
         ("{\"incarnation\": %d, \"time\": %d, \"event_time\": %d, \"query_time\": %d,"
-                + " \"members\": %s}\n")
+                + " \"members\": %s, \"joins\": %s, \"servers\": %s, \"moved_at\": %d,"
+                + " \"former_members\": %s}\n")
             .formatted(
                 now.incarnation(),
                 now.time(),
                 now.eventTime(),
                 now.queryTime(),
-                list(now.others().stream().map(Endpoint::toString).toList())));
+                list(now.others().stream().map(Endpoint::toString).toList()),
+                list(members.joins()),
+                list(members.servers()),
+                members.movedAt(),
+                list(members.former().stream().map(Endpoint::toString).toList())));
   }
 
-  /** Neither keys nor addresses contain characters that need escaping. */
   private static String list(Collection<String> texts) {
     return texts.stream()
-        .map(each -> "\n  \"" + each + "\"")
+        .map(each -> "\n  " + ValueJson.spaced(new Value.Text(new Position(1, 1), each)))
         .collect(Collectors.joining(",", "[", "\n]"));
   }
 

@@ -70,6 +70,7 @@ final class GossipThread implements AutoCloseable {
   private final Function<Keyring, GossipCore> cores;
   private final Codec codec;
   private final SenderPolicy policy;
+  private final ClusterMove move;
   private final Events events;
   private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
   private final Deque<Input> inputs = new ArrayDeque<>();
@@ -93,11 +94,13 @@ final class GossipThread implements AutoCloseable {
       Function<Keyring, GossipCore> cores,
       Codec codec,
       SenderPolicy policy,
+      ClusterMove move,
       Events events)
       throws IOException {
     this.cores = cores;
     this.codec = codec;
     this.policy = policy;
+    this.move = move;
     this.events = events;
     streams = Streams.bind(at);
     try {
@@ -159,6 +162,10 @@ final class GossipThread implements AutoCloseable {
       answer.completeExceptionally(GossipFailure.ofBusy());
     }
     return answer;
+  }
+
+  List<String> unreadableSenders() {
+    return malformed.recentSenders(System.nanoTime());
   }
 
   void collectMetrics(MetricValues metrics) {
@@ -244,6 +251,9 @@ final class GossipThread implements AutoCloseable {
       malformed.add(from, "packet", "a bug in this agent: " + e);
       return;
     }
+    if (!move.admitsPacket(from)) {
+      return;
+    }
     if (codec.requiresKey() || policy.admitsPacket(now(), from)) {
       step(new Input.Received(from, messages));
       return;
@@ -259,6 +269,9 @@ final class GossipThread implements AutoCloseable {
         && !connection.requiresKey
         && !policy.admitsStream(now(), from, connection.local(), message)) {
       streams.answer(new Output.Answer(stream, policy.answer(from, message)), codec);
+    } else if (input instanceof Input.StreamRequest request
+        && !move.admitsStream(request.from().address(), request.message())) {
+      streams.answer(new Output.Answer(request.stream(), ClusterMove.REFUSAL), codec);
     } else {
       step(input);
     }

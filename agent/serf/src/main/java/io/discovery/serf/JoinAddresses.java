@@ -8,7 +8,9 @@ import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -107,6 +109,7 @@ final class JoinAddresses {
         errors.add(String.valueOf(e.getMessage()));
       }
     }
+    removeForeign(others, errors);
     if (others.isEmpty()) {
       throw new GossipFailure(
           errors.isEmpty()
@@ -114,6 +117,19 @@ final class JoinAddresses {
               : String.join("; ", errors));
     }
     return ask(others, errors);
+  }
+
+  /** Two clusters whose gossip has merged stay merged after the configuration is corrected. */
+  private void removeForeign(List<Endpoint> others, List<String> errors) {
+    Map<Endpoint, CompletionStage<Boolean>> asked = new LinkedHashMap<>();
+    others.forEach(each -> asked.put(each, access.foreign().apply(each.address())));
+    asked.forEach(
+        (each, foreign) -> {
+          if (foreign.toCompletableFuture().join()) {
+            others.remove(each);
+            errors.add(each + " is a server of another cluster; remove it from retry_join");
+          }
+        });
   }
 
   private List<Endpoint> find(String address) throws IOException {

@@ -3,11 +3,13 @@ package io.discovery.serf;
 import io.discovery.gossip.message.Endpoint;
 import java.net.InetAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Logs messages that cannot be decoded, with their senders. A sender of many such messages cannot
- * fill the log. Only the gossip thread uses it.
+ * fill the log. Only the gossip thread adds messages.
  */
 final class MalformedMessageLog {
   private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
@@ -20,8 +22,21 @@ final class MalformedMessageLog {
 
   private static final long RESET_NANOS = 3_600_000_000_000L;
 
+  /** Twice the interval in which a cluster tries to reach a failed member, ns. */
+  private static final long RECENT_NANOS = 60_000_000_000L;
+
+  private final Map<InetAddress, Long> lastAt = new ConcurrentHashMap<>();
   private final Map<InetAddress, Long> times = new HashMap<>();
   private long since = System.nanoTime();
+
+  /** Returns the addresses of the recent senders. Any thread. */
+  List<String> recentSenders(long now) {
+    return lastAt.entrySet().stream()
+        .filter(each -> now - each.getValue() < RECENT_NANOS)
+        .map(each -> each.getKey().getHostAddress())
+        .sorted()
+        .toList();
+  }
 
   /**
    * Adds a malformed message. The first, the 16th, the 256th and so on of an address are logged.
@@ -32,15 +47,17 @@ final class MalformedMessageLog {
         return;
       }
       times.clear();
+      lastAt.clear();
       since = System.nanoTime();
     }
+    lastAt.put(from.address(), System.nanoTime());
     long number = times.merge(from.address(), 1L, Long::sum);
     if (Long.bitCount(number) == 1 && Long.numberOfTrailingZeros(number) % 4 == 0) {
       LOG.log(
           System.Logger.Level.WARNING,
           ("gossip %s dropped from=%s times=%d: %s. If the sender is one of your agents, its gossip"
-               + " key may be wrong or missing: compare \"encrypt\" on both agents, or look in the"
-               + " sender's log for a failure to fetch the key from the servers")
+                  + " key may be wrong or missing: compare \"encrypt\" on both agents, or look in the"
+                  + " sender's log for a failure to fetch the key from the servers")
               .formatted(what, from, number, why));
     }
   }

@@ -108,7 +108,8 @@ final class StreamConnection {
   @Nullable StreamMessage read(ByteBuffer buffer) throws IOException, MalformedMessage {
     int length = channel.read(buffer.clear());
     if (length < 0) {
-      throw new EOFException("the other side closed the connection without an answer");
+      throw new EOFException(
+          "the other side closed the connection without an answer, as an agent with another gossip key (\"encrypt\") does");
     }
     received += length;
     return reader.read(buffer.flip());

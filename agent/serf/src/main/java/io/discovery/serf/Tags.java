@@ -103,7 +103,11 @@ public final class Tags {
   }
 
   static boolean isServer(Member member) {
-    return SERVER.equals(member.tags().get("role"));
+    return isServer(member.tags());
+  }
+
+  static boolean isServer(Map<String, String> tags) {
+    return SERVER.equals(tags.get("role"));
   }
 
   /** Whether the member announced a restart before it stopped. */

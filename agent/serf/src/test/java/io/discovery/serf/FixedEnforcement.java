@@ -14,7 +14,11 @@ record FixedEnforcement(boolean isEnforcing, List<String> reported) implements E
 
   static GossipAccess access(GossipAccess.KeyManagement keys) {
     return new GossipAccess(
-        new FixedEnforcement(true), _ -> CompletableFuture.completedStage(true), _ -> true, keys);
+        new FixedEnforcement(true),
+        _ -> CompletableFuture.completedStage(true),
+        _ -> CompletableFuture.completedStage(false),
+        _ -> true,
+        keys);
   }
 
   @Override

@@ -59,6 +59,7 @@ class GossipThreadTest {
             this::core,
             codec,
             SenderPolicyTest.policy(new FixedEnforcement(true), new KnownAddresses(() -> 1)),
+            new ClusterMove(SenderPolicyTest.settings(), StoredMembers.NOTHING, () -> 1),
             events);
     thread.start();
     thread.close();

@@ -38,25 +38,25 @@ class SenderPolicyTest {
   private final SenderPolicy policy = policy(mode, known);
 
   static SenderPolicy policy(Enforcement mode, KnownAddresses known) {
-    return new SenderPolicy(
-        new GossipSettings(
-            "self",
-            LOCAL,
-            SELF,
-            Map.of(),
-            Path.of("unused"),
-            RECONNECT,
-            Timing.LAN,
-            new GossipSettings.Joins(List.of(), List.of(), RECONNECT, 0, false),
-            new GossipSettings.Encryption("", true, true, false)),
-        mode,
-        known,
-        () -> {});
+    return new SenderPolicy(settings(), mode, known, () -> {});
   }
 
   private static List<Member> member(Endpoint at, Member.Status status) {
     return List.of(
         new Member("m", at, Map.of(), status, false, new ProtocolVersions(1, 5, 2, 2, 5, 4)));
+  }
+
+  static GossipSettings settings() {
+    return new GossipSettings(
+        "self",
+        LOCAL,
+        SELF,
+        Map.of(),
+        Path.of("unused"),
+        RECONNECT,
+        Timing.LAN,
+        new GossipSettings.Joins(List.of(), List.of(), RECONNECT, 0, false),
+        new GossipSettings.Encryption("", true, true, false));
   }
 
   @Test

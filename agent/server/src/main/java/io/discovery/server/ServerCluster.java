@@ -37,6 +37,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -180,6 +182,35 @@ public final class ServerCluster
   /** Returns the id of the cluster, or null if the server has none yet. */
   public @Nullable UUID id() {
     return cluster;
+  }
+
+  /**
+   * Whether the server at an address has another cluster than this one; false if that is unknown.
+   */
+  public CompletionStage<Boolean> isOfAnotherCluster(String address) {
+    UUID own = cluster;
+    return own == null
+        ? CompletableFuture.completedStage(false)
+        : bootstrap
+            .statusAt(address)
+            .thenApply(
+                there ->
+                    there
+                        .filter(
+                            each ->
+                                each.cluster() != null
+                                    && !own.equals(each.cluster())
+                                    // A server of a recovered cluster must find its successor to
+                                    // learn that it is outdated.
+                                    && !each.replaces().contains(own))
+                        .isPresent())
+            .exceptionally(_ -> false);
+  }
+
+  /** Asks the cluster once to add this server again. Completes with whether it is a member. */
+  public CompletionStage<Boolean> rejoin() {
+    Status now = status();
+    return now == null ? CompletableFuture.completedStage(false) : joinRequest.ask(now);
   }
 
   /** Returns the time since the last message of a member, ms; -1 if there was none. */

@@ -30,7 +30,8 @@ final class DirectoryFile {
     }
     try {
       written = Files.readAllBytes(file);
-      return configured.restore(DatacenterCodec.decodeDirectory(written));
+      Directory stored = DatacenterCodec.decodeDirectory(written);
+      return configured.restore(stored.own().equals(configured.own()) ? stored : exchange());
     } catch (IOException | IllegalArgumentException e) {
       LOG.log(
           System.Logger.Level.WARNING,
@@ -41,6 +42,16 @@ final class DirectoryFile {
               + "); if you joined datacenters with \"discovery join -wan\", join them again");
       return configured;
     }
+  }
+
+  /**
+   * Keeps the content for a revert of {@code datacenter}, and returns the one that was kept before.
+   */
+  private Directory exchange() throws IOException {
+    Path kept = file.resolveSibling("datacenters-previous.pb");
+    byte[] previous = Files.exists(kept) ? Files.readAllBytes(kept) : written;
+    PrivateFile.replace(kept, written);
+    return DatacenterCodec.decodeDirectory(previous);
   }
 
   /** Writes the file if its content has changed. Blocks. */

@@ -1,0 +1,93 @@
+package io.discovery.agent;
+
+import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.NodeKeys;
+import io.discovery.config.keys.TlsKeys;
+import io.discovery.os.FileFailure;
+import io.discovery.os.PrivateFile;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import io.discovery.server.ServerCluster;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * Asks the cluster to add a server again that has run with another identity, for example as a
+ * client agent. The leader removes a server that the members no longer know. The server's own log
+ * does not show that, so without this request it would wait for a leader for ever.
+ */
+final class ReturningServer {
+  private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
+
+  /** Has the identity of the last run, or nothing while the server has to ask. */
+  private static final String FILE = "server-identity";
+
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** The leader may remove the server again until gossip has told it of the return. */
+  private static final int CONFIRMATIONS = 10;
+
+  private final Path file;
+  private final String identity;
+  private final ServerCluster cluster;
+  private int confirmed;
+
+  private ReturningServer(AgentConfig config, Path data, ServerCluster cluster) {
+    this.cluster = cluster;
+    file = data.resolve(FILE);
+    identity =
+        String.join(
+            " ",
+            config.datacenter(),
+            config.get(NodeKeys.ID),
+            config.get(TlsKeys.SERVERS).isPresent() ? "tls" : "plain");
+  }
+
+  /** Starts to ask if the identity has changed. Blocks. The caller closes the result. */
+  static Loop start(AgentConfig config, Path data, ServerCluster cluster) throws IOException {
+    ReturningServer server = new ReturningServer(config, data, cluster);
+    Loop loop = Scheduler.SYSTEM.loop("rejoin", server::ask);
+    if (!Files.exists(server.file)) {
+      store(server.file, server.identity);
+    } else if (!Files.readString(server.file, StandardCharsets.ISO_8859_1)
+        .equals(server.identity)) {
+      store(server.file, "");
+      loop.wakeWithin(PAUSE);
+    }
+    return loop;
+  }
+
+  /** Records that a client agent uses the data directory, if it is that of a server. Blocks. */
+  static void runsAsClient(Path data) {
+    if (Files.isDirectory(data.resolve("raft"))) {
+      store(data.resolve(FILE), "");
+    }
+  }
+
+  private Duration ask() {
+    if (!cluster.rejoin().toCompletableFuture().join() || ++confirmed < CONFIRMATIONS) {
+
+      return PAUSE;
+    }
+    store(file, identity);
+    return Loop.UNTIL_WOKEN;
+  }
+
+  /** A full disk must not prevent a start. */
+  private static void store(Path file, String identity) {
+    try {
+      PrivateFile.replace(file, identity.getBytes(StandardCharsets.ISO_8859_1));
+    } catch (IOException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "cannot write "
+              + file
+              + " ("
+              + FileFailure.why(e)
+              + "); the agent tries again at its next start");
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.discovery.serf;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.gossip.Member;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The client agent m3 and two clusters with the same datacenter name, whose servers are m1 and m2.
+ */
+class ClusterMoveTest {
+  private Pool pool;
+  private Gossip first;
+  private Gossip second;
+
+  @BeforeEach
+  void open(@TempDir Path directory) throws IOException {
+    pool = new Pool(directory);
+    first = pool.start(1, new Pool.Options().tags(Tags.server("home", "a", "1", 8300, 1, false)));
+    second = pool.start(2, new Pool.Options().tags(Tags.server("home", "b", "1", 8300, 1, false)));
+  }
+
+  @AfterEach
+  void close() {
+    pool.close();
+  }
+
+  private Pool.Options joining(int number) {
+    return new Pool.Options().retryJoin(pool.address(number));
+  }
+
+  private static Gossip seeing(Gossip member, String name) {
+    Pool.await(name + " is alive", () -> Pool.seenBy(member).get(name) == Member.Status.ALIVE);
+    return member;
+  }
+
+  private void assertRefused(Gossip other) throws Exception {
+    String why = Pool.failure(other.join(pool.address(3)));
+    assertTrue(why.contains("has moved to another cluster"), why);
+  }
+
+  private void assertMoved(Gossip from, Gossip to) throws Exception {
+    Pool.await(
+        "the old cluster gives it up", () -> Pool.seenBy(from).get("m3") == Member.Status.FAILED);
+    assertRefused(from);
+    seeing(to, "m3");
+    assertEquals(Set.of("m1", "m3"), Pool.seenBy(first).keySet());
+    assertEquals(Set.of("m2", "m3"), Pool.seenBy(second).keySet());
+  }
+
+  private void joinByCommand() throws Exception {
+    Gossip client = pool.start(3);
+    Pool.get(client.join(pool.address(1)));
+    seeing(client, "m1").close();
+  }
+
+  @Test
+  void theClustersStayApartAfterAMoveARestartAndTheRevert() throws Exception {
+    seeing(pool.start(3, joining(1)), "m1").close();
+    for (int start = 0; start < 2; start++) {
+      Gossip client = seeing(pool.start(3, joining(2)), "m2");
+      assertMoved(first, second);
+      assertEquals(1, Pool.get(second.join(pool.address(3))));
+      client.close();
+    }
+    seeing(pool.start(3, joining(1)), "m1");
+    assertMoved(second, first);
+    assertRefused(pool.start(4));
+  }
+
+  @Test
+  void theOldClusterIsRefusedWhileTheNewOneIsDown() throws Exception {
+    seeing(pool.start(3, joining(1)), "m1").close();
+    Gossip client = pool.start(3, joining(9));
+    assertRefused(first);
+    assertEquals(Set.of("m3"), Pool.seenBy(client).keySet());
+  }
+
+  @Test
+  void anotherAddressOfTheSameClusterIsNoMove() throws Exception {
+    joinByCommand();
+    seeing(pool.start(3, joining(1)), "m1");
+    assertEquals(1, Pool.get(pool.start(4).join(pool.address(3))));
+  }
+
+  @Test
+  void anAgentWithoutRetryJoinReturnsFromAnotherCluster() throws Exception {
+    joinByCommand();
+    seeing(pool.start(3, joining(2)), "m2").close();
+    seeing(pool.start(3), "m1");
+    assertMoved(second, first);
+  }
+
+  @Test
+  void aRunWithAWrongConfigurationKeepsTheStoredMembers() throws Exception {
+    joinByCommand();
+    Pool.await("it has failed", () -> Pool.seenBy(first).get("m3") == Member.Status.FAILED);
+    // So the cluster does not reconnect.
+    Pool.get(first.forceLeave("m3", true));
+    for (Pool.Options wrong :
+        List.of(
+            joining(9),
+            new Pool.Options().datacenter("other"),
+            new Pool.Options().key(GossipEncryption.newKey()))) {
+      pool.start(3, wrong).close();
+    }
+    seeing(pool.start(3), "m1");
+  }
+}
