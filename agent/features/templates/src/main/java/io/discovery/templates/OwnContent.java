@@ -54,11 +54,8 @@ final class OwnContent {
       var _ =
           Mustache.compiler().withCollector(new ContentFields(SAMPLE, Set.of())).compile(content);
       return "";
-    } catch (MustacheException e) {
-      return String.valueOf(e.getMessage());
-    } catch (IndexOutOfBoundsException e) {
-      // JMustache takes the first character of a tag without looking at its length.
-      return "a tag is empty";
+    } catch (MustacheException | IndexOutOfBoundsException e) {
+      return MustacheFailure.why(e);
     }
   }
 
@@ -218,10 +215,9 @@ final class OwnContent {
       compiler.compile(content).execute(context, out);
       return out.toString();
     } catch (MustacheException | UnsupportedOperationException | IndexOutOfBoundsException e) {
-      // The second is for a partial, the third for an empty tag.
       throw e.getCause() instanceof Rendering.Stuck cause
           ? cause
-          : new Rendering.Stuck("the template is broken: " + e.getMessage());
+          : new Rendering.Stuck("the template is broken: " + MustacheFailure.why(e));
     }
   }
 }

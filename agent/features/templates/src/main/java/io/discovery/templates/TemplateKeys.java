@@ -115,6 +115,8 @@ final class TemplateKeys {
     if (!options.reveal().matches(LINE)) {
       fields.refuse("options", "has a control character", "write one line");
     }
+    // A directive may have a password, as HAProxy's "stats auth" does.
+    SecretFields.hide(fields, "directives");
     List<String> directives = fields.textList("directives");
     if (!directives.stream().allMatch(each -> each.matches(LINE))) {
       fields.refuse("directives", "has a control character", "write each directive as one line");

@@ -190,7 +190,7 @@ class RenderingTest {
           'format': 'json' | exactly one of these keys: service, query
           'service': 'web', 'format': 'apache'                  | write one of haproxy_backend
           'service': 'web', 'content': '{{#a}}'                 | is not a valid Mustache template
-          'service': 'web', 'content': '{{#instances}}{{adress}}{{/instances}}' | 'adress' on line 1
+          'service': 'web', 'content': '{{#instances}}{{adress}}{{/instances}}' | 'adress' names no source or field
           'service': 'web', 'content': '{{range service}}'      | cannot be rendered
           'service': 'web', 'format': 'json', 'mode': '4755'    | mode
           'service': 'web', 'format': 'json', 'filter': 'a =='  | filter

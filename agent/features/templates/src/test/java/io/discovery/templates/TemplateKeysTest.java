@@ -3,6 +3,7 @@ package io.discovery.templates;
 import static io.discovery.templates.Declarations.problems;
 import static io.discovery.templates.Declarations.template;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.document.Problem;
@@ -123,5 +124,21 @@ class TemplateKeysTest {
             .collect(Collectors.joining(", ", "'path': '/x', 'content': 'x', 'data': {", "}"));
     assertEquals(16, template(keys).sources().size());
     assertEquals(List.of("data"), refusedKeys(keys + ", 'service': 'web'"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'options': 'password=s3cr3t\\n'",
+        "'directives': ['stats auth a:s3cr3t\\n']",
+        "'directives': 'stats auth a:s3cr3t\\n'",
+        "'directives': [['stats auth a:s3cr3t']]",
+        "'content': ['s3cr3t']",
+        "'data': {'a': {'key': 'k', 'default': 's3cr3t'}}"
+      })
+  void aRefusalQuotesNoTextOfTheFile(String mistake) {
+    List<Problem> found =
+        problems("'path': '/x', 'format': 'haproxy_backend', 'service': 'a', " + mistake);
+    assertFalse(found.isEmpty() || found.toString().contains("s3cr3t"), found::toString);
   }
 }
