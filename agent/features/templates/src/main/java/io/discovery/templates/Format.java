@@ -30,7 +30,10 @@ enum Format {
   PROMETHEUS;
 
   private static final String HEADER = "# discovery writes this file.";
-  private static final String HOST_NAME = "[A-Za-z0-9][A-Za-z0-9_.-]{0,252}";
+
+  /** HAProxy refuses its whole configuration for a name with an empty label. */
+  private static final String HOST_NAME = "(?!.*\\.\\.)[A-Za-z0-9][A-Za-z0-9_.-]{0,252}";
+
   private static final int HAPROXY_MAX_WEIGHT = 256;
 
   /** JSON allows these characters in a string, but Prometheus reads a file *.yml as YAML. */

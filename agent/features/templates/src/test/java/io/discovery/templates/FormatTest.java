@@ -184,4 +184,14 @@ class FormatTest {
         List.of(new Target(List.of("[2001:db8::1]:80"), labels)),
         Json.readList(json, Target.class));
   }
+
+  @ParameterizedTest
+  @CsvSource({"db..lan, 1", "db.lan.., 1", ".lan, 1", "10..0.1, 1", "db.lan., 0", "db_1._a.lan, 0"})
+  void aNameWithAnEmptyLabelIsLeftOut(String name, int omitted) {
+    for (String format : List.of("haproxy_backend", "pgbouncer", "prometheus")) {
+      assertEquals(omitted, render(format, "", at(name, 80)).omitted().size(), format);
+    }
+    assertEquals(
+        omitted, render("hosts", "", member(name, "web", "192.0.2.1", 80, 1)).omitted().size());
+  }
 }
