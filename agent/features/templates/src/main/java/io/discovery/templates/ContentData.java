@@ -7,6 +7,7 @@ import io.discovery.templates.ContentFields.Element;
 import io.discovery.templates.Rendering.Stuck;
 import io.discovery.templates.Source.Found;
 import io.discovery.templates.Source.Member;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -122,7 +123,18 @@ final class ContentData {
           yield elements(id, all);
         }
         case KEY -> key(source, trial ? has.keys().getFirst() : keys(id, has).get(name));
-        case PREFIX -> prefix(id, source, trial ? "" : name, has);
+        case PREFIX -> {
+          if (trial) {
+            yield prefix(id, source, "", has.keys());
+          }
+          if (OpenPrefix.lacksFolder(source, has)) {
+            fields.count(has.keys().size());
+            yield prefix(
+                id, source, OpenPrefix.declared(source), OpenPrefix.keys(source, has, omitted));
+          }
+          yield prefix(
+              id, source, name, keys(id, has).subMap(name, name + Character.MAX_VALUE).values());
+        }
       };
     }
 
@@ -173,13 +185,16 @@ final class ContentData {
     }
 
     private Object key(Source source, Source.@Nullable Key stored) {
-      Object value = stored == null ? null : read(source, stored);
+      // An empty variable at the end of the name leaves the name of the folder.
+      Object value =
+          stored == null || (stored.marksFolder() && !source.name().endsWith("/"))
+              ? null
+              : read(source, stored);
       if (value != null) {
         return value;
       }
       Secret fallback = source.keys().fallback();
       if (fallback == null) {
-
         throw new Stuck("the key %s does not exist".formatted(source.name()));
       }
       return KeyValues.of(
@@ -188,10 +203,11 @@ final class ContentData {
           fields::count);
     }
 
-    private Object prefix(String id, Source source, String name, Found has) {
+    private Object prefix(String id, Source source, String name, Collection<Source.Key> stored) {
       Source.Only only = source.keys().only();
       Map<String, Object> below = new LinkedHashMap<>();
-      for (Source.Key each : keys(id, has).subMap(name, name + Character.MAX_VALUE).values()) {
+      Map<String, Object> marked = new HashMap<>();
+      for (Source.Key each : stored) {
         fields.count(KeyValues.VALUE_STEPS);
         String rest = each.key().substring(name.length());
         String[] parts = rest.split("/", 2);
@@ -199,6 +215,8 @@ final class ContentData {
           if (trial || parts.length == 2) {
             below.put(parts[0], "");
           }
+        } else if (each.marksFolder()) {
+          marked.put(rest, "");
         } else if (only == Source.Only.ALL || (parts.length == 1 && !rest.isEmpty())) {
           Object value = trial && source.keys().hasOwnShape() ? ANYTHING : read(source, each);
           if (value != null) {
@@ -207,7 +225,7 @@ final class ContentData {
         }
       }
       // The folder itself may be a key.
-      int count = below.size() - (below.containsKey("") && name.endsWith("/") ? 1 : 0);
+      int count = below.size() - (below.containsKey("") && source.name().endsWith("/") ? 1 : 0);
       if (!trial && count < source.minInstances()) {
         throw new Stuck(
             "the prefix %s has %d keys, fewer than min_keys (%d)"
@@ -216,6 +234,10 @@ final class ContentData {
       if (only == Source.Only.FOLDERS) {
         return elements(
             id, below.keySet().stream().sorted().map(it -> Map.of("folder", it)).toList());
+      }
+      if (source.keys().tree() && only == Source.Only.ALL) {
+        // A folder without keys is an empty map.
+        below.putAll(marked);
       }
       return source.keys().tree()
           ? KeyValues.tree(below, 0)

@@ -17,7 +17,21 @@ final class Feed {
   private static final Duration RETRY = Duration.ofSeconds(2);
   private static final int MAX_BYTES = 32 << 20;
 
+  /** The servers log each denial, and this one is no fault. */
+  private static final Duration RETRY_DENIED = Duration.ofMinutes(10);
+
+  /** The servers have answered with status 403. */
+  private static final class Denied extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Denied(String why) {
+      super(why);
+    }
+  }
+
   private final String target;
+  private final boolean mayBeDenied;
+  private boolean denied;
   private @Nullable CompletableFuture<ForwardedResponse> asked;
   private @Nullable CompletableFuture<Source.Answer> result;
   private Source.@Nullable Answer answer;
@@ -26,8 +40,17 @@ final class Feed {
   private String problem = "no answer has arrived yet";
   private long retryAt;
 
-  Feed(String target) {
+  /**
+   * @param mayBeDenied whether the template can do without the permission for this request
+   */
+  Feed(String target, boolean mayBeDenied) {
     this.target = target;
+    this.mayBeDenied = mayBeDenied;
+  }
+
+  /** Whether it may be denied, and was never permitted. A lost permission must not empty a file. */
+  boolean isDenied() {
+    return denied && lastAnswer == null;
   }
 
   /** The newest answer; null if the last request has failed. */
@@ -61,7 +84,8 @@ final class Feed {
     if (done.isCompletedExceptionally()) {
       answer = null;
       problem = String.valueOf(done.exceptionNow().getMessage());
-      retryAt = now + RETRY.toNanos();
+      denied |= mayBeDenied && done.exceptionNow() instanceof Denied;
+      retryAt = now + (isDenied() ? RETRY_DENIED : RETRY).toNanos();
     } else {
       answer = answer == null ? done.join() : done.join().completedBy(answer);
       lastAnswer = answer;
@@ -98,6 +122,9 @@ final class Feed {
     }
     if (status != 200) {
       String why = new String(body, StandardCharsets.UTF_8).strip();
+      if (status == 403) {
+        throw new Denied(why);
+      }
       throw new Rendering.Stuck(
           why.startsWith("Invalid request")
               ? "a server runs a version of discovery that does not support this kind of source;"

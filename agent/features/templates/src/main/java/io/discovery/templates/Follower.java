@@ -126,11 +126,24 @@ final class Follower {
     @Override
     public Source.@Nullable Answer to(String target, String datacenter, boolean required) {
       unused.remove(target);
-      Feed feed = feeds.computeIfAbsent(target, Feed::new);
+      Feed feed = feeds.computeIfAbsent(target, _ -> new Feed(target, false));
       if (feed.answer() == null && (required || !feed.wasTried())) {
         awaited.add(feed);
       } else if (feed.answer() == null) {
         warnings.add("the datacenter %s cannot be read: %s".formatted(datacenter, feed.problem()));
+      }
+      return feed.lastAnswer();
+    }
+
+    @Override
+    public Source.@Nullable Answer ifPermitted(String target, Source.Answer otherwise) {
+      unused.remove(target);
+      Feed feed = feeds.computeIfAbsent(target, _ -> new Feed(target, true));
+      if (feed.isDenied()) {
+        return otherwise;
+      }
+      if (feed.answer() == null) {
+        awaited.add(feed);
       }
       return feed.lastAnswer();
     }

@@ -42,9 +42,11 @@ record Source(
    *
    * @param fallback the value of a missing key; null if it must exist
    * @param tree whether a prefix is nested maps instead of a list
+   * @param open whether a prefix is an {@link OpenPrefix}
    */
-  record KeyOptions(@Nullable Secret fallback, Syntax syntax, boolean tree, Only only) {
-    static final KeyOptions NONE = new KeyOptions(null, Syntax.TEXT, false, Only.ALL);
+  record KeyOptions(
+      @Nullable Secret fallback, Syntax syntax, boolean tree, Only only, boolean open) {
+    static final KeyOptions NONE = new KeyOptions(null, Syntax.TEXT, false, Only.ALL, false);
 
     /** Whether the names of the fields are unknown until the keys are read. */
     boolean hasOwnShape() {
@@ -281,5 +283,10 @@ record Source(
    *
    * @param binary whether the value is not UTF-8, so that the text differs from it
    */
-  record Key(String key, String value, @Json.OmitEmpty boolean binary) {}
+  record Key(String key, String value, @Json.OmitEmpty boolean binary) {
+    /** Whether it only marks a folder, as web pages create them. */
+    boolean marksFolder() {
+      return key.endsWith("/") && value.isEmpty();
+    }
+  }
 }

@@ -91,10 +91,15 @@ final class SourceKeys {
     Kind kind = given.isEmpty() ? Kind.SERVICE : given.getFirst();
     boolean ofServices = kind == Kind.SERVICE || kind == Kind.SERVICES;
     boolean ofKeys = kind == Kind.KEY || kind == Kind.PREFIX;
+    String name = given.isEmpty() ? "" : name(fields, kind);
+    // "app" means the folder and not also "app-dev". A prefix that ends in a sign is taken as
+    // written.
+    boolean addsSlash = kind == Kind.PREFIX && name.matches(".*[\\p{L}\\p{N}}]");
+    boolean mayBeOpen = addsSlash && !Source.hasVariables(name);
     Source source =
         new Source(
             kind,
-            given.isEmpty() ? "" : name(fields, kind),
+            addsSlash ? name + "/" : name,
             fields.text("datacenter", ""),
             ofServices ? fields.textList("tags") : List.of(),
             ofKeys ? "" : fields.text("filter", ""),
@@ -102,7 +107,7 @@ final class SourceKeys {
             ofServices && fields.bool("only_passing", false),
             minimum(fields, kind, place),
             kind == Kind.QUERY && fields.bool("failover", false),
-            ofKeys ? keyOptions(fields, kind, place) : Source.KeyOptions.NONE);
+            ofKeys ? keyOptions(fields, kind, place, mayBeOpen) : Source.KeyOptions.NONE);
     if (source.datacenter().equals(Source.ALL_DATACENTERS) && (ofKeys || kind == Kind.QUERY)) {
       fields.refuse(
           "datacenter",
@@ -148,8 +153,7 @@ final class SourceKeys {
           "must not begin with {{…}}",
           "begin it with a fixed folder, so that the agent need not read the whole KV store");
     }
-    // "app" means the folder and not also "app-dev". Who ends it with a sign means that beginning.
-    return kind == Kind.PREFIX && name.matches(".*[\\p{L}\\p{N}}]") ? name + "/" : name;
+    return name;
   }
 
   private static int minimum(Fields fields, Kind kind, Place place) {
@@ -162,13 +166,18 @@ final class SourceKeys {
         : 0;
   }
 
-  private static Source.KeyOptions keyOptions(Fields fields, Kind kind, Place place) {
+  private static Source.KeyOptions keyOptions(
+      Fields fields, Kind kind, Place place, boolean mayBeOpen) {
     boolean optional = kind == Kind.KEY && (fields.mentions("default") || place == Place.NESTED);
+    boolean tree = kind == Kind.PREFIX && fields.bool("tree", false);
+    Source.Only only =
+        kind == Kind.PREFIX ? TemplateKeys.word(fields, "only", Source.Only.ALL) : Source.Only.ALL;
     return new Source.KeyOptions(
         optional ? fallback(fields) : null,
         TemplateKeys.word(fields, "parse", Source.Syntax.TEXT),
-        kind == Kind.PREFIX && fields.bool("tree", false),
-        kind == Kind.PREFIX ? TemplateKeys.word(fields, "only", Source.Only.ALL) : Source.Only.ALL);
+        tree,
+        only,
+        mayBeOpen && !tree && only == Source.Only.ALL);
   }
 
   private static Secret fallback(Fields fields) {

@@ -19,6 +19,9 @@ final class SourceReader {
      */
     Source.@Nullable Answer to(String target, String datacenter, boolean required);
 
+    /** Like a required answer, but returns {@code otherwise} if the permission is missing. */
+    Source.@Nullable Answer ifPermitted(String target, Source.Answer otherwise);
+
     /** Whether that answer is only the last one before a failure. */
     default boolean isStale(String target) {
       return false;
@@ -48,8 +51,7 @@ final class SourceReader {
     Map<String, Found> found = new TreeMap<>();
     byDatacenter.forEach(
         (datacenter, selectors) -> {
-          Source.Answer answer =
-              answers.to(DataEndpoint.target(selectors, datacenter), datacenter, true);
+          Source.Answer answer = ask(template, selectors, datacenter);
           found.putAll(answer == null ? Map.of() : answer.found());
         });
     if (!found.keySet().containsAll(template.sources().keySet())) {
@@ -60,6 +62,31 @@ final class SourceReader {
         .forEach(
             (name, source) -> found.computeIfPresent(name, (_, here) -> withOthers(source, here)));
     return found;
+  }
+
+  /**
+   * Asks for folders first, because a policy may permit no more. The second request has all sources
+   * again, so that they have one index.
+   */
+  private Source.@Nullable Answer ask(
+      Template template, Map<String, Source.Selector> selectors, String datacenter) {
+    Source.Answer answer = answers.to(DataEndpoint.target(selectors, datacenter), datacenter, true);
+    if (answer == null) {
+      return null;
+    }
+    Map<String, Source.Selector> wider = new TreeMap<>(selectors);
+    answer
+        .found()
+        .forEach(
+            (name, has) -> {
+              Source source = template.sources().get(name);
+              if (source != null && OpenPrefix.lacksFolder(source, has)) {
+                wider.put(name, OpenPrefix.selector(source));
+              }
+            });
+    return wider.equals(selectors)
+        ? answer
+        : answers.ifPermitted(DataEndpoint.target(wider, datacenter), answer);
   }
 
   private Found withOthers(Source source, Found here) {

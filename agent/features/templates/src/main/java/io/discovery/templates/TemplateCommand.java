@@ -5,6 +5,7 @@ import io.discovery.command.AgentProgram;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.ConfigFormatOption;
+import io.discovery.command.Response;
 import io.discovery.command.Verb;
 import io.discovery.command.VerbGroup;
 import io.discovery.config.files.Validator;
@@ -74,7 +75,7 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
       description =
           "Renders the templates defined in FILE with current data and prints them; writes"
               + " nothing.")
-  static final class Render extends ApiVerb {
+  static final class Render extends ApiVerb implements SourceReader.Answers {
     @ParentCommand private @Nullable TemplateCommand parent;
 
     @Option(
@@ -96,7 +97,7 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
       Machine machine = Machine.of(client());
       for (Template each : templates) {
         Map<String, Source.Found> found =
-            Objects.requireNonNull(new SourceReader(machine, this::ask).read(each));
+            Objects.requireNonNull(new SourceReader(machine, this).read(each));
         try {
           Rendering rendering = Rendering.of(each, found, machine);
           rendering.omitted().forEach(why -> warn(each.path() + ": " + why));
@@ -108,7 +109,14 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
       }
     }
 
-    private Source.@Nullable Answer ask(String target, String datacenter, boolean required) {
+    @Override
+    public Source.Answer ifPermitted(String target, Source.Answer otherwise) {
+      Response response = client().send("GET", target).okOr(403);
+      return response.status() == 403 ? otherwise : response.as(Source.Answer.class);
+    }
+
+    @Override
+    public Source.@Nullable Answer to(String target, String datacenter, boolean required) {
       try {
         return client().get(target).as(Source.Answer.class);
       } catch (ApiException e) {

@@ -62,6 +62,19 @@ class ContentTest {
             "route/www",
             "web")
         .forEach((key, value) -> agent.put("/v1/kv/" + key, value));
+    List.of("ui/", "ui/sub/", "ui/void/", "marks/", "marks/sub/")
+        .forEach(key -> agent.put("/v1/kv/" + key, ""));
+    List.of(
+            "ui/a",
+            "ui/sub/b",
+            "ui2",
+            "marks2",
+            "w/web1",
+            "w/web-2",
+            "gone-dev/a",
+            "gone2/a",
+            "gone_size")
+        .forEach(key -> agent.put("/v1/kv/" + key, "1"));
     agent.put("/v1/txn", "[{'KV': {'Verb': 'set', 'Key': 'latin/x', 'Value': 'TfxsbGVy'}}]");
   }
 
@@ -115,6 +128,15 @@ class ContentTest {
           {'key': 'doc/web', 'parse': 'json'} | {{#s.ports}}{{.}};{{/s.ports}}{{^s.tls}}plain{{/s.tls}}{{s.none}} | 1;2;plain
           {'key': 'yaml', 'parse': 'yaml'} | {{s.a.b}}{{#s.entries}};{{key}}{{/s.entries}} | c;a;d
           {'prefix': 'app'} | {{#s}}{{key}}={{value}};{{/s}} | limit=100;live=green;
+          {'prefix': 'w/web'} | {{#s}}{{key}}={{value}};{{/s}} | -2=1;1=1;
+          {'prefix': 'w/web1'}, 'k': {'key': 'ui2'} | {{#s}}{{key}}={{value}};{{/s}} | =1;
+          {'prefix': 'w/web/', 'min_keys': 0} | {{s.count}} | 0
+          {'service': 'web', 'data': {'p': {'prefix': 'w/{{service}}'}}} | {{s.0.p.count}} | 0
+          {'prefix': 'ui'} | {{#s}}{{key}};{{/s}} | a;sub/b;
+          {'prefix': 'ui', 'parse': 'json'} | {{s.count}} | 2
+          {'prefix': 'ui', 'only': 'folders'} | {{#s}}{{folder}};{{/s}} | sub;void;
+          {'prefix': 'ui', 'tree': true, 'parse': 'json'} | {{#s.entries}}{{key}};{{/s.entries}} | a;sub;void;
+          {'key': 'ui/{{self.meta.none}}', 'default': 'd'} | {{s}} | d
           {'prefix': 'app-'} | {{#s}}{{key}}{{/s}} | dev/limit
           {'prefix': 'latin'} | {{#s}}{{key}}{{/s}} | x
           {'prefix': 'none', 'min_keys': 0} | {{s.any}} | false
@@ -135,6 +157,8 @@ class ContentTest {
       textBlock =
           """
           {'prefix': 'none'} | x | has 0 keys, fewer than min_keys
+          {'prefix': 'marks'} | x | has 0 keys, fewer than min_keys
+          {'prefix': 'gone'} | x | has 0 keys, fewer than min_keys
           {'key': 'latin/x'} | {{{s}}} | is not UTF-8
           {'key': 'doc/shop', 'parse': 'json'} | x | doc/shop is not valid JSON in line 1
           {'key': 'a/{{k}}'}, 'k': {'key': 'doc/shop'} | x | a/{{k}} does not exist
@@ -188,5 +212,12 @@ class ContentTest {
             .lines()
             .skip(1)
             .toList());
+  }
+
+  @Test
+  void unrelatedKeysDoNotReplaceAMissingFolder_andCauseAWarning() throws IOException {
+    VerbRun run = render("{'prefix': 'gone', 'min_keys': 0}", "{{s.count}}");
+    run.fails(0, "the prefix gone names no folder");
+    assertEquals("0", run.out());
   }
 }

@@ -187,4 +187,13 @@ class TemplateCommandTest {
         new TemplateCommand.Plan.Result(List.of(), List.of(gone)),
         Json.read(Files.readAllBytes(output), TemplateCommand.Plan.Result.class));
   }
+
+  @Test
+  void aPrefixWithoutASlashNeedsOnlyThePermissionForItsFolder() throws IOException {
+    agent.put("/v1/kv/app1", "5");
+    String keys = "'content': '{{p.count}}', 'data': {'p': {'prefix': 'app', 'min_keys': 0}}";
+    assertEquals(
+        "0", render(agent.token("key_prefix 'app/' { policy = 'read' }"), keys).succeeds());
+    assertEquals("1", render(agent.token("key_prefix 'app' { policy = 'read' }"), keys).succeeds());
+  }
 }
