@@ -233,19 +233,23 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   end
 
   def document(scope, uri, options, context)
-    name = uri[%r{\Akv:/*([^?#]+)\z}, 1]
-    refuse("the uri '#{uri}'", 'is not supported', "write it as 'kv:KEY', such as kv:hiera/common") if name.nil?
-    unless context.cache_has_key(uri)
-      # An undefined variable in the URI leaves two slashes, which count as one, as in file paths.
-      name = name.squeeze('/')
-      folder = name.end_with?('/')
-      text = ask(scope, "the document #{uri}", "/v1/kv/#{name}?#{folder ? 'recurse' : 'raw'}", options, context)
-      context.explain { "The document #{uri} does not exist" } if text.nil?
-      values = folder ? entries(name, text) : call_function('discovery_hiera::parse', uri, text) if text
-      values = call_function('discovery_hiera::nested', uri, values) if values && folder && options['nested']
-      context.cache(uri, values || {})
-    end
+    context.cache(uri, read(scope, uri, options, context) || {}) unless context.cache_has_key(uri)
     context.cached_value(uri)
+  end
+
+  def read(scope, uri, options, context)
+    if uri.end_with?('/', ':') && call_function('discovery_hiera::unnamed', uri, context)
+      context.explain { "The variable at the end of #{uri} is undefined or empty, so the URI has no data" }
+      return
+    end
+    # An undefined variable within the URI leaves two slashes, which count as one, as in file paths.
+    name = uri[%r{\Akv:/*([^?#]+)\z}, 1]&.squeeze('/')
+    refuse("the uri '#{uri}'", 'is not supported', "write it as 'kv:KEY', such as kv:hiera/common") if name.nil?
+    folder = name.end_with?('/')
+    text = ask(scope, "the document #{uri}", "/v1/kv/#{name}?#{folder ? 'recurse' : 'raw'}", options, context)
+    context.explain { "The document #{uri} does not exist" } if text.nil?
+    values = folder ? entries(name, text) : call_function('discovery_hiera::parse', uri, text) if text
+    values && folder && options['nested'] ? call_function('discovery_hiera::nested', uri, values) : values
   end
 
   # A folder has an entry for each Hiera key, as with hiera-consul. Its value is always a string.

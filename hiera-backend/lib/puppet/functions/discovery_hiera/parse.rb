@@ -30,6 +30,9 @@ Puppet::Functions.create_function(:'discovery_hiera::parse') do
     return {} unless values
 
     refuse(uri, "is not a hash but of the type #{values.class.name.downcase}", 'write keys with values')
+  rescue Psych::BadAlias
+    # The message has the name of the alias, which may be a password that begins with an asterisk.
+    refuse(uri, 'cannot be read as JSON or YAML: an alias has no anchor', "quote values that begin with '*'")
   rescue Psych::Exception => e
     refuse(uri, "cannot be read as JSON or YAML: #{e.message}", 'correct it')
   end

@@ -121,6 +121,34 @@ class HieraTest extends HieraSpec {
     }
   }
 
+  @OnEachPuppet
+  void anUndefinedLastNameDoesNotReadTheFolderAbove(PuppetVersion version) {
+    String folder = "/v1/kv/all/?recurse";
+    try (FakeAgent agent =
+        FakeAgent.answering().with(folder, "[{\"Key\": \"all/a\", \"Value\": \"eA==\"}]")) {
+      hiera(
+          version,
+          """
+          version: 5
+          hierarchy:
+            - name: one
+              lookup_key: discovery_hiera
+              uris:
+                - "kv:roles/%%{facts.none}"
+                - "kv:roles/%%{facts.none}/"
+                - "kv:%%{facts.networking.hostname}/%%{facts.none}%%{facts.neither}"
+                - "kv:%%{facts.none}"
+                - "kv:all/%%{facts.none}"
+                - "kv:nodes/%%{facts.networking.hostname}/"
+                - "kv:all/"
+              options: { port: %d, timeout: 20 }
+          """
+              .formatted(agent.port()));
+      assertEquals("x", lookup("'a'"));
+      assertEquals(List.of("/v1/kv/nodes/puppetmaster/?recurse", folder), agent.requests());
+    }
+  }
+
   @Test
   void anUndefinedVariableLeavesNoEmptyPartInTheKey() {
     try (FakeAgent agent = FakeAgent.answering().with(COMMON, "a: 1")) {
@@ -149,7 +177,7 @@ class HieraTest extends HieraSpec {
         "'a: !ruby/object:Object {}' | cannot be read as JSON or YAML: Tried to load unspecified"
             + " class",
         "'a: &x [*x]' | has aliases that expand to more than 16 MiB, or that contain themselves",
-        "'a: *x' | cannot be read as JSON or YAML:",
+        "'a: *x' | cannot be read as JSON or YAML: an alias has no anchor: quote",
       })
   void aMalformedDocumentFailsTheCatalogWhateverThePolicy(String document, String part) {
     try (FakeAgent agent = FakeAgent.answering().with(COMMON, document.replace("\\n", "\n"))) {
