@@ -77,7 +77,7 @@ final class ClientBackend implements AgentBackend {
     AccessFiles files = AccessFiles.open(config.access(), data, parts);
     lock(data, parts);
     ReturningServer.runsAsClient(data);
-    id = id(data.resolve(ID_FILE));
+    id = NodeIdFile.readOrCreate(data.resolve(ID_FILE));
     PeerIdentity self = new PeerIdentity(id, null, config.datacenter(), config.nodeName(), true);
     connections = new PeerConnections(() -> vertx, config.bindAddress(), () -> self, tls.servers());
     parts.started(connections::close);
@@ -121,20 +121,6 @@ final class ClientBackend implements AgentBackend {
               + e.getMessage()
               + "), so the agent stores nothing; repair the file system, and restart the agent");
     }
-  }
-
-  private static UUID id(Path file) throws IOException {
-    if (Files.exists(file)) {
-      try {
-        return UUID.fromString(Files.readString(file).strip());
-      } catch (IllegalArgumentException e) {
-        throw new IOException(
-            file + " does not contain a UUID; remove it, and the agent creates a new one", e);
-      }
-    }
-    UUID made = UUID.randomUUID();
-    Files.writeString(file, made.toString());
-    return made;
   }
 
   @Override

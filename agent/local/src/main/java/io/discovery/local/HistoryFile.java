@@ -1,17 +1,13 @@
 package io.discovery.local;
 
+import io.discovery.os.PrivateFile;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 
 /**
  * Stores the history of checks while the agent restarts. It is written only at an orderly end: a
@@ -20,10 +16,6 @@ import java.util.Set;
  */
 final class HistoryFile {
   private static final System.Logger LOG = System.getLogger("io.discovery.local");
-
-  /** The output of a check may be secret. */
-  private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   private final Path file;
   private final History history;
@@ -54,15 +46,10 @@ final class HistoryFile {
   }
 
   void write() {
-    Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
     try {
-      Files.deleteIfExists(unfinished);
-      Files.createFile(unfinished, OWNER_ONLY);
-      try (DataOutputStream out =
-          new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(unfinished)))) {
-        history.write(out);
-      }
-      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+      ByteArrayOutputStream content = new ByteArrayOutputStream();
+      history.write(new DataOutputStream(content));
+      PrivateFile.replace(file, content.toByteArray());
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.INFO, "cannot save the check history to " + file + " (" + e + ")");

@@ -1,11 +1,11 @@
 package io.discovery.server;
 
+import io.discovery.os.PrivateFile;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.Reply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 
 /**
@@ -40,12 +40,7 @@ final class CopiedServer {
   static String store(DataDirectory directory, String refusal) {
     String why = withRemedy(refusal, directory);
     try {
-      Files.writeString(
-          directory.path().resolve(MARKER),
-          refusal,
-          StandardOpenOption.CREATE,
-          StandardOpenOption.WRITE,
-          StandardOpenOption.SYNC);
+      PrivateFile.replace(directory.path().resolve(MARKER), refusal);
       return why;
     } catch (IOException e) {
       return why

@@ -1,5 +1,6 @@
 package io.discovery.backend.access;
 
+import io.discovery.os.PrivateFile;
 import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ public final class AccessMode {
 
   private synchronized void store() {
     try {
-      Files.writeString(file, (ofCluster ? "enforcing" : PERMISSIVE) + "\n");
+      PrivateFile.replace(file, (ofCluster ? "enforcing" : PERMISSIVE) + "\n");
     } catch (IOException e) {
       // After the next start the cluster tells the mode again.
       LOG.log(System.Logger.Level.DEBUG, "access mode not stored file=" + file, e);

@@ -4,12 +4,15 @@ import io.discovery.runtime.StorageFull;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -39,6 +42,11 @@ public final class PrivateFile {
     syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
   }
 
+  /** Replaces a file with a text in UTF-8, like {@link #replace(Path, byte[])}. */
+  public static void replace(Path file, String text) throws IOException {
+    replace(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+
   /** Creates a file that must not exist yet, and opens it for writing. */
   public static FileChannel create(Path file) throws IOException {
     return FileChannel.open(
@@ -47,9 +55,21 @@ public final class PrivateFile {
         ownerOnly("rw-------"));
   }
 
-  /** Creates a directory and its parents, as far as they are missing. */
+  /** Creates a directory and its parents durably, as far as they are missing. */
   public static void createDirectories(Path directory) throws IOException {
+    List<Path> changed = new ArrayList<>();
+    Path at = directory.toAbsolutePath();
+    while (Files.notExists(at)) {
+      at = Objects.requireNonNull(at.getParent());
+      changed.add(at);
+    }
     Files.createDirectories(directory, ownerOnly("rwx------"));
+    for (Path parent : changed) {
+      // A directory that this user may only write cannot be opened for a sync.
+      if (Files.isReadable(parent)) {
+        syncDirectory(parent);
+      }
+    }
   }
 
   private static FileAttribute<?> ownerOnly(String mode) {

@@ -106,9 +106,13 @@ public final class DataDirectory implements Closeable {
    */
   private static void checkFormat(Path path) throws IOException {
     Path file = path.resolve(FORMAT_FILE);
-    if (!Files.exists(file)) {
+    // Versions up to 0.4.0, all of this format, did not sync the file. A power cut or a full disk
+    // could leave it empty, or with zero bytes, which trim() removes.
+    String found = Files.exists(file) ? Files.readString(file).trim() : "";
+    if (found.isEmpty()) {
       try {
-        Files.writeString(file, FORMAT + "\n");
+        ByteBuffer content = StandardCharsets.US_ASCII.encode(FORMAT + "\n");
+        AtomicFile.create(FileDisk.at(path), FORMAT_FILE, content).close();
       } catch (IOException e) {
         LOG.log(
             System.Logger.Level.DEBUG,
@@ -118,7 +122,6 @@ public final class DataDirectory implements Closeable {
       }
       return;
     }
-    String found = Files.readString(file).strip();
     if (!found.equals(FORMAT)) {
       throw new IOException(
           ("data directory %s has format \"%s\", but this program supports only %s: a newer version"

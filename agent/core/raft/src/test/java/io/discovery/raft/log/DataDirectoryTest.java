@@ -43,4 +43,13 @@ class DataDirectoryTest {
     DataDirectory.take(deep).close();
     assertTrue(Files.isDirectory(deep));
   }
+
+  @Test
+  void aFormatThatNeverReachedTheDiskIsWrittenAgain() throws IOException {
+    for (int length : new int[] {0, 2}) {
+      Path format = Files.write(directory.resolve("format"), new byte[length]);
+      DataDirectory.take(directory).close();
+      assertEquals("1\n", Files.readString(format));
+    }
+  }
 }
