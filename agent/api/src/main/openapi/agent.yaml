@@ -14,6 +14,8 @@ operations:
       wan: present; Lists the servers of all datacenters instead. Empty on a client agent.
     200: list<AgentJson.MemberJson>
   PUT /v1/agent/reload:
+    query:
+      restarting: present; A restart follows, so changed tokens are left to it.
     200: empty or text/plain; The text names changes that need a restart.
     500: text/plain; The files that were refused. All others are in effect.
   PUT /v1/agent/leave:

@@ -68,7 +68,7 @@ class RevertedConfigurationTest extends Scenario {
             cases(
                 "server3",
                 servers.all().getLast(),
-                new Mistake("server", "\"server\": true, \"bootstrap_expect\": 3,", ""),
+                new Mistake("server", "\"server\": true,\\s+\"bootstrap_expect\": 3,", ""),
                 Mistake.changing("bootstrap_expect", "1")))
         .filter(each -> each.getDisplayName().matches(SELECTED));
   }

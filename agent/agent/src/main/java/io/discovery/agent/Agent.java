@@ -56,7 +56,7 @@ public final class Agent {
     Signals.handle(
         "HUP",
         () -> {
-          var _ = started.thenCompose(AgentControl::reload);
+          var _ = started.thenCompose(control -> control.reload(/* restarting= */ false));
         });
     while (true) {
       try {

@@ -59,9 +59,9 @@ final class AgentControl implements Lifecycle {
   }
 
   @Override
-  public CompletionStage<Reloaded> reload() {
+  public CompletionStage<Reloaded> reload(boolean restarting) {
     return reloading
-        .reload(backend)
+        .reload(backend, restarting)
         .thenCombine(members.readKeys().thenApply(Reloaded::refusing), Reloaded::and)
         .thenCombine(reloadDefinitions(), Reloaded::and);
   }

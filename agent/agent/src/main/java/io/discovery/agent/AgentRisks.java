@@ -44,6 +44,7 @@ record AgentRisks(AgentConfig config, AgentBackend backend, ListenerTls tls, Gos
           new JoinRisk(
               () -> members.members().size(),
               () -> backend.catalog().published().knownLeader(),
+              () -> !members.unreadableSenders().isEmpty(),
               config.get(NetworkKeys.GOSSIP_PORT)));
     }
     if (tls.watch() != null) {

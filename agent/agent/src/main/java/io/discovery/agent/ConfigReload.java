@@ -43,11 +43,15 @@ final class ConfigReload {
     this.started = started;
   }
 
-  /** Reads the configuration on a temporary thread. */
-  CompletionStage<Reloaded> reload(AgentBackend backend) {
+  /**
+   * Reads the configuration on a temporary thread.
+   *
+   * @param restarting whether the tokens wait for a restart, which can undo wrong ones
+   */
+  CompletionStage<Reloaded> reload(AgentBackend backend, boolean restarting) {
     return CompletableFuture.supplyAsync(
         () -> {
-          Reloaded result = apply(backend);
+          Reloaded result = apply(backend, restarting);
           result.lines().forEach(each -> LOG.log(System.Logger.Level.WARNING, "reload: " + each));
           return result;
         },
@@ -72,7 +76,7 @@ final class ConfigReload {
         Threads.perTask("reload"));
   }
 
-  private synchronized Reloaded apply(AgentBackend backend) {
+  private synchronized Reloaded apply(AgentBackend backend, boolean restarting) {
     AgentConfig current;
     try {
       current = source.read();
@@ -85,7 +89,13 @@ final class ConfigReload {
     }
     Logging.change(current.get(NodeKeys.LOG_LEVEL));
     List<String> messages = new ArrayList<>();
-    SortedSet<String> pending = current.changedSince(started);
+    if (!restarting) {
+      backend.access().tokens().configure(current.access().acl().tokens());
+    }
+    SortedSet<String> pending =
+        restarting
+            ? current.changedSince(started)
+            : current.values().pendingAfterReload(started.values());
     if (pending.isEmpty()) {
       LastGoodConfiguration.keep(current);
     } else {

@@ -112,6 +112,7 @@ class ConfigurationPagesTest {
     | --- | --- |
     | `%s` | at once, as for a [service or check](definitions.md) |
     | `%s` | after `discovery reload` |
+    | `acl.tokens`, except `initial_management` | after `discovery reload` |
     | `server_certnames` | a server accepts added names after `discovery reload`; everything else needs a restart |
     | all others | after `discovery restart -safe` |
     """

@@ -43,6 +43,13 @@ class ReloadTest {
     try (AgentProcess agent = new AgentProcess(directory, Map.of())) {
       agent.awaitLog("agent started");
       assertEquals("", agent.put(RELOAD));
+
+      Files.writeString(
+          file, "{\"acl\": {\"tokens\": {\"dns\": \"a\"}}, \"acl_agent_token\": \"b\"}");
+      assertTrue(agent.put(RELOAD + "?restarting").contains("acl, acl_agent_token: the change"));
+      assertEquals("", agent.put(RELOAD));
+      Files.writeString(file, "{\"acl\": {\"tokens\": {\"dns\": \"a\", \"master\": \"c\"}}}");
+      assertTrue(agent.put(RELOAD).contains("acl: the change takes effect after a restart"));
       Files.writeString(
           file,
           """

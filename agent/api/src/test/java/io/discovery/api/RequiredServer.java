@@ -18,7 +18,7 @@ final class RequiredServer implements Lifecycle {
   }
 
   @Override
-  public CompletionStage<Reloaded> reload() {
+  public CompletionStage<Reloaded> reload(boolean restarting) {
     return CompletableFuture.completedStage(notInEffect);
   }
 

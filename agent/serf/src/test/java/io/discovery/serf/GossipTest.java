@@ -158,6 +158,8 @@ class GossipTest {
     for (Gossip refused : List.of(two, three, four)) {
       assertTrue(Pool.failure(refused.join(pool.address(1))).contains(pool.address(1)));
     }
+    assertFalse(one.unreadableSenders().isEmpty());
+    assertEquals(List.of(), four.unreadableSenders());
     assertEquals(Map.of("m1", Status.ALIVE), Pool.seenBy(one));
   }
 

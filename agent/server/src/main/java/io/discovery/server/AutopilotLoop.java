@@ -37,6 +37,7 @@ final class AutopilotLoop {
   private final AutopilotSettings configured;
   private boolean busy;
   private boolean closed;
+  private boolean warnedOfSettings;
 
   AutopilotLoop(
       Consensus<Command.Result> log,
@@ -72,6 +73,7 @@ final class AutopilotLoop {
     if (closed) {
       return;
     }
+    warnOfReplacedSettings();
     Autopilot.Output output = autopilot.step(System.nanoTime(), observation());
     if (output.action() == null && serverMembers.isDuplicated(log.identity().server())) {
       // If the cluster has recorded the other address meanwhile, this server's log cannot show it.
@@ -83,6 +85,17 @@ final class AutopilotLoop {
     }
     var _ =
         perform(output.action()).handle((_, _) -> null).thenRun(() -> later(Autopilot.STEP_NANOS));
+  }
+
+  private void warnOfReplacedSettings() {
+    if (!warnedOfSettings
+        && !configured.equals(AutopilotSettings.DEFAULT)
+        && !configured.equals(settings())) {
+      warnedOfSettings = true;
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "\"autopilot\" in the configuration is not used, because the cluster has stored other settings; change them with `discovery operator autopilot set-config`");
+    }
   }
 
   private CompletionStage<?> perform(Autopilot.@Nullable Action action) {

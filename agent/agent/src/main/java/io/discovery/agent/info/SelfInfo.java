@@ -42,6 +42,7 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
 
   private final CatalogAccess catalog;
   private final MemberInfo members;
+  private final Gossip gossip;
   private final ServerView servers;
   private final Datacenters datacenters;
   private final LocalAgent local;
@@ -68,6 +69,7 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
     catalog = backend.catalog();
     servers = backend.servers();
     datacenters = backend.datacenters();
+    this.gossip = gossip;
     members = new MemberInfo(config, nodeId, servers, gossip);
     this.local = local;
     this.definitions = definitions;
@@ -130,6 +132,10 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
     put(stats, "runtime", "started", started);
     put(stats, "runtime", "version", Runtime.version());
     put(stats, "serf_lan", "encrypted", !config.get(MemberKeys.ENCRYPT).isEmpty());
+    List<String> unreadable = gossip.unreadableSenders();
+    if (!unreadable.isEmpty()) {
+      put(stats, "serf_lan", "unreadable_from", String.join(", ", unreadable));
+    }
     if (!config.refused().isEmpty()) {
       put(stats, "config", "in_force", "last good");
       put(stats, "config", "refused", config.refused());

@@ -12,16 +12,20 @@ import java.util.function.Supplier;
 public final class JoinRisk implements Supplier<String> {
   private final IntSupplier members;
   private final BooleanSupplier knowsLeader;
+  private final BooleanSupplier unreadable;
   private final int port;
   private boolean seenBefore;
 
   /**
    * @param members their number, with this agent; 0 if its gossip is turned off
+   * @param unreadable whether gossip arrives that this agent cannot decrypt
    * @param port of gossip
    */
-  public JoinRisk(IntSupplier members, BooleanSupplier knowsLeader, int port) {
+  public JoinRisk(
+      IntSupplier members, BooleanSupplier knowsLeader, BooleanSupplier unreadable, int port) {
     this.members = members;
     this.knowsLeader = knowsLeader;
+    this.unreadable = unreadable;
     this.port = port;
   }
 
@@ -33,9 +37,12 @@ public final class JoinRisk implements Supplier<String> {
     boolean seen = members.getAsInt() == 1 && knowsLeader.getAsBoolean();
     boolean lasts = seen && seenBefore;
     seenBefore = seen;
+    if (lasts && unreadable.getAsBoolean()) {
+      return "This agent reaches the servers, but cannot decrypt their gossip. Compare \"encrypt\" and the TLS settings with those of the servers.";
+    }
     return lasts
         ? ("This agent reaches the servers, but cannot join gossip. Open port %d for UDP and TCP"
-                + " between all machines. If it is open, the agent's log shows why the join fails.")
+                + " between all machines. If it is open, compare the gossip keys; the agent's log shows why the join fails.")
             .formatted(port)
         : "";
   }

@@ -8,12 +8,16 @@ import org.junit.jupiter.api.Test;
 class JoinRiskTest {
   private int members = 1;
   private boolean knowsLeader = true;
-  private final JoinRisk risk = new JoinRisk(() -> members, () -> knowsLeader, 9301);
+  private boolean unreadable;
+  private final JoinRisk risk =
+      new JoinRisk(() -> members, () -> knowsLeader, () -> unreadable, 9301);
 
   @Test
   void anAgentThatStaysAloneIsReportedUntilItJoins() {
     assertEquals("", risk.get());
     assertTrue(risk.get().contains("Open port 9301"));
+    unreadable = true;
+    assertTrue(risk.get().contains("cannot decrypt"));
     members = 2;
     assertEquals("", risk.get());
   }

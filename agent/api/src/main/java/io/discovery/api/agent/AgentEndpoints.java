@@ -195,7 +195,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
    */
   private void reload(HttpExchange exchange) {
     exchange.after(
-        agent.lifecycle().reload(),
+        agent.lifecycle().reload(exchange.query().has("restarting")),
         result ->
             exchange.answer(
                 result.lines().isEmpty()

@@ -30,8 +30,12 @@ public interface Lifecycle {
     }
   }
 
-  /** Applies the changes in configuration and definition files that need no restart. */
-  CompletionStage<Reloaded> reload();
+  /**
+   * Applies the changes in configuration and definition files that need no restart.
+   *
+   * @param restarting whether a restart follows, to which the tokens are left
+   */
+  CompletionStage<Reloaded> reload(boolean restarting);
 
   /**
    * Counts the Puppet run in progress as over, because it has applied its whole catalog. Completes

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
     name = "reload",
     description = {
       "Makes the agent read its files again.",
-      "A reload applies changes to log_level and the gossip keys, and additions to"
+      "A reload applies changes to log_level, acl.tokens and the gossip keys, and additions to"
           + " server_certnames. It also applies changed definitions and watches, although the agent"
           + " notices those by itself.",
       "Prints the configuration changes that need a restart.",

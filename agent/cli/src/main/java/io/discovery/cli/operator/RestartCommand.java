@@ -106,7 +106,7 @@ public final class RestartCommand extends ApiVerb {
   /** The restart may wait for a new server, whose name only the changed configuration has. */
   private void admitNewServers() {
     try {
-      client().put("/v1/agent/reload");
+      client().put("/v1/agent/reload?restarting");
     } catch (ApiException e) {
       warn(
           "While waiting to restart, this command asked the agent to reload its files. The reload"

@@ -86,11 +86,12 @@ final class AclKeys {
 
   private static final Map<AgentTokens.Kind, ConfigKey<Secret>> TOKENS =
       Map.of(
-          AgentTokens.Kind.AGENT, token("agent").olderForm("acl_agent_token"),
-          AgentTokens.Kind.DNS, token("dns"),
-          AgentTokens.Kind.DEFAULT, token("default").olderForm("acl_token"),
+          AgentTokens.Kind.AGENT, token("agent").reloaded().olderForm("acl_agent_token"),
+          AgentTokens.Kind.DNS, token("dns").reloaded(),
+          AgentTokens.Kind.DEFAULT, token("default").reloaded().olderForm("acl_token"),
           AgentTokens.Kind.AGENT_RECOVERY,
               token("agent_recovery")
+                  .reloaded()
                   .alias("acl.tokens.agent_master")
                   .olderForm("acl_agent_master_token"));
 

@@ -38,6 +38,7 @@ public final class ConfigKey<T> {
   private final @Nullable T fallback;
   private final List<Spelling<T>> spellings = new ArrayList<>();
   private Reader<T> reader;
+  private boolean reloaded;
   private Check<T> check = (_, value) -> value;
 
   /**
@@ -64,6 +65,17 @@ public final class ConfigKey<T> {
   public ConfigKey<T> reloaded(String text) {
     section.describe(path, text, /* live= */ true);
     return this;
+  }
+
+  /** Declares that a reload applies this nested key, unlike the other keys of its object. */
+  public ConfigKey<T> reloaded() {
+    reloaded = true;
+    return this;
+  }
+
+  /** The paths of all spellings of such a key. */
+  List<String> reloadedPaths() {
+    return reloaded ? spellings.stream().map(Spelling::path).toList() : List.of();
   }
 
   /** Refuses a value with its file and line. */

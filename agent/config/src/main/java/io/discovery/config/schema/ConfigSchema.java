@@ -1,11 +1,14 @@
 package io.discovery.config.schema;
 
 import io.discovery.document.Keys;
+import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** All keys of a configuration: those of its sections, and those of Consul that have no effect. */
@@ -32,6 +35,7 @@ public final class ConfigSchema {
   private final List<ConfigSection> sections;
   private final List<Row> rows = new ArrayList<>();
   private final Map<String, Row> byFoldedName = new HashMap<>();
+  private final List<String> reloadedPaths = new ArrayList<>();
   private final List<FollowedKey<?>> followed = new ArrayList<>();
 
   /** The derived keys of a section may use those of the sections before it. */
@@ -40,6 +44,9 @@ public final class ConfigSchema {
     for (ConfigSection section : sections) {
       rows.addAll(section.rows);
       followed.addAll(section.followed);
+      for (ConfigKey<?> key : section.keys) {
+        key.reloadedPaths().forEach(path -> reloadedPaths.add(Keys.fold(path)));
+      }
     }
     rows.sort(Comparator.comparing(Row::name));
     rows.addAll(IgnoredKeys.topLevel());
@@ -53,6 +60,31 @@ public final class ConfigSchema {
         throw new IllegalArgumentException("the key " + spelling.path() + " has no description");
       }
     }
+  }
+
+  /**
+   * Returns the value at a path without the keys that a reload applies; null if nothing remains.
+   */
+  @Nullable Value withoutReloaded(String path, Value value) {
+    String folded = Keys.fold(path);
+    if (reloadedPaths.contains(folded)) {
+      return null;
+    }
+    if (!(value instanceof Value.Obj object)
+        || reloadedPaths.stream().noneMatch(each -> each.startsWith(folded + "."))) {
+      return value;
+    }
+    SequencedMap<String, Value.Member> rest = new LinkedHashMap<>();
+    object
+        .members()
+        .forEach(
+            (name, member) -> {
+              Value kept = withoutReloaded(path + "." + name, member.value());
+              if (kept != null) {
+                rest.put(name, new Value.Member(member.keyAt(), kept));
+              }
+            });
+    return rest.isEmpty() ? null : new Value.Obj(object.at(), rest);
   }
 
   List<ConfigSection> sections() {

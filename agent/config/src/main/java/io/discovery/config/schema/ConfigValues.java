@@ -30,6 +30,9 @@ public final class ConfigValues {
    */
   private final Map<String, String> written = new HashMap<>();
 
+  /** The same without the nested keys that a reload applies. */
+  private final Map<String, String> notReloaded = new HashMap<>();
+
   /** The places in the sources from which a value has come, for messages. */
   private final Map<ConfigKey<?>, String> origins = new HashMap<>();
 
@@ -84,6 +87,10 @@ public final class ConfigValues {
               ConfigSchema.Row row = schema.find(name);
               if (row != null && row.use() == ConfigSchema.Use.ACTED_ON && !row.live()) {
                 written.merge(row.name(), ValueJson.canonical(member.value()), String::concat);
+                Value rest = schema.withoutReloaded(name, member.value());
+                if (rest != null) {
+                  notReloaded.merge(row.name(), ValueJson.canonical(rest), String::concat);
+                }
               }
             });
     return ignored;
@@ -157,11 +164,22 @@ public final class ConfigValues {
     }
   }
 
-  /** Names that have another value than before and take effect only after a restart. */
+  /**
+   * Names that have another value than before, except those that a running agent adopts as a whole.
+   */
   public SortedSet<String> changedSince(ConfigValues before) {
-    SortedSet<String> changed = new TreeSet<>(written.keySet());
-    changed.addAll(before.written.keySet());
-    changed.removeIf(name -> Objects.equals(written.get(name), before.written.get(name)));
+    return changed(before.written, written);
+  }
+
+  /** Those of {@link #changedSince} whose change a reload does not apply completely. */
+  public SortedSet<String> pendingAfterReload(ConfigValues before) {
+    return changed(before.notReloaded, notReloaded);
+  }
+
+  private static SortedSet<String> changed(Map<String, String> before, Map<String, String> now) {
+    SortedSet<String> changed = new TreeSet<>(now.keySet());
+    changed.addAll(before.keySet());
+    changed.removeIf(name -> Objects.equals(now.get(name), before.get(name)));
     return changed;
   }
 }

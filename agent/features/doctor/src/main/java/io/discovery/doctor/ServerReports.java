@@ -4,14 +4,16 @@ import io.discovery.command.ApiException;
 import io.discovery.command.Response;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What the other servers see of this host.
  *
  * @param asked when the request was sent, in ms since the epoch by this host's clock
  * @param answered when its answer arrived
+ * @param unreadable addresses whose gossip arrives, but cannot be decrypted; empty if there is none
  */
-record ServerReports(List<ProbeJson> servers, long asked, long answered) {
+record ServerReports(List<ProbeJson> servers, long asked, long answered, String unreadable) {
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
   private static final String NO_SERVER = "see the probes \"agent\" and \"servers\"";
@@ -27,7 +29,8 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
     }
     return switch (response.status()) {
       case OK ->
-          new ServerReports(response.list(ProbeJson.class), asked, System.currentTimeMillis());
+          new ServerReports(
+              response.list(ProbeJson.class), asked, System.currentTimeMillis(), unreadable(agent));
       case NOT_FOUND ->
           throw new NotExamined(
               "the agent or its server runs an older version of discovery, which lacks this probe",
@@ -39,6 +42,21 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
           throw new NotExamined(
               "no server answers the agent (status " + response.status() + ")", NO_SERVER);
     };
+  }
+
+  /** Asked after the probes, so that it includes them. */
+  private static String unreadable(LocalInstallation agent) throws NotExamined {
+    try {
+      return agent
+          .running()
+          .self()
+          .stats()
+          .getOrDefault("serf_lan", Map.of())
+          .getOrDefault("unreadable_from", "");
+    } catch (ApiException e) {
+      // The probe of the agent reports it.
+      return "";
+    }
   }
 
   /** Whether the servers reach the ports of this host. */
@@ -65,6 +83,12 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
                 server.server() + " does not have this node in its member list",
                 "see this agent's log for why it cannot join, and check that the agent and the"
                     + " server have the same gossip key"));
+      } else if (!unreadable.isEmpty() && !server.gossipUdp() && !server.gossipTcp()) {
+        found.add(
+            Finding.problem(
+                "%s gets no answer to its gossip, and this agent cannot decrypt the gossip that arrives from %s"
+                    .formatted(server.server(), unreadable),
+                "give this agent the gossip key of the cluster: compare \"encrypt\" and the TLS settings with those of the servers, and see this agent's log for a stored key"));
       } else if (!closed.isEmpty()) {
         found.add(
             Finding.problem(

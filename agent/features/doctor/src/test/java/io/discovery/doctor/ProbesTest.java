@@ -8,6 +8,7 @@ import static io.discovery.doctor.Finding.Status.UNUSED;
 import static io.discovery.doctor.Finding.Status.WARNING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.doctor.LocalInstallation.Server;
 import io.discovery.tls.OwnCertificate.Validity;
@@ -57,6 +58,15 @@ class ProbesTest {
 
   private List<Finding> firewall(Machine machine) throws InterruptedException {
     return result(Duration.ofMinutes(2), () -> FirewallProbe.examine(machine, CLIENT, SERVERS));
+  }
+
+  @Test
+  void aWrongGossipKeyIsNotTakenForAFirewall() {
+    List<ProbeJson> silent = List.of(new ProbeJson("a", "", true, false, false, false, 0, 0));
+    String blocked = new ServerReports(silent, 0, 0, "").ports(CLIENT).toString();
+    String wrongKey = new ServerReports(silent, 0, 0, "192.0.2.1").ports(CLIENT).toString();
+    assertTrue(blocked.contains("firewall"), blocked);
+    assertTrue(wrongKey.contains("gossip key") && !wrongKey.contains("firewall"), wrongKey);
   }
 
   @Test
@@ -228,7 +238,7 @@ class ProbesTest {
 
   private static List<Finding> clock(long began, long ended) {
     ProbeJson server = new ProbeJson("a", "", true, true, true, false, began, ended);
-    return ClockProbe.compare(new ServerReports(List.of(server), 100_000, 120_000));
+    return ClockProbe.compare(new ServerReports(List.of(server), 100_000, 120_000, ""));
   }
 
   @Test
