@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A running cluster of each released version is upgraded one agent at a time. */
 @Tag("released-builds")
@@ -21,8 +21,14 @@ class RollingUpgradeTest {
 
   private final Distribution installed = new Distribution(Distribution.directory("upgrade"));
 
+  /** Each release must be built first, so only {@code ./test long} takes all of them. */
+  static List<String> versions() {
+    List<String> all = Release.all().stream().map(Release::version).toList();
+    return Boolean.getBoolean("upgrade.all") ? all : List.of(all.getFirst(), all.getLast());
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
+  @MethodSource("versions")
   void noWriteIsLostAndOlderClientsKeepWorking(String version) throws IOException {
     Distribution older = Distribution.released(version);
     install(older);

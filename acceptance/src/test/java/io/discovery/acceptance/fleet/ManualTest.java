@@ -131,7 +131,7 @@ class ManualTest extends Scenario {
 
   private void tutorial(Page page) {
     site.boot("a b c web1 web2");
-    site.checkOut("0.3.0", OLDER);
+    site.checkOut("0.4.0", OLDER);
     site.run("puppet", page, "publish");
     site.run("puppet", page, "modules");
     site.hiera(page, "datacenter");
@@ -197,7 +197,7 @@ class ManualTest extends Scenario {
   private void upgrade(Page page) {
     write("before");
     site.run("a", page, "before");
-    site.checkOut("0.4.0", "");
+    site.checkOut("0.5.0", "");
     site.run("puppet", page, "publish");
     site.hiera(page, "new");
     site.run("a", page, "upgrade");

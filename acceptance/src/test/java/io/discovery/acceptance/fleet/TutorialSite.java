@@ -48,7 +48,7 @@ final class TutorialSite implements AutoCloseable {
     server.copy(archive, "/srv/checkout.tar");
     Command.of("rm", archive.toString()).run().requireSuccess();
     shell("puppet", "mkdir %1$s; tar -C %1$s -xof /srv/checkout.tar".formatted(CHECKOUT));
-    checkOut("0.3.0", "");
+    checkOut("0.4.0", "");
     PuppetServer.start(server);
   }
 
