@@ -156,10 +156,12 @@ define discovery::service (
     discovery_rolling_restart { $title:
       service_id => $instance,
       definition => "${discovery::config_dir}/puppet.d/service_${discovery::file_name($instance)}.json",
-      manages    => [$manages].flatten,
-      whole_run  => $rolling['whole_run'],
       command    => $discovery::command,
       options    => $options,
+    }
+    discovery_rolling_scope { $title:
+      manages   => [$manages].flatten,
+      whole_run => $rolling['whole_run'],
     }
   }
 }

@@ -12,14 +12,15 @@ describe 'discovery::service' do
     it 'guards the service' do
       expect(subject).to contain_discovery_rolling_restart('web')
         .with(service_id: 'web', definition: definition_file('service_web'))
-        .with_options(['-wait=1m', '-without-leader', '-http-addr=127.0.0.1:8500']).with_manages(['Service[nginx]'])
+        .with_options(['-wait=1m', '-without-leader', '-http-addr=127.0.0.1:8500'])
+      expect(subject).to contain_discovery_rolling_scope('web').with_manages(['Service[nginx]'])
     end
   end
 
   with_params(rolling: { whole_run: true, min_healthy: '2m' }) do
     it 'guards the run without a managed resource' do
-      expect(subject).to contain_discovery_rolling_restart('web')
-        .with(whole_run: true, options: ['-min-healthy=2m', '-http-addr=127.0.0.1:8500'])
+      expect(subject).to contain_discovery_rolling_restart('web').with_options(['-min-healthy=2m', '-http-addr=127.0.0.1:8500'])
+      expect(subject).to contain_discovery_rolling_scope('web').with_whole_run(true)
     end
   end
 

@@ -21,19 +21,6 @@ describe PuppetX::Discovery::Http do
     [yield, thread.value]
   end
 
-  it 'works, without warnings, after a server has loaded it from a second environment' do
-    Dir.mktmpdir do |environment|
-      FileUtils.cp(Dir[File.expand_path('../../lib/puppet_x/discovery/{http,tls}.rb', __dir__)], environment)
-      verbose = $VERBOSE
-      $VERBOSE = false
-      expect { require "#{environment}/http" }.not_to output.to_stderr
-    ensure
-      $VERBOSE = verbose
-    end
-    answer, = answering("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n[]") { client.request('GET', '/', 30) }
-    expect(answer).to have_attributes(status: 200, body: '[]')
-  end
-
   it 'asks for no compression, and takes its token to no other address' do
     answer, head = answering("HTTP/1.1 307 Moved\r\nLocation: /other\r\n\r\n") { client.request('GET', '/', 30) }
     expect(head).to include("Accept-Encoding: identity\r\n", "X-Consul-Token: s3cr3t\r\n")

@@ -3,8 +3,7 @@
 require 'json'
 require 'puppet'
 require 'shellwords'
-require 'timeout'
-require_relative '../../puppet_x/discovery/http'
+require_relative '../../puppet_x/discovery/isolated'
 
 Puppet::Reports.register_report(:discovery) do
   desc <<-TEXT
@@ -17,12 +16,14 @@ Puppet::Reports.register_report(:discovery) do
     DISCOVERY_HTTP_TOKEN; without one, the permissions of the local user apply.
   TEXT
 
+  extend PuppetX::Discovery::Isolated.load("#{__dir__}/../..", 'http', 'report_client')::ReportClient
+
   def process; end
 
   # Puppet calls this when a node is cleaned.
   def self.destroy(host)
     agent = agent_address
-    answer = request(agent, 'PUT', "/v1/agent/force-leave/#{PuppetX::Discovery::Http.escape(host)}?prune=1", '')
+    answer = request(agent, 'PUT', "/v1/agent/force-leave/#{escape(host)}?prune=1", '')
     return if answer.status == 200
     return warn_of_similar_names(host, agent) if answer.body.include?('No node found')
     return warn_of_denial(host, agent, answer) if answer.status == 403
@@ -30,11 +31,6 @@ Puppet::Reports.register_report(:discovery) do
     warn_of_failure(host, "the agent at #{agent} #{answer.problem(200)}")
   rescue StandardError => e
     warn_of_failure(host, "the agent at #{agent} did not answer (#{e.message})")
-  end
-
-  def self.agent_address
-    address = ENV.fetch('DISCOVERY_HTTP_ADDR', '').strip
-    address.empty? ? '127.0.0.1:8500' : address
   end
 
   def self.warn_of_denial(host, agent, answer)
@@ -54,27 +50,6 @@ Puppet::Reports.register_report(:discovery) do
     names.select { |name| "#{host}.".start_with?("#{name}.") || name.start_with?("#{host}.") }.each do |name|
       Puppet.warning("#{host} is not in service discovery, but #{name} is: if that is the same machine, #{remedy(name)}")
     end
-  end
-
-  # Returns the answer to a single attempt, or raises why there is none.
-  def self.request(agent, method, path, body = nil)
-    client = PuppetX::Discovery::Http.new(*server(agent), token: ENV.fetch('DISCOVERY_HTTP_TOKEN', '')[/\S+/] || 'local')
-    result = client.request(method, path, 5, body: body)
-    raise Timeout::Error, 'execution expired' unless result
-    raise result.error if result.is_a?(PuppetX::Discovery::Http::Failure)
-
-    result
-  end
-
-  # Returns host and port of a URL, which may lack its scheme, as in the agent's command.
-  def self.server(agent)
-    raise ArgumentError, 'HTTPS is not supported here: set DISCOVERY_HTTP_ADDR to an HTTP address' if agent.match?(%r{\Ahttps://}i)
-
-    url = %r{\A(?:http://)?(?:[^/?#]*@)?(?:\[([^\]]+)\]|([^:/?#\[\]\s]+))(?::(\d*))?(?:[/?#].*)?\z}i
-    ip, name, port = agent.match(url)&.captures
-    raise ArgumentError, 'the address is invalid: set DISCOVERY_HTTP_ADDR to HOST:PORT' unless ip || name
-
-    [ip || name, port.to_s.empty? ? 80 : port.to_i]
   end
 
   def self.warn_of_failure(host, why)

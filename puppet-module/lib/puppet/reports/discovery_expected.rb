@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'puppet'
-require_relative '../../puppet_x/discovery/http'
+require_relative '../../puppet_x/discovery/isolated'
 
 Puppet::Reports.register_report(:discovery_expected) do
   desc <<-TEXT
@@ -12,6 +12,8 @@ Puppet::Reports.register_report(:discovery_expected) do
     It writes the ids to the key `discovery/expected/CERTNAME`, through the same agent as the report
     processor `discovery`. The user of the Puppet server must be allowed to write it.
   TEXT
+
+  extend PuppetX::Discovery::Isolated.load("#{__dir__}/../..", 'http', 'report_client')::ReportClient
 
   def process
     # A run that had no catalog or was aborted has not reached all services, and one with --noop has declared none.
@@ -49,9 +51,8 @@ Puppet::Reports.register_report(:discovery_expected) do
   end
 
   def self.store(host, ids)
-    client = Puppet::Reports.report(:discovery)
-    path = "/v1/kv/discovery/expected/#{PuppetX::Discovery::Http.escape(host)}"
-    answer = client.request(client.agent_address, *(ids.empty? ? ['DELETE', path] : ['PUT', path, ids]))
+    path = "/v1/kv/discovery/expected/#{escape(host)}"
+    answer = request(agent_address, *(ids.empty? ? ['DELETE', path] : ['PUT', path, ids]))
     raise "the agent #{answer.problem}" unless answer.status == 200
   rescue StandardError => e
     Puppet.warning("discovery: the declared services of #{host} were not stored: #{e.message}")

@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require 'digest'
-require_relative '../../puppet_x/discovery/run'
 
 Puppet::Type.newtype(:discovery_key_value) do
   @doc = <<-TEXT
@@ -222,6 +221,12 @@ Puppet::Type.newtype(:discovery_key_value) do
   autorequire(:file) { %i[token_file ca_file crl_file cert_file key_file].map { |name| self[name] }.grep(String) }
   # A renamed key gets its new name before it loses the old one.
   autorequire(:discovery_key_value) { PuppetX::Discovery::Run.of(catalog).keys_in(self[:name]) if folder? }
+
+  # A Puppet server creates no instance, and so does not load the library.
+  def initialize(*)
+    require_relative '../../puppet_x/discovery/run'
+    super
+  end
 
   # With two namevars, Puppet has no name of its own for the resource.
   def name

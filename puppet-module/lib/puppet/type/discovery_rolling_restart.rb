@@ -1,7 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/discovery/guard/hooks'
-
 Puppet::Type.newtype(:discovery_rolling_restart) do
   @doc = <<-TEXT
     @summary Makes the guarded resources of an instance change only in this machine's turn.
@@ -15,17 +13,33 @@ Puppet::Type.newtype(:discovery_rolling_restart) do
   newparam(:name, namevar: true) { desc 'Any unique name.' }
   newparam(:service_id) { desc 'The id of the instance.' }
   newparam(:definition) { desc 'Its definition file. An instance without one at the start of the run is new.' }
-  newparam(:manages) { desc 'The resources and classes behind the instance.' }
   newparam(:command) { desc "The path of the agent's command." }
   newparam(:options) { desc 'Options for `discovery rolling`.' }
-  newparam(:whole_run) { desc 'Whether all resources of the catalog are guarded.' }
+  newparam(:manages) { desc 'Only for manifests and catalogs of version 0.4.0; see `discovery_rolling_scope`.' }
+  newparam(:whole_run) { desc 'Only for manifests and catalogs of version 0.4.0; see `discovery_rolling_scope`.' }
+
+  # A Puppet server creates no instance, and so does not load the library.
+  def initialize(*)
+    require_relative '../../puppet_x/discovery/guard/hooks'
+    super
+  end
 
   # The resources behind the instance. A cached catalog of version 0.3.0 names its service in `notify`.
   def managed
-    @managed ||= [self[:manages] || self[:notify]].flatten.compact.map do |reference|
+    @managed ||= [rolling_scope[:manages] || self[:notify]].flatten.compact.map do |reference|
       catalog.resource(reference.to_s) ||
         raise(Puppet::Error, "Discovery::Service '#{self[:service_id]}' manages #{reference}, which is not in the catalog: " \
                              "declare it, or correct the parameter 'manages'")
     end
+  end
+
+  def whole_run?
+    rolling_scope[:whole_run]
+  end
+
+  private
+
+  def rolling_scope
+    @rolling_scope ||= catalog.resource(:discovery_rolling_scope, title) || self
   end
 end

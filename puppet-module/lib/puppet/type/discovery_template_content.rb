@@ -1,8 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/discovery/template_content'
-require_relative '../../puppet_x/discovery/template_hooks'
-
 Puppet::Type.newtype(:discovery_template_content) do
   @doc = <<-TEXT
     @summary Gives the file of a new or changed template its content within the run. `discovery::template` declares it.
@@ -42,6 +39,13 @@ Puppet::Type.newtype(:discovery_template_content) do
     def change_to_s(_present, value)
       should_to_s(value)
     end
+  end
+
+  # A Puppet server creates no instance, and so does not load the library.
+  def initialize(*)
+    require_relative '../../puppet_x/discovery/template_content'
+    require_relative '../../puppet_x/discovery/template_hooks'
+    super
   end
 
   def content

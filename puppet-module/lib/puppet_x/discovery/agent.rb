@@ -2,6 +2,7 @@
 
 require 'json'
 require_relative 'http'
+require_relative 'tls'
 
 module PuppetX
   module Discovery

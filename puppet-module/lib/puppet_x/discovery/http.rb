@@ -3,15 +3,13 @@
 require 'net/http'
 require 'puppet'
 require 'timeout'
-require_relative 'tls'
 
 module PuppetX
   module Discovery
     # The module's HTTP client. It uses no proxy, follows no redirect, and accepts no compression, which could expand
     # without limit. No message contains the token or the body of a request.
     #
-    # A Puppet server loads this file once for each environment, all into the same class. So the file assigns no constant
-    # and keeps no state, and later versions must serve the callers of this one.
+    # A caller that uses HTTPS loads {Tls} itself, because {Isolated} cannot follow a `require`.
     #
     # @api private
     class Http

@@ -3,7 +3,7 @@
 require 'ipaddr'
 require 'json'
 require 'shellwords'
-require_relative '../../../puppet_x/discovery/http'
+require_relative '../../../puppet_x/discovery/isolated'
 
 # @summary Returns the endpoints of a service, as reported by the agent on this host.
 #
@@ -80,6 +80,9 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     optional_param 'Hash[Variant[Default, String[1]], Any]', :options
   end
 
+  loaded = PuppetX::Discovery::Isolated.load("#{__dir__}/../../..", 'http', 'tls')
+  define_method(:library) { loaded }
+
   def endpoints(scope, name, options = {})
     settings = validated(options)
     begin
@@ -123,15 +126,15 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
   end
 
   def client(settings)
-    token = PuppetX::Discovery::Http.token(settings, "the option 'token'")
-    PuppetX::Discovery::Http.new(settings['address'], settings['port'], token: token, tls: certificates(settings))
+    token = library::Http.token(settings, "the option 'token'")
+    library::Http.new(settings['address'], settings['port'], token: token, tls: certificates(settings))
   rescue ArgumentError => e
     raise ArgumentError, "discovery::endpoints: #{e.message}"
   end
 
   # Returns nil for plain HTTP.
   def certificates(options)
-    return PuppetX::Discovery::Tls.new(options) if options['tls']
+    return library::Tls.new(options) if options['tls']
 
     unused = (options.keys & %w[tls_server_name ca_file crl_file cert_file key_file]).first
     raise ArgumentError, "the option '#{unused}' has no effect without HTTPS: set tls => true" if unused
@@ -231,11 +234,11 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
   end
 
   def escape(text)
-    PuppetX::Discovery::Http.escape(text.encode(Encoding::UTF_8))
+    library::Http.escape(text.encode(Encoding::UTF_8))
   end
 
   def outcome(result)
-    return { failure: result.problem, transient: result.transient? } if result.is_a?(PuppetX::Discovery::Http::Failure)
+    return { failure: result.problem, transient: result.transient? } if result.is_a?(library::Http::Failure)
     return { failure: "denied access (#{result.excerpt})" } if result.status == 403
     return { failure: 'denied access to a part of the answer' } if result.filtered?
 

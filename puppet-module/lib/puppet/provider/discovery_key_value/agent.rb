@@ -1,7 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/discovery/run'
-
 Puppet::Type.type(:discovery_key_value).provide(:agent) do
   desc 'Uses the HTTP API of an agent.'
 

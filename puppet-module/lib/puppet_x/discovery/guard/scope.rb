@@ -137,7 +137,7 @@ module PuppetX
         end
 
         def contains?(unit, resource)
-          return true if unit.instances.any? { |instance| instance[:whole_run] }
+          return true if unit.instances.any?(&:whole_run?)
 
           containers, namespaces = @roots[unit] ||= roots(unit)
           above = ancestors(resource)

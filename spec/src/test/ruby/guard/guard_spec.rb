@@ -55,9 +55,9 @@ RSpec.describe 'the guard of rolling changes' do
       define discovery::instance() {
         file { '#{definition}': content => '#{id}' }
         discovery_rolling_restart { '#{id}':
-          service_id => '#{id}', definition => '#{definition}', manages => [#{manages}], whole_run => #{whole_run},
-          command => '#{machine.path('command')}', options => [],
+          service_id => '#{id}', definition => '#{definition}', command => '#{machine.path('command')}', options => [],
         }
+        discovery_rolling_scope { '#{id}': manages => [#{manages}], whole_run => #{whole_run} }
       }
       class #{declared_in} { discovery::instance { '#{id}': } }
       include #{declared_in}
@@ -179,6 +179,32 @@ RSpec.describe 'the guard of rolling changes' do
     it 'heals when the commit is reverted' do
       run(1, turn, instance, template(3))
       expect(run(1, turn, instance, template(1))).to include(/"Outcome":"succeeded"/)
+    end
+  end
+
+  context 'with the state of version 0.4.0' do
+    before do
+      run(1, no_turn, instance)
+      released = File.expand_path('../../../../../acceptance/src/test/resources/released/guard-0.4.0.json', __dir__)
+      machine.write('state/discovery_guard.json', File.read(released).gsub('/srv/machine', machine.home))
+      machine.write('etc/app', 2)
+    end
+
+    it 'makes up for the refresh that is due, in a turn' do
+      run(2, no_turn, instance)
+      expect(versions).to eq %w[2 1]
+      run(2, turn, instance)
+      expect(versions).to eq %w[2 2]
+    end
+
+    it 'knows that no run has completed the last turn' do
+      run(2, turn, instance)
+      expect(machine.read('arguments')).to include '-without-leader'
+    end
+
+    it 'recognizes the instance under another name' do
+      run(2, turn, instance('www'))
+      expect(machine.read('arguments')).to include '-service=web'
     end
   end
 

@@ -15,8 +15,8 @@ Puppet::ApplicationSupport.push_application_context(Puppet::Util::RunMode[:user]
 saved = File.read(Puppet[:lastrunreport]).sub(/\A--- !.*/, '---')
 report = Puppet::Transaction::Report.convert_from(:json, JSON.generate(YAML.unsafe_load(saved)))
 
-Puppet::Reports.report(:discovery).define_singleton_method(:request) do |_agent, method, path, body = ''|
+Puppet::Reports.report(:discovery_expected).define_singleton_method(:request) do |_agent, method, path, body = ''|
   puts "#{method} #{path}", body.lines
-  PuppetX::Discovery::Http::Answer.new(Net::HTTPOK.new('1.1', '200', 'OK'), 'true')
+  Struct.new(:status).new(200)
 end
 report.extend(Puppet::Reports.report(:discovery_expected)).process

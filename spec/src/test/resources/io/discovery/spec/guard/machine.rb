@@ -76,9 +76,10 @@ class Machine
 
     # Otherwise each run would spend most of its time on loading these.
     def preload
-      %i[file exec notify whit stage schedule component filebucket user group discovery_rolling_restart].each do |name|
+      %i[file exec notify whit stage schedule component filebucket user group discovery_rolling_scope].each do |name|
         Puppet::Type.type(name)
       end
+      Puppet::Type.type(:discovery_rolling_restart).new(name: 'loads the guard')
       %w[digest/sha2 enc/utf_16le enc/utf_16be puppet/file_bucket/dipper puppet/file_serving/fileset].each { |name| require name }
       Puppet::FileServing::Metadata.indirection.terminus(:file)
       Puppet::FileServing::Content.indirection.terminus(:file)

@@ -148,8 +148,8 @@ class Site
       file { '#{file}': content => 'port #{change == :port ? 8081 : 8080}' }
       discovery_rolling_restart { '#{id}':
         service_id => '#{id}', definition => '#{file}', command => '#{@machine.path('discovery')}', options => [],
-        manages => [Service['app'], #{managed.join(', ')}],
       }
+      discovery_rolling_scope { '#{id}': manages => [Service['app'], #{managed.join(', ')}] }
     PUPPET
   end
 end

@@ -1,0 +1,66 @@
+package io.discovery.acceptance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.discovery.acceptance.install.Published;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The Puppet modules replace those of each release, or run beside them, in a Ruby process that
+ * keeps its loaded code as a Puppet server does.
+ */
+@Tag("released-builds")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ModuleUpgradeTest {
+  private static final String SCRIPT = "src/test/resources/module-upgrade/deployments.rb";
+  private static final String EXTRACT =
+      "git archive \"$0\" puppet-module hiera-backend facter-plugin | tar -xC \"$1\"";
+
+  private final Agent agent = Agent.server("module-upgrade");
+
+  @BeforeAll
+  void fillTheCatalog() throws IOException {
+    agent.http().put("/v1/kv/hiera", "greeting: hello").requireSuccess();
+    agent.drop("db.json", "{\"service\": {\"name\": \"db\", \"port\": 5432}}");
+    Eventually.awaitTrue(
+        "db is in DNS", () -> agent.dig().brief("db.service.consul", "SRV").size() == 1);
+  }
+
+  @AfterAll
+  void stop() {
+    agent.close();
+  }
+
+  /** The newest two, and in {@code ./test long} all of them. */
+  static List<Release> releases() {
+    List<Release> all = Release.all();
+    return Boolean.getBoolean("upgrade.all") ? all : all.subList(all.size() - 2, all.size());
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void aPuppetServerNeedsNoRestart(Release release) throws IOException {
+    String commit = release.commit();
+    Path home = Distribution.directory("module-upgrade-" + commit);
+    String released = Files.createDirectory(home.resolve("released")).toString();
+    Command.of("sh", "-c", EXTRACT, commit, released).in(Published.PROJECT).run().requireSuccess();
+    String port = String.valueOf(agent.httpPort());
+    String current = Published.PROJECT.toString();
+    Command deployments =
+        Command.of("ruby", SCRIPT, home.toString(), port, release.version(), released, current)
+            .with("LC_ALL", "C.UTF-8")
+            .withoutCloudFacts()
+            .within(Duration.ofMinutes(10));
+    assertEquals("", deployments.run().requireSuccess().output());
+  }
+}

@@ -1,0 +1,16 @@
+# frozen_string_literal: true
+
+Puppet::Type.newtype(:discovery_rolling_scope) do
+  @doc = <<-TEXT
+    @summary Says what the `discovery_rolling_restart` of the same name guards. `discovery::service` declares both.
+
+    It is a separate type because a running Puppet server may have loaded the other one from version 0.3.0, which lacks
+    these parameters.
+
+    @api private
+  TEXT
+
+  newparam(:name, namevar: true) { desc 'The name of the `discovery_rolling_restart`.' }
+  newparam(:manages) { desc 'The resources and classes behind the instance.' }
+  newparam(:whole_run) { desc 'Whether all resources of the catalog are guarded.' }
+end
