@@ -28,7 +28,8 @@ Puppet::Reports.register_report(:discovery_expected) do
   # The class discovery adds these resources, which are skipped and therefore in every report.
   def listed_ids
     titles = statuses_of('Schedule').map(&:title)
-    titles.filter_map { |title| title[/\Adiscovery: service (.+)/, 1] } if titles.include?('discovery: services')
+    # The JRuby of Puppet Server 7 has no filter_map.
+    titles.map { |title| title[/\Adiscovery: service (.+)/, 1] }.compact if titles.include?('discovery: services')
   end
 
   # For a catalog without those resources, unless the report omits unchanged ones. The file of a service is
@@ -36,9 +37,9 @@ Puppet::Reports.register_report(:discovery_expected) do
   def ids_of_files
     return if resource_statuses.size < metrics['resources']['total']
 
-    statuses_of('File').select { |status| status.tags.include?('discovery_service') }.filter_map do |status|
+    statuses_of('File').select { |status| status.tags.include?('discovery_service') }.map do |status|
       status.title[%r{/service_([^/~]+)\.json\z}, 1]&.b&.gsub(/%\h\h/n) { |byte| byte[1, 2].hex.chr }
-    end
+    end.compact
   end
 
   def statuses_of(type)

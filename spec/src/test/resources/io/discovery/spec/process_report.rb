@@ -19,4 +19,6 @@ Puppet::Reports.report(:discovery_expected).define_singleton_method(:request) do
   puts "#{method} #{path}", body.lines
   Struct.new(:status).new(200)
 end
+# As on the JRuby of Puppet Server 7.
+Array.undef_method(:filter_map)
 report.extend(Puppet::Reports.report(:discovery_expected)).process
