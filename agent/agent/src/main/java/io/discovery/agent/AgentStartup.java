@@ -140,6 +140,7 @@ final class AgentStartup implements AutoCloseable {
     followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
     running.forEach(each -> each.start(serving));
     new AgentRisks(config, backend, tls, members).start(local, metrics, parts);
+    AddressFollower.start(config, members, control, parts);
     beforeReady.accept(control);
     status.serving(first.loaded());
     status.startWatchdog(() -> probes(vertx, backend, members), parts);

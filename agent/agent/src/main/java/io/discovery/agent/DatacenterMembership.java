@@ -59,8 +59,7 @@ final class DatacenterMembership {
     GossipSettings settings =
         new GossipSettings(
             config.nodeName(),
-            new InetSocketAddress(
-                InetAddress.ofLiteral(config.get(MemberKeys.BIND)), Math.max(0, port)),
+            new InetSocketAddress(listenAddress(config), Math.max(0, port)),
             new Endpoint(InetAddress.ofLiteral(config.advertiseAddress()), Math.max(0, port)),
             tags(config, id),
             data,
@@ -98,6 +97,14 @@ final class DatacenterMembership {
             fatal.accept(why);
           }
         });
+  }
+
+  /** A socket on 0.0.0.0 would get no packet for an advertised IPv6 address. */
+  private static InetAddress listenAddress(AgentConfig config) {
+    InetAddress bind = InetAddress.ofLiteral(config.get(MemberKeys.BIND));
+    return bind.isAnyLocalAddress() && config.advertiseAddress().contains(":")
+        ? InetAddress.ofLiteral("::")
+        : bind;
   }
 
   private static Map<String, String> tags(AgentConfig config, String id) {

@@ -2,6 +2,7 @@ package io.discovery.config;
 
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.config.keys.AccessKeys;
+import io.discovery.config.keys.AdvertiseKeys;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.keys.ServerKeys;
@@ -53,7 +54,7 @@ public record AgentConfig(
   }
 
   public String advertiseAddress() {
-    return get(NetworkKeys.ADVERTISE);
+    return get(AdvertiseKeys.ADDRESS).text();
   }
 
   public AccessConfig access() {

@@ -1,5 +1,6 @@
 package io.discovery.config.keys;
 
+import io.discovery.config.address.InterfaceAddress;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.os.AddressRange;
 import io.discovery.os.FileFailure;
@@ -33,9 +34,13 @@ final class AddressTemplate {
     this.host = host;
   }
 
+  static boolean isTemplate(String value) {
+    return value.contains("{{");
+  }
+
   /** Expands the templates in the value of a key with the addresses of this host. */
   static String expand(String key, String value) throws ConfigException {
-    if (!value.contains("{{")) {
+    if (!isTemplate(value)) {
       return value;
     }
     try {

@@ -6,16 +6,12 @@ import io.discovery.document.DisplayText;
 import io.discovery.os.FileFailure;
 import io.discovery.os.HostPort;
 import java.io.IOException;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -154,39 +150,5 @@ public final class Addresses {
         address,
         "is not the address of a server; write an address such as 10.0.0.2, [fd00::2]:8301 or"
             + " server1.example.lan");
-  }
-
-  /** The address to advertise by default: the bind address, or the host's only private one. */
-  static String advertised(String bind) throws ConfigException {
-    if (!InetAddress.ofLiteral(bind).isAnyLocalAddress()) {
-      return bind;
-    }
-    List<String> candidates = new ArrayList<>();
-    try {
-      for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-        if (!each.isUp() || each.isLoopback()) {
-          continue;
-        }
-        for (InetAddress address : Collections.list(each.getInetAddresses())) {
-          if (address instanceof Inet4Address && address.isSiteLocalAddress()) {
-            candidates.add(address.getHostAddress());
-          }
-        }
-      }
-    } catch (SocketException e) {
-      throw new ConfigException(
-          Kind.CONDITIONAL,
-          "the host's addresses cannot be listed (" + e.getMessage() + "); set advertise_addr");
-    }
-    if (candidates.size() == 1) {
-      return candidates.getFirst();
-    }
-    throw new ConfigException(
-        Kind.CONDITIONAL,
-        candidates.isEmpty()
-            ? "no private IPv4 address found; set bind_addr or advertise_addr"
-            : "several private IPv4 addresses found ("
-                + String.join(", ", candidates)
-                + "); set bind_addr or advertise_addr to one of them");
   }
 }

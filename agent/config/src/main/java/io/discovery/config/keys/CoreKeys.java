@@ -12,6 +12,7 @@ public final class CoreKeys {
           NodeKeys.SECTION,
           NetworkKeys.SECTION,
           MemberKeys.SECTION,
+          AdvertiseKeys.SECTION,
           ServerKeys.SECTION,
           DnsKeys.SECTION,
           AclKeys.SECTION,

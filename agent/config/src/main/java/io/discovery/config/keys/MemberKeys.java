@@ -50,7 +50,7 @@ public final class MemberKeys {
   private static final String KEYGEN =
       "generate a key with `discovery keygen`, and use the same key on every agent";
 
-  private static final ConfigKey<String> GIVEN_BIND =
+  static final ConfigKey<String> GIVEN_BIND =
       SECTION
           .text("serf_lan", "")
           .check(AddressTemplate::expand)

@@ -50,16 +50,8 @@ public final class NetworkKeys {
           .text("advertise_addr", "")
           .check(Addresses::optional)
           .doc(
-              "Address of this node for other agents. Default: bind_addr, or the host's"
-                  + " only private IPv4 address.");
-
-  /** IP address of this node that is sent to other agents and clients. */
-  public static final ConfigKey<String> ADVERTISE =
-      SECTION.derive(
-          config ->
-              config.get(GIVEN_ADVERTISE).isEmpty()
-                  ? Addresses.advertised(config.get(BIND))
-                  : config.get(GIVEN_ADVERTISE));
+              "Address of this node for other agents. Default: bind_addr, or the last address,"
+                  + " or the one that leads to the servers.");
 
   public static final ConfigKey<String> CLIENT =
       SECTION

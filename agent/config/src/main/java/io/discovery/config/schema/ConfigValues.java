@@ -23,6 +23,7 @@ import java.util.TreeSet;
 public final class ConfigValues {
   private final ConfigSchema schema;
   private final Map<ConfigKey<?>, Object> values = new HashMap<>();
+  private final Map<ConfigKey<?>, Object> unchecked = new HashMap<>();
 
   /**
    * What the sources have under each name that needs a restart, for a comparison. It may be secret
@@ -61,6 +62,12 @@ public final class ConfigValues {
       throw new Unavailable();
     }
     return value == null ? key.fallback() : (T) value;
+  }
+
+  /** The value before its check gave it the normal form, such as the template of an address. */
+  @SuppressWarnings("unchecked") // As above.
+  public <T> T unchecked(ConfigKey<T> key) {
+    return (T) unchecked.getOrDefault(key, get(key));
   }
 
   /** Replaces a value, as an option of the command line does. */
@@ -125,6 +132,7 @@ public final class ConfigValues {
 
   private <T> void check(ConfigKey<T> key, List<ConfigException> refusals) {
     try {
+      unchecked.put(key, get(key));
       values.put(key, key.checked(get(key)));
     } catch (ConfigException e) {
       refusals.add(located(key, e));

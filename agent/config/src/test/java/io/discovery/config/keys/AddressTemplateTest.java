@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.config.address.InterfaceAddress;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigValues;
 import java.net.InetAddress;
@@ -23,10 +24,11 @@ class AddressTemplateTest {
               address("eth0", "10.1.0.5", 24),
               address("eth1", "11.0.0.5", 24),
               new InterfaceAddress(
-                  "eth2", InetAddress.ofLiteral("192.168.0.5"), 24, false, false)));
+                  "eth2", InetAddress.ofLiteral("192.168.0.5"), 24, false, false, false)));
 
   private static InterfaceAddress address(String name, String ip, int bits) {
-    return new InterfaceAddress(name, InetAddress.ofLiteral(ip), bits, true, name.equals("eth0"));
+    return new InterfaceAddress(
+        name, InetAddress.ofLiteral(ip), bits, true, name.equals("eth0"), false);
   }
 
   @ParameterizedTest
