@@ -87,12 +87,14 @@ class OwnAddressTest extends Scenario {
     Assumptions.assumeTrue(Files.exists(Path.of("/proc/net/if_inet6")), "the kernel has IPv6");
     renumber(4, "fd00::4/64 nodad");
     renumber(5, "fd00::5/64 nodad");
+    // The kernel prefers this virtual IP as the source, and the server does not trust it.
+    ip(5, "address add fd00::6/128 dev eth0 nodad");
     addInterface(5, "docker0", "172.17.0.1/16");
     start(4, AS_SERVER);
     start(5, "retry_join = ['fd00::4']");
     awaitAnswer(5, "AAAA", "fd00::4", "fd00::5");
-    // Gossip would fall back to TCP, so the answer does not show this.
-    String udp = Command.of("ss", "-N", network.name(5), "-Hlnu6", "sport = 8301").run().out();
+    // Gossip would fall back to TCP, so the answer does not show where UDP listens.
+    String udp = Command.of("ss", "-N", network.name(5), "-Hlnu", "src [fd00::5]:8301").run().out();
     assertEquals(1, udp.lines().count(), udp);
   }
 
@@ -104,7 +106,7 @@ class OwnAddressTest extends Scenario {
         """
         %s
         node_name = 'm%d', data_dir = 'data', ports { http = %d, dns = %d }
-        access { trusted_addresses = ['10.0.0.0/24', 'fd00::/64'] }
+        access { trusted_addresses = ['10.0.0.0/24', 'fd00::5'] }
         service { name = 'web', port = 80 }
         """
             .formatted(keys, slot, http, dns);

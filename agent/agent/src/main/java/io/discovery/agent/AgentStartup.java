@@ -115,7 +115,6 @@ final class AgentStartup implements AutoCloseable {
     CompletableFuture<?> restored = startLocal(local, backend);
     StatusReport status = new StatusReport(backend.catalog(), local, config);
     report = status;
-
     FirstDefinitions first = new FirstDefinitions(local);
     ConfigDirectories definitions = followDefinitions(backend, first, status, runs, data);
 

@@ -79,7 +79,8 @@ final class ClientBackend implements AgentBackend {
     ReturningServer.runsAsClient(data);
     id = NodeIdFile.readOrCreate(data.resolve(ID_FILE));
     PeerIdentity self = new PeerIdentity(id, null, config.datacenter(), config.nodeName(), true);
-    connections = new PeerConnections(() -> vertx, config.bindAddress(), () -> self, tls.servers());
+    connections =
+        new PeerConnections(() -> vertx, BindAddress.ofRpc(config), () -> self, tls.servers());
     parts.started(connections::close);
     directory = new KnownServers(named, config.datacenter());
     catalog =

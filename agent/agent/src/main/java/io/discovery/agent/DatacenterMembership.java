@@ -59,7 +59,8 @@ final class DatacenterMembership {
     GossipSettings settings =
         new GossipSettings(
             config.nodeName(),
-            new InetSocketAddress(listenAddress(config), Math.max(0, port)),
+            new InetSocketAddress(
+                InetAddress.ofLiteral(BindAddress.ofGossip(config)), Math.max(0, port)),
             new Endpoint(InetAddress.ofLiteral(config.advertiseAddress()), Math.max(0, port)),
             tags(config, id),
             data,
@@ -97,14 +98,6 @@ final class DatacenterMembership {
             fatal.accept(why);
           }
         });
-  }
-
-  /** A socket on 0.0.0.0 would get no packet for an advertised IPv6 address. */
-  private static InetAddress listenAddress(AgentConfig config) {
-    InetAddress bind = InetAddress.ofLiteral(config.get(MemberKeys.BIND));
-    return bind.isAnyLocalAddress() && config.advertiseAddress().contains(":")
-        ? InetAddress.ofLiteral("::")
-        : bind;
   }
 
   private static Map<String, String> tags(AgentConfig config, String id) {
@@ -175,7 +168,7 @@ final class DatacenterMembership {
               new IOException(
                   ("gossip cannot listen on %s:%d: %s; choose another port with -serf-lan-port"
                           + " or ports.serf_lan")
-                      .formatted(config.get(MemberKeys.BIND), port, e.getMessage()),
+                      .formatted(BindAddress.ofGossip(config), port, e.getMessage()),
                   e),
               port);
       if (!config.server() || config.get(ServerKeys.EXPECT) != 1) {
@@ -188,6 +181,6 @@ final class DatacenterMembership {
     }
     LOG.log(
         System.Logger.Level.INFO,
-        "gossip listening on=%s port=%d".formatted(config.get(MemberKeys.BIND), port));
+        "gossip listening on=%s port=%d".formatted(BindAddress.ofGossip(config), port));
   }
 }

@@ -210,7 +210,7 @@ final class ServerBackend implements AgentBackend {
     ClusterSettings settings =
         new ClusterSettings(
             SelfInfo.serverAddress(config),
-            config.bindAddress(),
+            BindAddress.ofRpc(config),
             config.nodeName(),
             config.datacenter(),
             config.get(ServerKeys.EXPECT),

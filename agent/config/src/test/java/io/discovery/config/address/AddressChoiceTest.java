@@ -21,7 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AddressChoiceTest {
-  private static final Supplier<List<Route>> NOT_ASKED = () -> fail("names are resolved");
+  private static List<Route> notAsked() {
+    return fail("names are resolved");
+  }
 
   /** Each route is written as {@code SOURCE>SERVER}. */
   private static Supplier<List<Route>> routes(String text) {
@@ -115,10 +117,10 @@ class AddressChoiceTest {
   void aStartResolvesNoNameIfTheAddressIsStoredOrTheOnlyOne(@TempDir Path data) throws IOException {
     String host = "eth0 10.0.0.2/24, eth1 fd00::2/64";
     new StoredAddress(address("eth1 fd00::2/64"), null, false).write(data);
-    assertChoice("fd00::2", host, StoredAddress.read(data), NOT_ASKED);
+    assertChoice("fd00::2", host, StoredAddress.read(data), AddressChoiceTest::notAsked);
     new StoredAddress(address("eth1 fd00::1/64"), address("eth1 fd00::2/64"), false).write(data);
-    assertChoice("fd00::2", host, StoredAddress.read(data), NOT_ASKED);
-    assertChoice("192.0.2.2", "eth0 192.0.2.2/24", StoredAddress.NONE, NOT_ASKED);
+    assertChoice("fd00::2", host, StoredAddress.read(data), AddressChoiceTest::notAsked);
+    assertChoice("192.0.2.2", "eth0 192.0.2.2/24", StoredAddress.NONE, AddressChoiceTest::notAsked);
   }
 
   @Test
