@@ -150,9 +150,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     }
   }
 
-  /**
-   * Returns the addresses whose gossip has lately arrived, but could not be decrypted or decoded.
-   */
+  /** Returns the addresses with which gossip has lately failed as it does with different keys. */
   public List<String> unreadableSenders() {
     GossipThread running = thread;
     return running == null ? List.of() : running.unreadableSenders();

@@ -29,7 +29,15 @@ final class MalformedMessageLog {
   private final Map<InetAddress, Long> times = new HashMap<>();
   private long since = System.nanoTime();
 
-  /** Returns the addresses of the recent senders. Any thread. */
+  /** Records that this member and another one cannot read each other's messages. */
+  void remember(Endpoint other) {
+    if (lastAt.size() >= MAX_ADDRESSES) {
+      lastAt.clear();
+    }
+    lastAt.put(other.address(), System.nanoTime());
+  }
+
+  /** Returns the addresses that were recorded lately. Any thread. */
   List<String> recentSenders(long now) {
     return lastAt.entrySet().stream()
         .filter(each -> now - each.getValue() < RECENT_NANOS)
@@ -47,10 +55,10 @@ final class MalformedMessageLog {
         return;
       }
       times.clear();
-      lastAt.clear();
+
       since = System.nanoTime();
     }
-    lastAt.put(from.address(), System.nanoTime());
+    remember(from);
     long number = times.merge(from.address(), 1L, Long::sum);
     if (Long.bitCount(number) == 1 && Long.numberOfTrailingZeros(number) % 4 == 0) {
       LOG.log(

@@ -8,6 +8,7 @@ import io.discovery.gossip.message.StreamMessage;
 import io.discovery.gossip.wire.MalformedMessage;
 import io.discovery.os.ConnectionLimit;
 import io.discovery.os.RefusalLog;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -205,6 +206,12 @@ final class Streams implements AutoCloseable {
       malformed.add(connection.other, "stream", String.valueOf(e.getMessage()));
       failed(connection, e, report);
     } catch (IOException | RuntimeException e) {
+      // A member does not answer a request that it cannot decrypt.
+      if (e instanceof EOFException
+          && connection.kind == StreamConnection.Kind.REQUEST
+          && connection.received() == 0) {
+        malformed.remember(connection.other);
+      }
       failed(connection, e, report);
     }
   }

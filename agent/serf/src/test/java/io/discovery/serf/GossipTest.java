@@ -159,6 +159,7 @@ class GossipTest {
       assertTrue(Pool.failure(refused.join(pool.address(1))).contains(pool.address(1)));
     }
     assertFalse(one.unreadableSenders().isEmpty());
+    assertEquals(List.of("127.0.0.101"), two.unreadableSenders());
     assertEquals(List.of(), four.unreadableSenders());
     assertEquals(Map.of("m1", Status.ALIVE), Pool.seenBy(one));
   }

@@ -18,7 +18,7 @@ public final class JoinRisk implements Supplier<String> {
 
   /**
    * @param members their number, with this agent; 0 if its gossip is turned off
-   * @param unreadable whether gossip arrives that this agent cannot decrypt
+   * @param unreadable whether gossip fails as it does with different keys
    * @param port of gossip
    */
   public JoinRisk(

@@ -27,6 +27,14 @@ final class AgentProbe {
     List<Finding> found = new ArrayList<>();
     String refusal = agent.stat("consul", "refusal");
     String lack = lackOfLeader(client);
+    String unreadable = agent.stat("serf_lan", "unreadable_from");
+    // With a leader, the probe of the ports tells whether the servers are among the senders.
+    if (!unreadable.isEmpty() && !(refusal.isEmpty() && lack.isEmpty())) {
+      found.add(
+          Finding.problem(
+              name + " seems to have another gossip key than " + unreadable,
+              ServerReports.SAME_KEY));
+    }
     if (!refusal.isEmpty()) {
       found.add(
           Finding.of(

@@ -11,9 +11,12 @@ import java.util.Map;
  *
  * @param asked when the request was sent, in ms since the epoch by this host's clock
  * @param answered when its answer arrived
- * @param unreadable addresses whose gossip arrives, but cannot be decrypted; empty if there is none
+ * @param unreadable addresses that seem to have another gossip key; empty if there is none
  */
 record ServerReports(List<ProbeJson> servers, long asked, long answered, String unreadable) {
+  static final String SAME_KEY =
+      "give this agent the gossip key of the cluster: compare \"encrypt\" and the TLS settings with those of the servers, and see this agent's log for a stored key";
+
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
   private static final String NO_SERVER = "see the probes \"agent\" and \"servers\"";
@@ -86,9 +89,9 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered, String 
       } else if (!unreadable.isEmpty() && !server.gossipUdp() && !server.gossipTcp()) {
         found.add(
             Finding.problem(
-                "%s gets no answer to its gossip, and this agent cannot decrypt the gossip that arrives from %s"
+                "%s gets no answer to its gossip, and this agent seems to have another gossip key than %s"
                     .formatted(server.server(), unreadable),
-                "give this agent the gossip key of the cluster: compare \"encrypt\" and the TLS settings with those of the servers, and see this agent's log for a stored key"));
+                SAME_KEY));
       } else if (!closed.isEmpty()) {
         found.add(
             Finding.problem(
