@@ -16,5 +16,5 @@
 # @example
 #   discovery::features({ 'features' => ['negotiate'] }, true) # => ['negotiate']
 function discovery::features(Hash[String[1], Any] $host, Boolean $packaged) >> Array[String[1]] {
-  $host.get('features', $packaged ? { true => ['crl_url', 'crl_url_list', 'negotiate', 'protected_key'], false => [] })
+  $host.get('features', $packaged ? { true => ['config_fallback', 'crl_url', 'crl_url_list', 'negotiate', 'protected_key'], false => [] })
 }

@@ -10,9 +10,12 @@ class discovery::certificates_removal {
     echo "While this file exists, Puppet's certificate and key are not copied here." >no-copies &&
     rm certname && if [ "$(ls -A)" = no-copies ]; then rm no-copies && rmdir "$1"; fi
     |-SHELL
+  # The agent may have to return to a configuration with these files.
+  $needed = ['grep', '-qsF', "${discovery::certificates}/", '/var/lib/discovery/last-good-configuration.jsonl']
   exec { 'discovery: the copies of the certificates are removed':
     command => ['sh', '-c', $script, 'sh', $discovery::certificates],
     onlyif  => [['test', '-e', "${discovery::certificates}/certname"]],
+    unless  => if $discovery::ensure == 'present' { [$needed] },
     path    => ['/usr/bin', '/bin'],
   }
 }

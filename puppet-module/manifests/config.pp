@@ -75,10 +75,6 @@ class discovery::config {
         }
       }
     }
-  } elsif $discovery::has_unused_certificates {
-    # Only after the configuration no longer refers to them.
-    contain discovery::certificates_removal
-    File["${dir}/${discovery::config_name}"] -> Class['discovery::certificates_removal']
   }
 
   if $chosen['manage_data_dir'] {

@@ -73,6 +73,17 @@ class discovery::daemon {
     }
   }
 
+  $restarts = $discovery::chosen['manage_service'] and $discovery::restart_on_change
+  unless $discovery::state_dirs.empty or ($discovery::chosen['manage_service'] and $discovery::service_ensure == 'stopped') {
+    discovery_fallback { $config_file:
+      directories => $discovery::state_dirs,
+      domains     => discovery::domains($discovery::config),
+      enabled     => $discovery::falls_back,
+      attempt     => if $restarts { 'made' },
+      notify      => if $restarts { Service[$discovery::service_name] },
+    }
+  }
+
   if $discovery::chosen['manage_service'] {
     # Puppet often refreshes several servers at the same time. They restart one by one, and a run waits
     # for its turn for a minute at most; after that, systemd completes the restart.

@@ -3,7 +3,8 @@
 # The class adds files to the configuration of dnsmasq, NetworkManager's dnsmasq, unbound, BIND or
 # systemd-resolved, and restarts the resolver if they change. The resolver's own checker must accept a file
 # first. The class installs no resolver and does not change `/etc/resolv.conf`. A check of the service
-# `discovery-resolver` tests the result.
+# `discovery-resolver` tests the result. A change after which the machine no longer resolves the agent's names or
+# its Puppet server is undone; see `config_fallback` of the class `discovery`.
 #
 # @example A resolver that the same run installs
 #   package { 'dnsmasq': }
@@ -59,13 +60,15 @@ class discovery::forwarder (
     ensure => absent,
   }
   $service = 'discovery-resolver'
+  discovery_forwarding_undo { $service:
+    paths => ["${discovery::config_dir}/puppet.d/service_${service}.json"],
+  }
   # An older package refuses the check; it gets it in the run after its upgrade.
   $tests = $kind and $self_test and 'resolver_check' in $facts.get('discovery_host.features', ['resolver_check'])
 
   if $kind {
     [$host, $port] = discovery::dns_address($discovery::config)
-    $own = [$discovery::config.get('domain', 'discovery'), $discovery::config.get('alt_domain', 'consul')]
-    $served = ($own.map |$domain| { $domain.regsubst(/\A\.+|\.+\z/, '', 'G') } - ['']).map |$domain| { $domain.downcase }
+    $served = discovery::domains($discovery::config)
     $forwarded = $domains.lest || { $served }.map |$domain| { $domain.downcase }
     if $port < 0 {
       fail('discovery: discovery::forwarder needs DNS, which ports.dns turns off: set a port, or remove the class')

@@ -123,4 +123,16 @@ define discovery::forwarding (
     }
     default: {}
   }
+
+  $commands = if $title == 'bind' and $discovery::forwarder::bind_options_file {
+    { 'stop' => $remove, 'start' => "[ ! -e ${paths[0]} ] || ${add}; ${restart}" }
+  } elsif $title == 'resolved-link' {
+    { 'stop' => "systemctl disable --now ${link}", 'start' => "systemctl daemon-reload && systemctl enable --now ${link}" }
+  } else {
+    { 'start' => $restart }
+  }
+  discovery_forwarding_undo { $title:
+    paths => $paths,
+    *     => $commands,
+  }
 }

@@ -123,6 +123,10 @@
 # @param restart_on_change
 #   Whether a change of package, configuration or unit settings restarts the agent. Changed
 #   definitions never restart it.
+# @param config_fallback
+#   Whether a change of the agent's or the forwarder's configuration is undone if it leaves the machine worse off:
+#   out of its cluster, not registered, or without the names of its services or of its Puppet server. Set it to
+#   false for a change that has to pass through an outage, such as a new name of the datacenter.
 # @param services
 #   Titles and parameters of `discovery::service` resources.
 # @param checks
@@ -314,6 +318,7 @@ class discovery (
   Optional[Discovery::Absolute_path]                             $puppet_state_dir           = undef,
   Optional[Boolean]                                              $enable_script_checks       = undef,
   Optional[Boolean]                                              $enable_local_script_checks = undef,
+  Boolean                                                        $config_fallback            = true,
 ) {
   $parameters = {
     'node_name'                  => $node_name,
@@ -372,7 +377,12 @@ class discovery (
   $protects_key = discovery::protects_key($protect_tls_key and $uses_puppet_certificate, $has_unit, $features)
   $revocations = $crl_url.lest || { if $uses_puppet_certificate { discovery::crl_url($host, $features) } }
   $verifying = if $tls == 'puppet' { discovery::puppet_tls($certificates, $certname, $merged, $tls_stage) } else { $merged }
-  $config = discovery::agent_config(discovery::tls_defaults($certificates, $verifying, $negotiates, $revocations))
+  $falls_back = $config_fallback and $merged['config_fallback'] != false
+  # An older package refuses the key, and does not fall back anyway.
+  $no_fallback = if ! $config_fallback and ('config_fallback' in $features or ! $packaged) { { 'config_fallback' => false } } else { {} }
+  $config = discovery::agent_config(discovery::tls_defaults($certificates, $verifying, $negotiates, $revocations) + $no_fallback)
+  # Where the agent may keep its last good configuration.
+  $state_dirs = [if $packaged { '/var/lib/discovery' }, $config['data_dir']].filter |$dir| { $dir =~ NotUndef }.unique
   $content = discovery::config_content($config, [$config_hash, $of_consul, $acl].any |$one| { $one =~ Sensitive }, $config_mode)
   $has_unused_certificates = $packaged and 'tls_copies' in $host and !("${certificates}/" in String($content.unwrap))
   # An agent that is installed by other means may be a server by its options.
@@ -396,6 +406,10 @@ class discovery (
     contain discovery::daemon
 
     Class['discovery::install'] -> Class['discovery::config'] -> Class['discovery::daemon']
+    if $has_unused_certificates and ! $uses_puppet_certificate {
+      contain discovery::certificates_removal
+      Class['discovery::daemon'] -> Class['discovery::certificates_removal']
+    }
   } else {
     contain discovery::removal
   }

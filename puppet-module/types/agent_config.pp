@@ -49,6 +49,7 @@ type Discovery::Agent_config = Struct[
     Optional['client_addr']                                 => String[1],
     Optional['cloud']                                       => Any,
     Optional['config_entries']                              => Any,
+    Optional['config_fallback']                             => Boolean,
     Optional['connect']                                     => Any,
     Optional['consul_mirror']                               => Hash[String[1], Any],
     Optional['crl_file']                                    => Discovery::Absolute_path,

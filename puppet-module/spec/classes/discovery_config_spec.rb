@@ -130,6 +130,24 @@ describe 'discovery' do
     end
   end
 
+  describe 'fallback' do
+    with_params({}) do
+      it { is_expected.to contain_discovery_fallback(config_file).with(enabled: true).that_notifies('Service[discovery]') }
+      it { expect(content(config_file)).not_to include('config_fallback') }
+    end
+
+    with_params(config_fallback: false) do
+      it { is_expected.to contain_discovery_fallback(config_file).with(enabled: false) }
+      it { expect(content(config_file)).to include('"config_fallback": false') }
+    end
+
+    with_params({ config_fallback: false }, { discovery_host: { features: ['crl_url'] } }) do
+      it('omits the key for an older package') { expect(content(config_file)).not_to include('config_fallback') }
+    end
+
+    with_params(restart_on_change: false) { it { is_expected.to contain_discovery_fallback(config_file).without_attempt } }
+  end
+
   describe 'files of servers' do
     {
       'policy_x' => { policies: { x: { sessions: true } } },

@@ -15,3 +15,7 @@ if versioncmp($facts['version'], '0.3.0') >= 0 {
 if versioncmp($facts['version'], '0.4.0') >= 0 {
   discovery::service { 'shop': port => 81, rolling => { 'whole_run' => true } }
 }
+
+if versioncmp($facts['version'], '0.5.0') >= 0 {
+  class { 'discovery::forwarder': resolver => 'dnsmasq' }
+}

@@ -26,7 +26,7 @@ Puppet::Functions.create_function(:'discovery_hiera::unnamed') do
   # that, but each level keeps its contexts by their locations. The specs check this on every supported Puppet.
   def declared(context)
     own = context.instance_variable_get(:@function_context)
-    fields(levels(context), :@contexts).filter_map { |contexts| contexts.key(own) }.first&.original_location
+    fields(levels(context), :@contexts).map { |contexts| contexts.key(own) }.compact.first&.original_location
   end
 
   def levels(context)
@@ -38,6 +38,6 @@ Puppet::Functions.create_function(:'discovery_hiera::unnamed') do
   end
 
   def fields(objects, *names)
-    objects.product(names).filter_map { |object, name| object.instance_variable_get(name) }
+    objects.product(names).map { |object, name| object.instance_variable_get(name) }.compact
   end
 end

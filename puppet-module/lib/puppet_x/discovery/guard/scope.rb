@@ -16,7 +16,7 @@ module PuppetX
         RELAYS = %i[whit anchor].freeze
 
         # Puppet must be able to repair the agent without a turn, which needs the agent.
-        AGENT = /\Adiscovery::(?:install|repository|config|daemon|removal)\z/.freeze
+        AGENT = /\Adiscovery::(?:install|repository|config|daemon|removal|certificates_removal)\z/.freeze
 
         # Modules that hold all of a site's classes. Each class at their top counts as a module.
         SITE_MODULES = /\A(?:profiles?|roles?|site)::[^:]+/.freeze

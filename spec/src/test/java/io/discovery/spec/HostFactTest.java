@@ -112,7 +112,13 @@ class HostFactTest {
     write("etc/discovery/conf.d/tls.yaml", "cert_file: /cert.pem");
     Map<?, ?> present = fact(PuppetVersion.PUPPET_8, "missing", "");
     assertEquals(
-        List.of("crl_url", "crl_url_list", "negotiate", "protected_key", "resolver_check"),
+        List.of(
+            "config_fallback",
+            "crl_url",
+            "crl_url_list",
+            "negotiate",
+            "protected_key",
+            "resolver_check"),
         present.get("features"));
     assertEquals(true, present.get("own_tls"));
   }

@@ -1,5 +1,6 @@
 package io.discovery.agent;
 
+import io.discovery.agent.fallback.ConfigFallback;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
 import io.discovery.config.ConfigReader;
@@ -61,7 +62,6 @@ public final class Agent {
     while (true) {
       try {
         attempt.start(started);
-        LastGoodConfiguration.keep(attempt.config());
         return attempt.exit().await();
       } catch (IOException | RuntimeException e) {
         LOG.log(System.Logger.Level.DEBUG, "start failed", e);
@@ -70,6 +70,7 @@ public final class Agent {
         Attempt next =
             current.get() == null ? null : lastGoodAttempt(options, attempt.config(), why);
         if (next == null) {
+          ConfigFallback.forgetRefusal(attempt.config());
           err.println(why);
           return ProcessExit.FAILED;
         }
@@ -86,10 +87,13 @@ public final class Agent {
   /** One attempt to start the agent, with one configuration. */
   private record Attempt(AgentConfig config, AgentStartup startup, ProcessExit exit) {
     static Attempt of(AgentOptions options, AgentConfig config) {
-      ProcessExit exit = new ProcessExit();
+      ConfigFallback fallback =
+          new ConfigFallback(
+              config, LastGoodConfiguration.before(AgentSchema.ALL, options, config).orElse(null));
+      ProcessExit exit = new ProcessExit(fallback::stopped);
       ConfigReload reloading =
-          new ConfigReload(() -> ConfigReader.read(AgentSchema.ALL, options), config);
-      return new Attempt(config, new AgentStartup(config, reloading, exit), exit);
+          new ConfigReload(() -> ConfigReader.read(AgentSchema.ALL, options), config, fallback);
+      return new Attempt(config, new AgentStartup(config, reloading, fallback, exit), exit);
     }
 
     /** Starts the agent; whoever learns that it is ready may send a signal at once. */
@@ -104,11 +108,14 @@ public final class Agent {
 
   /**
    * Reads the configuration. If it is invalid, a service manager has already stopped the previous
-   * agent, so the last good configuration is used.
+   * agent, so the last good configuration is used. So it is for a change that has failed its trial.
    */
   private static AgentConfig read(AgentOptions options) throws ConfigException {
     try {
-      return ConfigReader.read(AgentSchema.ALL, options);
+      AgentConfig current = ConfigReader.read(AgentSchema.ALL, options);
+      return ConfigFallback.earlierRefusal(current)
+          .flatMap(why -> LastGoodConfiguration.read(AgentSchema.ALL, options, why))
+          .orElse(current);
     } catch (ConfigException e) {
       return LastGoodConfiguration.read(AgentSchema.ALL, options, String.valueOf(e.getMessage()))
           .orElseThrow(() -> e);

@@ -1,5 +1,6 @@
 package io.discovery.agent;
 
+import io.discovery.agent.fallback.ConfigFallback;
 import io.discovery.agent.risks.CertificateRisk;
 import io.discovery.agent.risks.JoinRisk;
 import io.discovery.agent.risks.RiskMonitor;
@@ -19,7 +20,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Connects the parts of an agent to its {@link RiskMonitor}. */
-record AgentRisks(AgentConfig config, AgentBackend backend, ListenerTls tls, Gossip members) {
+record AgentRisks(
+    AgentConfig config,
+    AgentBackend backend,
+    ListenerTls tls,
+    Gossip members,
+    ConfigFallback fallback) {
   /** Time between two looks for risks. A client agent has few to watch. */
   private static final Duration ON_SERVER = Duration.ofSeconds(5);
 
@@ -36,6 +42,7 @@ record AgentRisks(AgentConfig config, AgentBackend backend, ListenerTls tls, Gos
 
   private Map<Risk, Supplier<String>> sources(MetricsCollector metrics) {
     Map<Risk, Supplier<String>> sources = new TreeMap<>(backend.risks(members));
+    sources.put(Risk.CONFIGURATION, fallback::risk);
     sources.put(Risk.DESCRIPTORS, RiskMonitor::descriptors);
     sources.put(Risk.THREADS, RiskMonitor::threads);
     if (!config.server()) {

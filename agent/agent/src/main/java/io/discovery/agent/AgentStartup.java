@@ -2,6 +2,8 @@ package io.discovery.agent;
 
 import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.dns.UdpSockets;
+import io.discovery.agent.fallback.ClusterProbe;
+import io.discovery.agent.fallback.ConfigFallback;
 import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
@@ -60,6 +62,7 @@ final class AgentStartup implements AutoCloseable {
 
   private final AgentConfig config;
   private final ConfigReload reloading;
+  private final ConfigFallback fallback;
   private final ProcessExit exit;
   private final ShutdownStack parts = new ShutdownStack();
   private final MetricsCollector metrics = new MetricsCollector();
@@ -68,7 +71,9 @@ final class AgentStartup implements AutoCloseable {
   private final PidFile pid;
   private volatile @Nullable StatusReport report;
 
-  AgentStartup(AgentConfig config, ConfigReload reloading, ProcessExit exit) {
+  AgentStartup(
+      AgentConfig config, ConfigReload reloading, ConfigFallback fallback, ProcessExit exit) {
+    this.fallback = fallback;
     this.config = config;
     this.reloading = reloading;
     this.exit = exit;
@@ -138,12 +143,31 @@ final class AgentStartup implements AutoCloseable {
     DatacenterMembership.join(members, config);
     followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
     running.forEach(each -> each.start(serving));
-    new AgentRisks(config, backend, tls, members).start(local, metrics, parts);
-    AddressFollower.start(config, members, control, parts);
+    startMonitors(backend, tls, members, local, runs, control);
     beforeReady.accept(control);
     status.serving(first.loaded());
     status.startWatchdog(() -> probes(vertx, backend, members), parts);
     logStart();
+  }
+
+  /** Starts the tasks that watch the agent's risks, its address and its configuration. */
+  private void startMonitors(
+      AgentBackend backend,
+      ListenerTls tls,
+      Gossip members,
+      LocalLoop local,
+      PuppetRuns runs,
+      AgentControl control)
+      throws IOException {
+    new AgentRisks(config, backend, tls, members, fallback).start(local, metrics, parts);
+    AddressFollower.start(config, members, control, parts);
+    ClusterProbe cluster = new ClusterProbe(config, backend, members, local);
+    Loop.Step trial = fallback.start(cluster, runs, control::restartInPlace).orElse(null);
+    if (trial != null) {
+      Loop loop = Scheduler.SYSTEM.loop("config-trial", trial);
+      parts.started(loop::close);
+      loop.wake();
+    }
   }
 
   private void logStart() {
@@ -297,6 +321,7 @@ final class AgentStartup implements AutoCloseable {
             members,
             local,
             definitions::definitions,
+            fallback::stats,
             new SelfInfo.Loading(first.loaded(), first.loadedOrOverdue()));
     List.of(new ProcessMetrics(), self, local, members, backend.access()).forEach(metrics::add);
     backend.addTo(metrics);

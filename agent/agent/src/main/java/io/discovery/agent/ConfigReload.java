@@ -1,9 +1,9 @@
 package io.discovery.agent;
 
+import io.discovery.agent.fallback.ConfigFallback;
 import io.discovery.api.parts.Lifecycle.Reloaded;
 import io.discovery.backend.CommandFailure;
 import io.discovery.config.AgentConfig;
-import io.discovery.config.LastGoodConfiguration;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.runtime.Threads;
@@ -27,6 +27,7 @@ final class ConfigReload {
 
   private final Source source;
   private final AgentConfig started;
+  private final ConfigFallback fallback;
   private final Set<String> addedServers = new HashSet<>();
 
   /** Reads the configuration. */
@@ -38,7 +39,8 @@ final class ConfigReload {
   /**
    * @param started configuration with which the agent was started
    */
-  ConfigReload(Source source, AgentConfig started) {
+  ConfigReload(Source source, AgentConfig started, ConfigFallback fallback) {
+    this.fallback = fallback;
     this.source = source;
     this.started = started;
   }
@@ -97,7 +99,7 @@ final class ConfigReload {
             ? current.changedSince(started)
             : current.values().pendingAfterReload(started.values());
     if (pending.isEmpty()) {
-      LastGoodConfiguration.keep(current);
+      fallback.reloaded(current);
     } else {
       messages.add(
           String.join(", ", pending)

@@ -1,6 +1,7 @@
 package io.discovery.agent;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Ends the process: the first call of any method but {@link #await} counts. Any thread. */
 final class ProcessExit {
@@ -10,7 +11,16 @@ final class ProcessExit {
   static final int FAILED = 1;
 
   private final CompletableFuture<Integer> status = new CompletableFuture<>();
+  private final Consumer<String> onFailure;
   private volatile boolean restart;
+  private volatile String failure = "";
+
+  /**
+   * @param onFailure gets the reason if the agent cannot continue, on the thread of {@link #await}
+   */
+  ProcessExit(Consumer<String> onFailure) {
+    this.onFailure = onFailure;
+  }
 
   /** The agent has left its cluster. */
   void left() {
@@ -53,6 +63,7 @@ final class ProcessExit {
    */
   void failed(String why) {
     LOG.log(System.Logger.Level.ERROR, "agent stops: " + why);
+    failure = why;
     status.complete(FAILED);
   }
 
@@ -63,6 +74,10 @@ final class ProcessExit {
 
   /** Blocks until the process has to end; returns the exit status. */
   int await() {
-    return status.join();
+    int result = status.join();
+    if (!failure.isEmpty()) {
+      onFailure.accept(failure);
+    }
+    return result;
   }
 }

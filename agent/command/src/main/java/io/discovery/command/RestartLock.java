@@ -52,6 +52,18 @@ public final class RestartLock {
     return deadline.until(() -> isLocked() && othersHaveQuorum() && anotherServerLeads());
   }
 
+  /** Takes over the lock if another process of this server holds it; returns whether one does. */
+  public boolean resume() {
+    Response found = client.send("GET", LOCK_PATH);
+    if (found.status() == 200 && client.send("GET", LOCK_PATH + "?raw").text().equals(node())) {
+      session = found.list(Holder.class).getFirst().session();
+    }
+    return !session.isEmpty();
+  }
+
+  /** The member of a key that is needed here. */
+  record Holder(String session) {}
+
   /** Returns the last reason for waiting, for the user. */
   public String waitsFor() {
     return waitsFor;

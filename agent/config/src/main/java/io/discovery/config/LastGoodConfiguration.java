@@ -24,11 +24,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration files with which the agent last served. If a restart finds broken files, the
+ * The configuration files with which the agent last worked. If a restart finds broken files, the
  * new process uses these instead, because the service manager has already ended the old process.
  * This applies only to agents that a service manager runs; if a person starts an agent, it stops
  * and reports the problems.
@@ -46,7 +47,7 @@ public final class LastGoodConfiguration {
 
   private LastGoodConfiguration() {}
 
-  /** Stores the files of a configuration with which the agent serves. */
+  /** Stores the files of a configuration that is confirmed. */
   public static void keep(AgentConfig config) {
     if (!ServiceManager.isAvailable() || config.temporary() || !config.refused().isEmpty()) {
       return;
@@ -83,6 +84,45 @@ public final class LastGoodConfiguration {
     if (!Files.exists(link) || !Files.isSameFile(link, file)) {
       Files.deleteIfExists(link);
       Files.createSymbolicLink(link, file);
+    }
+  }
+
+  /** Returns a directory of the agent that, if possible, does not change with its configuration. */
+  public static Path directory(AgentConfig config) {
+    Path state = stateDirectory();
+    return state != null && Files.isDirectory(state) ? state : config.dataDirectory();
+  }
+
+  /** Returns whether two configurations were read from files with the same contents. */
+  public static boolean haveSameFiles(AgentConfig one, AgentConfig other) {
+    return contents(one.files()).equals(contents(other.files()));
+  }
+
+  private static List<String> contents(List<ConfigFile> files) {
+    return files.stream().map(each -> new String(each.content(), StandardCharsets.UTF_8)).toList();
+  }
+
+  /** Returns a digest of the contents of a configuration's files. */
+  public static String digest(AgentConfig config) {
+    byte[] all = String.join("\0", contents(config.files())).getBytes(StandardCharsets.UTF_8);
+    return UUID.nameUUIDFromBytes(all).toString();
+  }
+
+  /** Reads the stored configuration if its files differ from these, and it can still be used. */
+  public static Optional<AgentConfig> before(
+      ConfigSchema schema, AgentOptions options, AgentConfig current) {
+    Path file = directory(current).resolve(NAME);
+    if (!ServiceManager.isAvailable() || current.temporary() || !Files.exists(file)) {
+      return Optional.empty();
+    }
+    try {
+      List<ConfigFile> stored = files(file);
+      return contents(stored).equals(contents(current.files()))
+          ? Optional.empty()
+          : Optional.of(ConfigReader.read(schema, options, stored, ""));
+    } catch (IOException | ConfigException | DocumentException e) {
+      LOG.log(System.Logger.Level.WARNING, unusable(file, String.valueOf(e.getMessage())));
+      return Optional.empty();
     }
   }
 
@@ -149,6 +189,11 @@ public final class LastGoodConfiguration {
 
   private static Set<Path> directories(ConfigSchema schema, AgentOptions options) {
     Set<Path> directories = new LinkedHashSet<>();
+    // First, because a data directory that was used earlier has an older copy.
+    Path state = stateDirectory();
+    if (state != null) {
+      directories.add(state);
+    }
     try {
       String named = ConfigReader.dataDirectory(schema, options);
       if (!named.isEmpty()) {
@@ -156,10 +201,6 @@ public final class LastGoodConfiguration {
       }
     } catch (InvalidPathException e) {
       // The state directory links to the file, too.
-    }
-    Path state = stateDirectory();
-    if (state != null) {
-      directories.add(state);
     }
     return directories;
   }

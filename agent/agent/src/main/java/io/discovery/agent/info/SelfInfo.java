@@ -47,6 +47,7 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
   private final Datacenters datacenters;
   private final LocalAgent local;
   private final Supplier<ConfigDirectories.Definitions> definitions;
+  private final Supplier<Map<String, String>> configStats;
   private final Loading loading;
   private final Identity identity;
 
@@ -63,7 +64,9 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
       Gossip gossip,
       LocalAgent local,
       Supplier<ConfigDirectories.Definitions> definitions,
+      Supplier<Map<String, String>> configStats,
       Loading loading) {
+    this.configStats = configStats;
     this.config = config;
 
     catalog = backend.catalog();
@@ -136,10 +139,7 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
     if (!unreadable.isEmpty()) {
       put(stats, "serf_lan", "unreadable_from", String.join(", ", unreadable));
     }
-    if (!config.refused().isEmpty()) {
-      put(stats, "config", "in_force", "last good");
-      put(stats, "config", "refused", config.refused());
-    }
+    configStats.get().forEach((name, value) -> put(stats, "config", name, value));
     put(stats, "consul", "acl", config.access().acl().enabled() ? "enabled" : "disabled");
     put(stats, "consul", "server", config.server());
     if (config.server()) {

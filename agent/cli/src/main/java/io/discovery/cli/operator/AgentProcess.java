@@ -113,6 +113,14 @@ final class AgentProcess {
     return stat(client, "config", "refused");
   }
 
+  /**
+   * Returns whether the agent is about to decide on a changed configuration. It is not if it waits
+   * for the end of the Puppet run, which may have started this command.
+   */
+  boolean isOnTrial() {
+    return stat(client, "config", "awaits").equals("trial");
+  }
+
   /** Returns whether the agent is a server, whose vote the cluster may need. */
   boolean isServer() {
     return client.self().config().server();

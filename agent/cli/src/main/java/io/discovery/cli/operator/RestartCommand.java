@@ -26,6 +26,8 @@ import picocli.CommandLine.Option;
           + " leader first transfers leadership. So this command can be run on all servers at once."
     })
 public final class RestartCommand extends ApiVerb {
+  /** Covers the trial, a server's wait for the others, and the restart with the old files. */
+  private static final Duration MAX_TRIAL = Duration.ofMinutes(3);
 
   @Option(
       names = "-safe",
@@ -80,8 +82,9 @@ public final class RestartCommand extends ApiVerb {
     agent.restart();
     // The wait for the other servers may have used nearly all of the time.
     boolean back =
-        new Deadline(wait)
-            .until(() -> agent.hasRestarted(runBefore) && (!exclusive || lock.isOver()));
+        awaitTrial(agent, runBefore)
+            && new Deadline(wait)
+                .until(() -> agent.hasRestarted(runBefore) && (!exclusive || lock.isOver()));
     if (!back) {
       throw new ApiException(
           "Restarted, but after %s the agent %s. Check its log.%s"
@@ -101,6 +104,21 @@ public final class RestartCommand extends ApiVerb {
         client().address().equals(addressBefore)
             ? "Restarted."
             : "Restarted. The agent now answers at " + client().address() + ".");
+  }
+
+  /**
+   * Returns false if the agent does not come back. A server keeps the lock meanwhile, so that no
+   * second one takes a change that is not proved.
+   */
+  private boolean awaitTrial(AgentProcess agent, String runBefore) {
+    if (!new Deadline(wait).until(() -> agent.answers() && !agent.run().equals(runBefore))) {
+      return false;
+    }
+    if (!new Deadline(MAX_TRIAL).until(() -> agent.answers() && !agent.isOnTrial())) {
+      throw new ApiException(
+          "Restarted, but the agent has not confirmed its changed configuration. Check its log.");
+    }
+    return true;
   }
 
   /** The restart may wait for a new server, whose name only the changed configuration has. */

@@ -60,6 +60,13 @@ public final class NodeKeys {
   public static final ConfigKey<String> DATA_DIR =
       SECTION.text("data_dir", "").doc("Directory for data that must survive a restart; required.");
 
+  public static final ConfigKey<Boolean> CONFIG_FALLBACK =
+      SECTION
+          .bool("config_fallback", true)
+          .doc(
+              "Whether the agent returns to its last good configuration if a change leaves the"
+                  + " machine worse off. Default: true.");
+
   public static final ConfigKey<String> PID_FILE =
       SECTION
           .text("pid_file", "")

@@ -9,6 +9,7 @@ import java.util.Locale;
  */
 public enum Risk {
   CERTIFICATES("certificates expire"),
+  CONFIGURATION("a change of the configuration was undone"),
   DESCRIPTORS("an agent has run out of file descriptors"),
   DUPLICATE("two machines have the same node name"),
   GOSSIP("gossip is blocked"),
