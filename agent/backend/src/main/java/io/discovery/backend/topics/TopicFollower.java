@@ -1,5 +1,6 @@
 package io.discovery.backend.topics;
 
+import java.util.concurrent.RejectedExecutionException;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.TopicWatches;
@@ -294,7 +295,13 @@ public final class TopicFollower {
   }
 
   private Scheduler.Timer after(Duration delay, Runnable task) {
-    return Scheduler.SYSTEM.after(delay, () -> thread.execute(task));
+    return Scheduler.SYSTEM.after(delay, () -> {
+      try {
+        thread.execute(task);
+      } catch (RejectedExecutionException e) {
+        // The agent has stopped meanwhile.
+      }
+    });
   }
 
   /** A {@link Poller} with its call and timer. */
