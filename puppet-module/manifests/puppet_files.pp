@@ -7,7 +7,9 @@
 class discovery::puppet_files {
   $ssl = [$discovery::host['ssldir']].filter |$dir| { $dir =~ NotUndef }
   $state = $discovery::host.get('state_dirs', [])
-  $variables = { 'DISCOVERY_PUPPET_SSL' => $ssl, 'DISCOVERY_PUPPET_DIRS' => $state }.filter |$name, $dirs| {
+  $conf = [$facts.get('discovery_puppet.config')].filter |$path| { $path =~ NotUndef }
+  $paths = { 'DISCOVERY_PUPPET_SSL' => $ssl, 'DISCOVERY_PUPPET_DIRS' => $state, 'DISCOVERY_PUPPET_CONF' => $conf }
+  $variables = $paths.filter |$name, $dirs| {
     # The scripts split the value at blanks and expand patterns in it.
     $unusable = $dirs.filter |$dir| { $dir !~ /\A\/[\w\/.,:@+=-]*\z/ }
     unless $unusable.empty {

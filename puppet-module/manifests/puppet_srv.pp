@@ -6,7 +6,11 @@
 #   Otherwise its catalog fails, before any agent is sent to it.
 # * The servers of discovery declare the query `x-puppet`, which merges the datacenters by distance.
 # * Every machine gets `use_srv_records` and `srv_domain` in `puppet.conf`. Its resolver must forward the
-#   domain, see `discovery::forwarder`. Without an answer, Puppet uses its setting `server` as before.
+#   domain, see `discovery::forwarder`. Without an answer, Puppet uses `server_list` or `server` as before.
+#   Keep a name of your own DNS there, so that Puppet can repair discovery; the class warns if there is none.
+#
+# Reserve `x-puppet*` for the Puppet servers with a `discovery::policy`. Otherwise any machine can register
+# under its own certname, and serve catalogs to the others.
 #
 # @example Any machine
 #   include discovery::puppet_srv
@@ -15,7 +19,7 @@
 #   class { 'discovery::puppet_srv': server => true }
 #
 # @param ensure
-#   `absent` removes the service, the query and the two settings.
+#   `absent` removes the services, the queries and the two settings.
 # @param server
 #   Whether this machine is a Puppet server.
 # @param hostname
@@ -30,8 +34,11 @@
 # @param configure_agent
 #   Whether the class changes `puppet.conf`.
 # @param ca_server
-#   The host name of the Puppet CA. It is written to `puppet.conf`, because Puppet would otherwise send
-#   certificate requests to any of the Puppet servers. Default: the CA that the machine uses now.
+#   The host name of the Puppet CA. It is written to `puppet.conf`, for the agent's revocation lists and for
+#   Puppet while there are no SRV records. Default: the CA that the machine uses now.
+# @param ca
+#   Whether this Puppet server is the CA, and also registers `x-puppet-ca`. Without that service, Puppet sends
+#   certificate requests to any of the Puppet servers. Default: whether `ca_server` is its `hostname`.
 #
 class discovery::puppet_srv (
   Enum['present', 'absent']    $ensure          = 'present',
@@ -42,15 +49,23 @@ class discovery::puppet_srv (
   Array[Discovery::Datacenter] $datacenters     = [],
   Boolean                      $configure_agent = true,
   Optional[Discovery::Zone]    $ca_server       = undef,
+  Optional[Boolean]            $ca              = undef,
 ) {
   include discovery
 
   $present = $ensure == 'present' and $discovery::ensure == 'present'
-  # Puppet looks up _x-puppet._tcp.SRV_DOMAIN.
-  $service = 'x-puppet'
+  # Puppet looks up _x-puppet._tcp.SRV_DOMAIN, and for certificates first _x-puppet-ca._tcp.SRV_DOMAIN.
+  $services = ['x-puppet', 'x-puppet-ca']
   $domain = $discovery::config.get('domain', 'discovery').regsubst(/\A\.+|\.+\z/, '', 'G').downcase
   $srv_domain = "query.${domain}"
   $fact = $facts.get('discovery_puppet', {})
+  $authority = $ca_server.lest || { $fact['authority'] }
+
+  if $present {
+    discovery::puppet_dependency($fact - 'settings', $discovery::config).then |$dependency| {
+      warning("discovery: the SRV records of discovery::puppet_srv have no fallback. ${dependency}")
+    }
+  }
 
   if $server and $present {
     $certname = $trusted['certname'].lest || { $facts['networking']['fqdn'] }
@@ -63,8 +78,10 @@ class discovery::puppet_srv (
         with ${host} in dns_alt_names
         |-END
     }
+    $is_ca = $ca.lest || { $authority == $host }
+    $offered = if $is_ca { $services } else { ['x-puppet'] }
     # The check connects to localhost, a name that the certificate need not cover.
-    discovery::service { $service:
+    discovery::service { $offered:
       address => $host,
       port    => $port,
       checks  => [
@@ -76,13 +93,14 @@ class discovery::puppet_srv (
       ],
     }
   } else {
-    discovery::service { $service:
-      ensure => absent,
-    }
+    $offered = []
+  }
+  discovery::service { $services - $offered:
+    ensure => absent,
   }
 
   if $discovery::may_be_server {
-    discovery::query { $service:
+    discovery::query { $services:
       ensure      => $ensure,
       datacenters => $datacenters,
       merge       => true,
@@ -93,7 +111,7 @@ class discovery::puppet_srv (
   $current = $fact.get('settings', {})
   $wanted = if $present {
     {
-      'ca_server'       => $ca_server.lest || { $fact['authority'] },
+      'ca_server'       => $authority,
       'srv_domain'      => $srv_domain,
       'use_srv_records' => 'true',
     }.filter |$_setting, $value| { $value }

@@ -8,6 +8,15 @@ class discovery::removal {
   $unit = $discovery::service_name
   $leave = 'discovery: the agent leaves its cluster'
 
+  discovery::puppet_dependency($facts.get('discovery_puppet', {}), $discovery::config).then |$dependency| {
+    # Without files of discovery::forwarder, the answers may come from the agent of another machine.
+    if $facts.get('discovery_resolvers.forwarding', []).empty {
+      warning("discovery: after ensure => absent, this node may get no further catalog. ${dependency}")
+    } else {
+      fail("discovery: ensure => absent is refused, because this node would get no further catalog. ${dependency}")
+    }
+  }
+
   $stopped = if $discovery::chosen['manage_service'] {
     exec { $leave:
       command  => discovery::leave($discovery::command, $unit, $discovery::config),

@@ -45,7 +45,7 @@ Facter.add(:discovery_host) do
     nil
   end
 
-  # An explicit ca_server has priority over SRV records and server_list, as in Puppet's agent.
+  # An explicit ca_server has priority over server_list, as in Puppet's agent. SRV records are not looked up.
   crl_urls = lambda do
     explicit = Puppet.settings.set_by_config?(:ca_server)
     next [] if !Puppet[:certificate_revocation] || (Puppet[:use_srv_records] && !explicit)

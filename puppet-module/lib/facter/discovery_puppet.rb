@@ -2,10 +2,11 @@
 
 require 'openssl'
 
-# What the class `discovery::puppet_srv` must know about Puppet on a node.
+# What the class `discovery::puppet_srv` and the removal of the agent must know about Puppet on a node.
 #
 #   names       the host names that Puppet's certificate covers; absent without a certificate
 #   authority   the host to which Puppet sends requests for certificates if it uses no SRV records
+#   servers     the hosts that Puppet tries after those of SRV records: server_list, or else server
 #   config      the path of puppet.conf
 #   settings    those of ca_server, srv_domain and use_srv_records that are set there
 Facter.add(:discovery_puppet) do
@@ -28,11 +29,13 @@ Facter.add(:discovery_puppet) do
     # The settings of `puppet agent`, also while `puppet apply` runs.
     agent = Puppet.settings.values(nil, :agent)
     explicit = %i[ca_server srv_domain use_srv_records].select { |name| Puppet.settings.set_by_config?(name, nil, :agent) }
-    listed = explicit.include?(:ca_server) ? nil : agent.interpolate(:server_list).first&.first
+    server_list = agent.interpolate(:server_list).filter_map(&:first)
+    listed = explicit.include?(:ca_server) ? nil : server_list.first
     authority = (listed || agent.interpolate(:ca_server)).to_s
     {
       'names' => names.call,
       'authority' => authority.empty? ? nil : authority,
+      'servers' => (server_list.empty? ? [agent.interpolate(:server).to_s] : server_list).reject(&:empty?),
       'config' => Puppet[:config],
       'settings' => explicit.to_h { |name| [name.to_s, agent.interpolate(name).to_s] },
     }.compact

@@ -94,6 +94,12 @@ describe 'discovery' do
       end
     end
 
+    with_params({}, discovery_host: { ssldir: '/srv/ssl' }, discovery_puppet: { config: '/srv/puppet.conf' }) do
+      it 'passes the path of puppet.conf' do
+        expect(settings('/etc/default/discovery-puppet')).to include('DISCOVERY_PUPPET_CONF="/srv/puppet.conf"')
+      end
+    end
+
     ['/srv/my ssl', '/srv/*', '/srv/%h', "/srv\nLD_PRELOAD=/x"].each do |directory|
       with_params({}, discovery_host: { ssldir: directory, state_dirs: ['/srv/state'] }) do
         it 'does not pass a directory that the units would misread' do

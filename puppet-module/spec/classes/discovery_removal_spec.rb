@@ -43,6 +43,22 @@ describe 'discovery' do
     end
   end
 
+  describe 'removal of the agent through which Puppet finds its server' do
+    forwarded = { discovery_resolvers: { forwarding: ['dnsmasq'] } }
+
+    with_params({ ensure: 'absent' }, forwarded.merge(discovery_puppet: { servers: ['p.service.consul'] })) do
+      it { is_expected.to compile.and_raise_error(/is refused.*server_list = p.service.consul,HOST/) }
+    end
+
+    with_params({ ensure: 'absent' }, forwarded.merge(discovery_puppet: { servers: ['p.service.consul', 'p.lan'] })) do
+      it { is_expected.to contain_package('discovery').with_ensure('absent') }
+    end
+
+    with_params({ ensure: 'absent' }, discovery_puppet: { servers: ['p.service.consul'] }) do
+      it('only warns if another machine may answer') { expect(warnings).to include(/may get no further catalog/) }
+    end
+  end
+
   describe 'removal of an agent that is installed by other means' do
     let(:params) { { ensure: 'absent', install_method: 'none' } }
 

@@ -11,11 +11,26 @@ describe 'discovery::puppet_srv' do
         it 'is registered under a name of its certificate' do
           expect(content(definition_file('service_x-puppet'))).to include('8140')
           expect(content(definition_file('query_x-puppet'))).to include('merge')
+          expect(content(definition_file('query_x-puppet-ca'))).to include('merge')
+        end
+      end
+    end
+
+    [[{}, 'p.lan', true], [{}, 'ca.lan', false], [{ ca: true }, 'ca.lan', true]].each do |given, authority, registered|
+      with_params({ server: true, hostname: 'p.lan', **given }, discovery_puppet: { names: ['p.lan'], authority: authority }) do
+        it 'gets certificate requests only if it is the CA' do
+          is_expected.to contain_discovery__service('x-puppet-ca').with_ensure(registered ? 'present' : 'absent')
         end
       end
     end
 
     refuses({ server: true, hostname: 'b.x' } => 'issue a certificate with b.x in dns_alt_names')
+  end
+
+  { 'p.service.consul' => 1, 'p.lan' => 0 }.each do |host, count|
+    with_params({}, discovery_puppet: { servers: [host] }) do
+      it('warns only of a fallback that needs discovery') { expect(warnings.grep(/no fallback.*server_list/).size).to eq count }
+    end
   end
 
   describe 'a Puppet agent' do

@@ -94,6 +94,7 @@ class HostFactTest {
             "valid",
             "[agent]\nserver_list = b.lan:8141,c.lan\nuse_srv_records = true");
     assertEquals(List.of("a.lan"), fact.get("names"));
+    assertEquals(List.of("b.lan", "c.lan"), fact.get("servers"));
     assertEquals("b.lan", fact.get("authority"));
     assertEquals(Map.of("use_srv_records", "true"), fact.get("settings"));
   }
