@@ -20,14 +20,12 @@ import java.util.stream.Stream;
  * @param source the setting that the hosts come from
  * @param srvName such as {@code _x-puppet._tcp.example.com}; empty unless {@code use_srv_records}
  *     and {@code srv_domain} are set
- * @param caServer the setting {@code ca_server}, for which Puppet has no fallback
  */
-public record PuppetServers(
-    List<String> hosts, Source source, Optional<String> srvName, Optional<String> caServer) {
+public record PuppetServers(List<String> hosts, Source source, Optional<String> srvName) {
   /** The name of the extract in the directory of Puppet's state. */
   public static final String FILE = "servers";
 
-  /** The script writes five settings of 4 KiB at most. */
+  /** The script writes four settings of 4 KiB at most. */
   private static final int MAX_BYTES = 32 << 10;
 
   /** What the script writes for a value that it does not copy. */
@@ -65,21 +63,19 @@ public record PuppetServers(
         name(settings.getOrDefault("srv_domain", ""))
             .filter(_ -> "true".equals(settings.get("use_srv_records")))
             .map(domain -> "_x-puppet._tcp." + domain);
-    Optional<String> caServer = name(settings.getOrDefault("ca_server", ""));
     String list = settings.getOrDefault("server_list", "");
     if (list.isEmpty()) {
       return new PuppetServers(
           name(settings.getOrDefault("server", "puppet")).stream().toList(),
           settings.containsKey("server") ? Source.SERVER : Source.DEFAULT,
-          srvName,
-          caServer);
+          srvName);
     }
     List<String> hosts =
         Stream.of(list.split(",", -1))
             .flatMap(entry -> name(entry.split(":", 2)[0]).stream())
             .distinct()
             .toList();
-    return new PuppetServers(hosts, Source.SERVER_LIST, srvName, caServer);
+    return new PuppetServers(hosts, Source.SERVER_LIST, srvName);
   }
 
   private static Optional<String> name(String value) {

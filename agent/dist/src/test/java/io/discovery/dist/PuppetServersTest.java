@@ -53,10 +53,9 @@ class PuppetServersTest {
   @Test
   void otherSettingsAreNotCopied() throws Exception {
     Files.writeString(
-        dir.resolve("puppet.conf"),
-        "http_proxy_password = secret\nserver = $http_proxy_password\nca_server = ca");
-    assertEquals("ca", copy().caServer().orElseThrow());
-    assertEquals("server=?\nca_server=ca\n", Files.readString(dir.resolve("out/servers")));
+        dir.resolve("puppet.conf"), "http_proxy_password = secret\nserver = $http_proxy_password");
+    assertEquals(List.of(), copy().hosts());
+    assertEquals("server=?\n", Files.readString(dir.resolve("out/servers")));
   }
 
   @ParameterizedTest

@@ -138,6 +138,7 @@ public final class DoctorCommand extends ApiVerb implements AgentProgram.Receive
         "certificate", () -> CertificateProbe.examine(agent.get().configuration(), Instant.now()));
     probes.add("resolver", () -> ResolverProbe.examine(machine, agent.get()));
     probes.add("puppet", () -> PuppetProbe.examine(machine));
+    probes.add("puppet-server", () -> PuppetServerProbe.examine(machine, agent.get()));
     return probes;
   }
 

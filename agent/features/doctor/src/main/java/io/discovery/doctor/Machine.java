@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -104,6 +105,12 @@ record Machine(Path root, List<Path> path, ProcessRunner processes, Duration tim
    * @throws NotExamined if it fails
    */
   Optional<String> run(String program, String... arguments) throws NotExamined {
+    return run(Set.of(0), program, arguments);
+  }
+
+  /** The same for a program that also gives an answer by another exit status than 0. */
+  Optional<String> run(Set<Integer> expected, String program, String... arguments)
+      throws NotExamined {
     Optional<Path> file =
         path.stream().map(each -> each.resolve(program)).filter(Files::isExecutable).findFirst();
     if (file.isEmpty()) {
@@ -115,7 +122,7 @@ record Machine(Path root, List<Path> path, ProcessRunner processes, Duration tim
     var _ = processes.run(words, timeout, MAX_BYTES, result::complete);
     String byHand = "run " + ShellWords.of(words) + " yourself";
     return switch (result.join()) {
-      case ProcessResult.Exited exited when exited.code() != 0 ->
+      case ProcessResult.Exited exited when !expected.contains(exited.code()) ->
           throw new NotExamined(
               program + " fails with status " + exited.code(),
               exited.output().matches("(?s).*(not permitted|ermission denied|must be root).*")
