@@ -12,7 +12,8 @@ hierarchy:
   # Documents in the key/value store of discovery, one for each machine and one for all, and the endpoints
   # of every service, such as `discovery::host_ports::app`, read from the agent on the Puppet server.
   # Catalogs wait while that agent restarts. If it stays down, for instance before its first run, the level
-  # is empty. If catalogs are wrong without this data, set `on_error` to `stale` or `fail` once it runs.
+  # is empty. If catalogs are wrong without this data, set `on_error` to `stale` once it runs. With `fail`, Puppet
+  # could not repair that agent. For the same reason, keep roles and the parameters of discovery in files.
   - name: discovery
     lookup_key: discovery_hiera
     uris:

@@ -24,7 +24,7 @@ discovery::policies:
     operator: write
     write_nodes: ''
     # No other machine may pose as the Puppet server.
-    reserve_services: puppet
+    reserve_services: [puppet, 'x-puppet*']
   alarms:
     description: Machines with profile::alarms share a lock; servers need no policy for it
     pp_roles: alarms

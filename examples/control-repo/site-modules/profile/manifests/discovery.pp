@@ -4,10 +4,19 @@
 #
 # @param max_age
 #   The maximum age of the last Puppet run, after which the service `puppet-agent` is critical.
+# @param puppet_srv
+#   Whether Puppet finds its servers by SRV records. It needs a datacenter with `discovery::tls: puppet`.
+#   `server` in puppet.conf remains the fallback, so keep a name of your own DNS there.
 class profile::discovery (
-  String[1] $max_age = '2h',
+  String[1] $max_age    = '2h',
+  Boolean   $puppet_srv = false,
 ) {
   include discovery
+
+  if $puppet_srv {
+    include discovery::forwarder
+    include discovery::puppet_srv
+  }
 
   # The check has its own service, because a check without service_id applies to the whole machine: one
   # bad commit would remove all services of all machines from DNS.

@@ -25,6 +25,7 @@ class ManualTest extends Scenario {
   private static final String PUPPET = "# puppet agent -t\n";
   private static final String NO_RESTART_PENDING =
       "# systemctl is-active discovery-restart\ninactive";
+  private static final String COMMON = "/etc/puppet/code/environments/production/data/common.yaml";
   private static final String IN_CHECKOUT = "# cd " + TutorialSite.CHECKOUT + "\n";
 
   /** The first package stands for a version before the last feature level. */
@@ -77,12 +78,32 @@ class ManualTest extends Scenario {
   @Test
   @Order(4)
   @Prerequisite
+  @Tag("long")
+  void theRevertOfARemovalArrives() {
+    String service = "puppetmaster.service.home.consul";
+    String setServer = "puppet config set --section agent server ";
+    site.shell("web2", setServer + service);
+    site.shell("puppet", "echo 'discovery::ensure: absent' >> " + COMMON);
+    site.run("web2", PUPPET + "…ensure => absent is refused…\n…");
+    site.run("web2", "# discovery doctor\nwarning puppet-server …only through discovery…\n…");
+
+    site.shell("web2", setServer + "puppet.example.test");
+    site.run("web2", PUPPET + "# test ! -e /usr/bin/discovery");
+    site.shell(
+        "web2", "puppet agent -t --server_list " + service + ",puppet.example.test || [ $? = 2 ]");
+    site.shell("puppet", "sed -i /discovery::ensure/d " + COMMON);
+    site.run("web2", PUPPET + "# discovery why web\nweb is answered: 2 of 2 instances.\n…");
+  }
+
+  @Test
+  @Order(5)
+  @Prerequisite
   void theTroubleshootingPageWorksAsWritten() {
     follow("docs/operate/troubleshooting.md", this::troubleshooting);
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   @Prerequisite
   @Tag("long")
   void theUpgradePageWorksAsWritten() {
@@ -90,7 +111,7 @@ class ManualTest extends Scenario {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   @Tag("long")
   void thePageOnReplacingAServerWorksAsWritten() {
     follow("docs/operate/replace-server.md", this::replaceServer);
@@ -146,6 +167,10 @@ class ManualTest extends Scenario {
     site.run("web1 web2", page, "web");
     site.run("web1", page, "resolve");
     site.run("web2", page, "fail");
+    site.run("web1", page, "srv");
+    site.run("puppet", page, "no-record");
+    site.run("web1", page, "fallback");
+    site.run("puppet", page, "record");
   }
 
   /** The firewall stays for the other pages. */
