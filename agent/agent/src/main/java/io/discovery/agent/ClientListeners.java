@@ -76,6 +76,11 @@ final class ClientListeners {
   /** Most queries that wait for stored data. Further ones fail at their timeout. */
   private static final int MAX_FALLBACKS = 2_048;
 
+  /** A socket on this address serves both families, so none can be bound to {@link #ANY_IPV4}. */
+  private static final String ANY_IPV6 = "::";
+
+  private static final String ANY_IPV4 = "0.0.0.0";
+
   private static final int RESOLVER_PORT = 53;
 
   /**
@@ -148,6 +153,10 @@ final class ClientListeners {
     }
     List<SocketAddress> addresses = new ArrayList<>();
     for (String address : on) {
+      if (address.startsWith(ANY_IPV4 + ":")
+          && on.contains(new HostPort(ANY_IPV6, port).toString())) {
+        continue;
+      }
       addresses.add(
           address.startsWith(UNIX)
               ? SocketAddress.domainSocketAddress(address.substring(UNIX.length()))
@@ -223,7 +232,11 @@ final class ClientListeners {
   }
 
   private static List<InetAddress> dnsAddresses(AgentConfig config) {
-    return config.get(DnsKeys.ADDRESSES).stream().map(InetAddress::ofLiteral).toList();
+    List<String> all = new ArrayList<>(config.get(DnsKeys.ADDRESSES));
+    if (all.contains(ANY_IPV6)) {
+      all.remove(ANY_IPV4);
+    }
+    return all.stream().map(InetAddress::ofLiteral).toList();
   }
 
   /** Listens for DNS; returns null if DNS is turned off. */

@@ -12,12 +12,14 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Answers UDP queries at one address, on a thread of its own. Under load it takes them in batches,
  * which saves a third of the kernel's work. Most agents never have that load, and do without the
- * memory for it.
+ * memory for it. On a wildcard address it always uses batches, because a channel cannot reply from
+ * the address that was asked.
  */
 final class UdpListener implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.dns");
@@ -38,6 +40,9 @@ final class UdpListener implements AutoCloseable {
    * Held while a batch uses the channel's descriptor, which another file may get once it is closed.
    */
   private final Object descriptorLock = new Object();
+
+  /** The same for a deferred answer, which must not wait for a busy listener. */
+  private final Object lateReplyLock = new Object();
 
   private volatile boolean closing;
 
@@ -70,6 +75,41 @@ final class UdpListener implements AutoCloseable {
   }
 
   private void serve() {
+    if (isWildcard()) {
+      synchronized (descriptorLock) {
+        if (!closing) {
+          createBatch();
+        }
+      }
+      DatagramBatch all = batch;
+      if (all != null) {
+        serveBatches(all);
+        return;
+      }
+    }
+    serveChannel();
+  }
+
+  private boolean isWildcard() {
+    return address.getAddress().isAnyLocalAddress();
+  }
+
+  /** Waits without the lock, so this thread closes the channel itself. */
+  private void serveBatches(DatagramBatch all) {
+    while (!closing) {
+      try {
+        int count = all.await();
+        if (!closing) {
+          answerAll(all, count);
+        }
+      } catch (IOException | RuntimeException | OutOfMemoryError e) {
+        failed(e);
+      }
+    }
+    closeChannel();
+  }
+
+  private void serveChannel() {
     ByteBuffer query = ByteBuffer.allocateDirect(DnsResponder.MAX_QUERY);
     ByteBuffer answer = ByteBuffer.allocateDirect(DnsResponder.MAX_UDP);
     while (true) {
@@ -79,7 +119,7 @@ final class UdpListener implements AutoCloseable {
         if (length > 0) {
           channel.send(answer.flip(), client);
         } else if (length < 0) {
-          defer(query, length, client);
+          defer(query, length, client.getAddress(), later -> send(later, client));
         }
         rate.add(1);
         int received = 1;
@@ -108,16 +148,20 @@ final class UdpListener implements AutoCloseable {
         return 0;
       }
       int count = all.receive();
-      for (int i = 0; i < count; i++) {
-        try {
-          answer(all, i);
-        } catch (RuntimeException e) {
-          failed(e);
-        }
-      }
-      all.send();
+      answerAll(all, count);
       return count;
     }
+  }
+
+  private void answerAll(DatagramBatch all, int count) throws IOException {
+    for (int i = 0; i < count; i++) {
+      try {
+        answer(all, i);
+      } catch (RuntimeException e) {
+        failed(e);
+      }
+    }
+    all.send();
   }
 
   /** Linking the C functions takes a tenth of a second, for which no query should wait. */
@@ -132,6 +176,13 @@ final class UdpListener implements AutoCloseable {
     try {
       batch = new DatagramBatch(address, DnsResponder.MAX_QUERY, DnsResponder.MAX_UDP);
     } catch (IOException e) {
+      if (isWildcard()) {
+        LOG.log(
+            Level.WARNING,
+            "DNS over UDP may answer only at the first address of each interface: "
+                + e.getMessage()
+                + "; list the host's addresses in addresses.dns");
+      }
       LOG.log(
           Level.DEBUG,
           "cannot batch DNS queries on " + address + ", so the agent answers them one at a time",
@@ -145,7 +196,8 @@ final class UdpListener implements AutoCloseable {
     if (length > 0) {
       all.addReply(index);
     } else if (length < 0) {
-      defer(query, length, all.senderWithPort(index));
+      Consumer<ByteBuffer> reply = all.lateReply(index);
+      defer(query, length, all.sender(index), later -> send(later, reply));
     }
   }
 
@@ -168,16 +220,16 @@ final class UdpListener implements AutoCloseable {
   /**
    * @param reason what the responder has returned instead of a length
    */
-  private void defer(ByteBuffer query, int reason, InetSocketAddress client) {
-    shared
-        .deferred()
-        .add(
-            query.rewind(),
-            reason,
-            responder,
-            client.getAddress(),
-            Transport.UDP,
-            later -> send(later, client));
+  private void defer(ByteBuffer query, int reason, InetAddress client, Consumer<ByteBuffer> reply) {
+    shared.deferred().add(query.rewind(), reason, responder, client, Transport.UDP, reply);
+  }
+
+  private void send(ByteBuffer answer, Consumer<ByteBuffer> reply) {
+    synchronized (lateReplyLock) {
+      if (channel.isOpen()) {
+        reply.accept(answer);
+      }
+    }
   }
 
   private void send(ByteBuffer answer, SocketAddress client) {
@@ -202,19 +254,34 @@ final class UdpListener implements AutoCloseable {
     }
   }
 
+  private void closeChannel() {
+    try {
+      synchronized (descriptorLock) {
+        synchronized (lateReplyLock) {
+          channel.close();
+        }
+      }
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "cannot close the UDP socket for DNS on " + address, e);
+    }
+  }
+
   @Override
   public void close() {
     closing = true;
-    try {
-      synchronized (descriptorLock) {
-        channel.close();
+    synchronized (descriptorLock) {
+      DatagramBatch all = batch;
+      if (isWildcard() && all != null && channel.isOpen()) {
+        all.stopWaiting();
+      } else {
+        closeChannel();
       }
+    }
+    try {
       Thread serving = thread;
       if (serving != null) {
         serving.join(STOP_MILLIS);
       }
-    } catch (IOException e) {
-      LOG.log(Level.WARNING, "cannot close the UDP socket for DNS on " + address, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -10,15 +10,17 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Receives several datagrams with one system call, and sends the replies with another one
  * (recvmmsg(2), sendmmsg(2)), which Java's channels cannot. Allocates nothing for a datagram from
- * the same host as the one before.
+ * the same host as the one before. A reply has the address to which its request was sent, also on a
+ * wildcard address.
  *
- * <p>Used by one thread. It borrows the descriptor of a channel, so the channel must not be closed
- * during a call, and the batch not be used afterwards.
+ * <p>Used by one thread, unless a method says otherwise. It borrows the descriptor of a channel, so
+ * the channel must not be closed during a call, and the batch not be used afterwards.
  */
 public final class DatagramBatch {
   /** Most datagrams of one call. A reply waits for the others: some tens of microseconds. */
@@ -30,6 +32,8 @@ public final class DatagramBatch {
   private static final int SO_TYPE = 3;
   private static final int SOCK_DGRAM = 2;
   private static final int MSG_DONTWAIT = 0x40;
+  private static final int MSG_WAITFORONE = 0x10000;
+  private static final int SHUT_RD = 0;
   private static final int EINTR = 4;
 
   /** Descriptors that are searched. Listeners open theirs at the start, so these are low. */
@@ -40,6 +44,8 @@ public final class DatagramBatch {
   private static final int NAME_LENGTH_AT = 8;
   private static final int VECTOR_AT = 16;
   private static final int VECTOR_COUNT_AT = 24;
+  private static final int CONTROL_AT = 32;
+  private static final int CONTROL_LENGTH_AT = 40;
   private static final int LENGTH_AT = 56;
   private static final int VECTOR_BYTES = 16;
   private static final int VECTOR_LENGTH_AT = 8;
@@ -53,10 +59,20 @@ public final class DatagramBatch {
 
   private final CFunction recvmmsg = new CFunction("recvmmsg");
   private final CFunction sendmmsg = new CFunction("sendmmsg");
+  private final int descriptor;
   private final long[] receiveArguments;
+  private final long[] awaitArguments;
   private final long[] sendArguments;
-  private final ByteBuffer[] names = slices(NAME_BYTES);
+  private final ByteBuffer[] names = slices(SIZE, NAME_BYTES);
   private final long[] nameAddresses = new long[SIZE];
+  private final boolean wildcard;
+  private final ByteBuffer[] controls = slices(SIZE, PacketInfo.BYTES);
+  private final long[] controlAddresses = new long[SIZE];
+  private final LateReplies late;
+
+  /** Number of headers that the kernel has changed, or that were never set. */
+  private int used = SIZE;
+
   private final Messages received;
   private final Messages replies;
   private int replyCount;
@@ -71,9 +87,9 @@ public final class DatagramBatch {
     final long address = addressOf(headers);
     final ByteBuffer[] buffers;
 
-    Messages(int bytes) {
-      buffers = slices(bytes);
-      for (int i = 0; i < SIZE; i++) {
+    Messages(int count, int bytes) {
+      buffers = slices(count, bytes);
+      for (int i = 0; i < count; i++) {
         headers.putLong(i * HEADER_BYTES + VECTOR_AT, address + vector(i));
         headers.putLong(i * HEADER_BYTES + VECTOR_COUNT_AT, 1);
         headers.putLong(vector(i), addressOf(buffers[i]));
@@ -93,6 +109,38 @@ public final class DatagramBatch {
       headers.putLong(index * HEADER_BYTES, name);
       headers.putInt(index * HEADER_BYTES + NAME_LENGTH_AT, bytes);
     }
+
+    int nameLength(int index) {
+      return headers.getInt(index * HEADER_BYTES + NAME_LENGTH_AT);
+    }
+
+    void setControl(int index, long control, int bytes) {
+      headers.putLong(index * HEADER_BYTES + CONTROL_AT, control);
+      headers.putLong(index * HEADER_BYTES + CONTROL_LENGTH_AT, bytes);
+    }
+
+    int controlLength(int index) {
+      return (int) headers.getLong(index * HEADER_BYTES + CONTROL_LENGTH_AT);
+    }
+  }
+
+  /** Sends single replies with memory of its own, because other threads do so. */
+  private static final class LateReplies {
+    private final CFunction sendmsg = new CFunction("sendmsg");
+    private final ByteBuffer name = ByteBuffer.allocateDirect(NAME_BYTES);
+    private final ByteBuffer control = ByteBuffer.allocateDirect(PacketInfo.BYTES);
+    private final Messages message;
+
+    LateReplies(int bytes) {
+      message = new Messages(1, bytes);
+    }
+
+    synchronized void send(int descriptor, byte[] to, byte[] from, ByteBuffer reply) {
+      message.setName(0, addressOf(name.put(0, to)), to.length);
+      message.setControl(0, addressOf(control.put(0, from)), from.length);
+      message.setLength(0, message.buffers[0].clear().put(reply).position());
+      int _ = sendmsg.call(descriptor, message.address, MSG_DONTWAIT);
+    }
   }
 
   /**
@@ -104,13 +152,20 @@ public final class DatagramBatch {
    */
   public DatagramBatch(InetSocketAddress bound, int requestBytes, int replyBytes)
       throws IOException {
-    int descriptor = descriptor(bound);
-    received = new Messages(requestBytes);
-    replies = new Messages(replyBytes);
+    descriptor = descriptor(bound);
+    wildcard = bound.getAddress().isAnyLocalAddress();
+    if (wildcard) {
+      PacketInfo.enable(descriptor, bound.getAddress() instanceof Inet6Address);
+    }
+    received = new Messages(SIZE, requestBytes);
+    replies = new Messages(SIZE, replyBytes);
+    late = new LateReplies(replyBytes);
     for (int i = 0; i < SIZE; i++) {
+      controlAddresses[i] = addressOf(controls[i].order(ByteOrder.nativeOrder()));
       nameAddresses[i] = addressOf(names[i].order(ByteOrder.nativeOrder()));
     }
     receiveArguments = new long[] {descriptor, received.address, SIZE, MSG_DONTWAIT};
+    awaitArguments = new long[] {descriptor, received.address, SIZE, MSG_WAITFORONE};
     sendArguments = new long[] {descriptor, 0, 0};
   }
 
@@ -142,12 +197,35 @@ public final class DatagramBatch {
 
   /** Takes the datagrams that have arrived, and returns their number. Never blocks. */
   public int receive() {
-    replyCount = 0;
-    for (int i = 0; i < SIZE; i++) {
-      received.setName(i, nameAddresses[i], NAME_BYTES);
-    }
     // A lasting error also fails the next call of the channel, which reports it.
-    return Math.max(0, recvmmsg.call(receiveArguments));
+    return Math.max(0, take(receiveArguments));
+  }
+
+  /** Like {@link #receive}, but waits for a datagram, a signal or {@link #stopWaiting}. */
+  public int await() throws IOException {
+    int count = take(awaitArguments);
+    if (count < 0 && recvmmsg.errno() != EINTR) {
+      throw new IOException("cannot receive UDP datagrams (errno " + recvmmsg.errno() + ")");
+    }
+    return Math.max(0, count);
+  }
+
+  /** Ends this and every later {@link #await}, whose result is then invalid. Any thread. */
+  public void stopWaiting() {
+    // Linux reports that the socket is not connected, and wakes its readers nevertheless.
+    int _ = new CFunction("shutdown").call(descriptor, SHUT_RD);
+  }
+
+  private int take(long[] arguments) {
+    replyCount = 0;
+    for (int i = 0; i < used; i++) {
+      received.setName(i, nameAddresses[i], NAME_BYTES);
+      if (wildcard) {
+        received.setControl(i, controlAddresses[i], PacketInfo.BYTES);
+      }
+    }
+    used = recvmmsg.call(arguments);
+    return used;
   }
 
   /** Returns a datagram of the last {@link #receive}. */
@@ -177,9 +255,17 @@ public final class DatagramBatch {
     return true;
   }
 
-  /** Returns the address for a later reply to a datagram. */
-  public InetSocketAddress senderWithPort(int index) {
-    return new InetSocketAddress(sender(index), port(names[index]));
+  /**
+   * Returns what sends the reply to a datagram later, on any thread. A reply that the kernel
+   * refuses is lost like any other datagram.
+   */
+  public Consumer<ByteBuffer> lateReply(int index) {
+    byte[] to = new byte[received.nameLength(index)];
+    names[index].get(0, to);
+    byte[] from = new byte[received.controlLength(index)];
+    PacketInfo.prepareReply(controls[index]);
+    controls[index].get(0, from);
+    return reply -> late.send(descriptor, to, from, reply);
   }
 
   /** Returns the empty buffer for the next reply. */
@@ -189,8 +275,11 @@ public final class DatagramBatch {
 
   /** Adds the bytes that were put into {@link #nextReply} as the reply to a datagram. */
   public void addReply(int index) {
-    int nameBytes = received.headers.getInt(index * HEADER_BYTES + NAME_LENGTH_AT);
-    replies.setName(replyCount, nameAddresses[index], nameBytes);
+    replies.setName(replyCount, nameAddresses[index], received.nameLength(index));
+    if (wildcard) {
+      PacketInfo.prepareReply(controls[index]);
+      replies.setControl(replyCount, controlAddresses[index], received.controlLength(index));
+    }
     replies.setLength(replyCount, replies.buffers[replyCount].position());
     replyCount++;
   }
@@ -245,9 +334,9 @@ public final class DatagramBatch {
   }
 
   /** The slices keep the memory allocated. They have the byte order of the network. */
-  private static ByteBuffer[] slices(int bytes) {
-    ByteBuffer all = ByteBuffer.allocateDirect(SIZE * bytes);
-    ByteBuffer[] slices = new ByteBuffer[SIZE];
+  private static ByteBuffer[] slices(int count, int bytes) {
+    ByteBuffer all = ByteBuffer.allocateDirect(count * bytes);
+    ByteBuffer[] slices = new ByteBuffer[count];
     Arrays.setAll(slices, i -> all.slice(i * bytes, bytes));
     return slices;
   }

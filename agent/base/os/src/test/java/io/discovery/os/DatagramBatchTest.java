@@ -11,11 +11,13 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,7 +56,7 @@ class DatagramBatchTest {
     while (seen < senders.size()) {
       int count = batch.receive();
       for (int i = 0; i < count; i++, seen++) {
-        assertEquals(senders.get(seen).getLocalSocketAddress(), batch.senderWithPort(i));
+        assertEquals(senders.get(seen).getLocalAddress(), batch.sender(i));
         if (seen > 0) {
           echo(batch, i);
         }
@@ -108,10 +110,41 @@ class DatagramBatchTest {
     assertThrows(IOException.class, () -> new DatagramBatch(gone, 1, 1));
   }
 
-  @Test
-  void aBatchFromOneHostAllocatesNothingForItsDatagrams() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"INET, 0.0.0.0, 127.0.0.5", "INET6, ::, 127.0.0.5", "INET6, ::, ::1"})
+  void repliesComeFromTheAddressThatWasAsked(
+      StandardProtocolFamily family, String bound, String asked) throws IOException {
+    DatagramChannel channel = DatagramChannel.open(family);
+    open.add(channel);
+    channel.bind(new InetSocketAddress(InetAddress.ofLiteral(bound), 0));
+    InetSocketAddress at = (InetSocketAddress) channel.getLocalAddress();
+    port = at.getPort();
+    // A connected socket drops the datagrams of other addresses.
+    DatagramSocket client = client(asked.equals("::1") ? asked : "127.0.0.1", asked);
+    send(client, "during the start");
+    DatagramBatch batch = new DatagramBatch(at, REQUEST_BYTES, REPLY_BYTES);
+    echoAll(batch, 1);
+    assertEquals("during the start", receive(client));
+
+    send(client, "deferred");
+    assertEquals(1, batch.await());
+    Consumer<ByteBuffer> late = batch.lateReply(0);
+    DatagramSocket other = client("127.0.0.1", "127.0.0.6");
+    send(other, "at once");
+    echoAll(batch, 1);
+    late.accept(StandardCharsets.US_ASCII.encode("late"));
+    assertEquals("at once", receive(other));
+    assertEquals("late", receive(client));
+
+    Thread.ofPlatform().start(batch::stopWaiting);
+    int _ = batch.await();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1", "::"})
+  void aBatchFromOneHostAllocatesNothingForItsDatagrams(String bound) throws IOException {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    DatagramBatch batch = batch("127.0.0.1");
+    DatagramBatch batch = batch(bound);
     DatagramSocket client = client("127.0.0.1", "127.0.0.1");
     // The runtime allocates now and then while it compiles, so the best round counts.
     long least = Long.MAX_VALUE;
