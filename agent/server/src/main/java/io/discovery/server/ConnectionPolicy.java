@@ -1,14 +1,16 @@
 package io.discovery.server;
 
 import io.discovery.os.HostPort;
+import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +19,14 @@ import org.jspecify.annotations.Nullable;
  * the cluster's servers, and those of the datacenter's members. Any thread.
  */
 final class ConnectionPolicy {
-  /**
-   * Configured host names. Their addresses are added to {@code configured} once they are resolved.
-   */
-  private final Set<String> names = new TreeSet<>();
+  /** Least time between two look-ups of a name, which any host can cause by connecting. */
+  private static final Duration LOOKUP_PAUSE = Duration.ofSeconds(10);
 
-  private final Set<InetAddress> configured = ConcurrentHashMap.newKeySet();
+  /** The configured host names, each with the addresses that it had last. */
+  private final Map<String, List<InetAddress>> names = new ConcurrentHashMap<>();
+
+  private final Set<String> resolving = ConcurrentHashMap.newKeySet();
+  private final Set<InetAddress> configured = new HashSet<>();
   private volatile Set<InetAddress> members = Set.of();
   private volatile Set<InetAddress> found = Set.of();
 
@@ -30,7 +34,7 @@ final class ConnectionPolicy {
     for (String each : addresses) {
       InetAddress literal = literal(HostPort.of(each).host());
       if (literal == null) {
-        names.add(HostPort.of(each).host());
+        names.put(HostPort.of(each).host(), List.of());
       } else {
         configured.add(literal);
       }
@@ -38,11 +42,21 @@ final class ConnectionPolicy {
   }
 
   boolean admits(InetAddress address) {
-    return isServer(address) || found.contains(address);
+    return found.contains(address) || isServer(address);
   }
 
   boolean isServer(InetAddress address) {
-    return members.contains(address) || configured.contains(address);
+    if (members.contains(address) || configured.contains(address)) {
+      return true;
+    }
+    // A name may have moved. Its server is then recognized when it connects again.
+    resolve();
+    for (List<InetAddress> each : names.values()) {
+      if (each.contains(address)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Sets the addresses of the datacenter's members. */
@@ -60,16 +74,20 @@ final class ConnectionPolicy {
    * long.
    */
   void resolve() {
-    for (String each : names) {
-      Threads.start("server-addresses", () -> lookUp(each));
+    for (String each : names.keySet()) {
+      if (resolving.add(each)) {
+        Threads.start("server-addresses", () -> lookUp(each));
+      }
     }
   }
 
   private void lookUp(String name) {
     try {
-      configured.addAll(List.of(InetAddress.getAllByName(name)));
+      names.put(name, List.of(InetAddress.getAllByName(name)));
     } catch (UnknownHostException e) {
       // The code that connects to this name reports the error.
+    } finally {
+      Scheduler.SYSTEM.after(LOOKUP_PAUSE, () -> resolving.remove(name));
     }
   }
 
