@@ -27,6 +27,22 @@ describe PuppetX::Discovery::Http do
     expect(answer).to have_attributes(status: 307, transient?: false)
   end
 
+  { 'refuses' => 0, 'is silent' => 3 }.each do |fault, queued|
+    it "reaches the second address of a name whose first one #{fault}", unless: RUBY_ENGINE == 'jruby' do
+      port = server.addr[1]
+      first = Addrinfo.tcp('127.0.0.2', port)
+      # Linux does not answer for a listener whose queue is full.
+      sockets = [queued.zero? ? first.bind : first.listen(1)]
+      queued.times { sockets << Socket.new(:INET, :STREAM).tap { |waiting| waiting.connect_nonblock(first, exception: false) } }
+      allow(Addrinfo).to receive(:getaddrinfo).and_call_original
+      allow(Addrinfo).to receive(:getaddrinfo).with('agent.test', any_args).and_return([first, Addrinfo.tcp('127.0.0.1', port)])
+      answer, head = answering("HTTP/1.1 204 No Content\r\n\r\n") { described_class.new('agent.test', port).request('GET', '/', 6) }
+      expect([answer.status, head]).to match [204, include("Host: agent.test:#{port}")]
+    ensure
+      sockets&.each(&:close)
+    end
+  end
+
   it 'does not show its token' do
     expect(client.inspect).not_to include 's3cr3t'
   end

@@ -152,13 +152,37 @@ module PuppetX
         headers = body ? @headers.merge('Content-Type' => 'application/octet-stream') : @headers
         request = Net::HTTPGenericRequest.new(method, !body.nil?, true, path, headers)
         answer = nil
-        connection(seconds).start { |http| http.request(request, body) { |head| answer = Answer.new(head, read(head, limit)) } }
+        http = connect(addresses, seconds)
+        http.request(request, body) { |head| answer = Answer.new(head, read(head, limit)) }
         answer
       rescue Timeout::Error
         nil
       rescue SystemCallError, IOError, SocketError, OpenSSL::SSL::SSLError,
              Net::ProtocolError, Net::HTTPBadResponse, Net::HTTPHeaderSyntaxError => e
         Failure.new(e)
+      ensure
+        http.finish if http&.started?
+      end
+
+      # An IP address never reaches the resolver, which is unreliable in a Puppet server.
+      def addresses
+        return [@address] if @address.match?(/:|\A[\d.]+\z/)
+
+        Addrinfo.getaddrinfo(@address, @port, nil, :STREAM).map(&:ip_address).uniq
+      end
+
+      # Net::HTTP would spend all the time on a first address that drops packets, so each gets a share.
+      def connect(candidates, seconds)
+        first, *others = candidates
+        deadline = now + seconds
+        http = connection(seconds)
+        http.ipaddr = first
+        http.open_timeout = seconds.fdiv(candidates.size) if others.any?
+        http.start
+      rescue Timeout::Error, SystemCallError
+        raise if others.empty? || now >= deadline
+
+        connect(others, deadline - now)
       end
 
       def connection(seconds)

@@ -49,7 +49,13 @@ final class DirectExchange implements Request, Response {
 
   @Override
   public String uri() {
-    return request.uri();
+    String target = request.uri();
+    String path = target.startsWith("/") ? null : request.path();
+    if (path == null) {
+      return target;
+    }
+    // A client may send the whole URL (RFC 9112, section 3.2.2), but other agents expect a path.
+    return request.query() == null ? path : path + "?" + request.query();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.discovery.checks;
 
 import io.discovery.localstate.definition.CheckKind;
+import io.discovery.os.ConnectAttempts;
 import io.discovery.os.HostPort;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -13,6 +14,7 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ConnectOptions;
+import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
@@ -26,11 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Connects to a host by trying all its addresses, IPv4 and IPv6, in the system's order. If all of
- * them fail, the failure of the first one is reported, as by Go's dialer. Each address gets a share
- * of the remaining time, so an address that drops packets does not use up all of it.
- */
+/** Opens the connections of checks, watches and channels, by {@link ConnectAttempts}. */
 final class Dialer {
   /** The HTTP clients. Every request has a connection of its own, which its probe closes. */
   enum Http {
@@ -52,7 +50,7 @@ final class Dialer {
 
   /** One attempt to connect to one address. */
   private interface Connect {
-    Future<?> to(SocketAddress address, int timeoutMillis);
+    Future<?> to(InetSocketAddress address, int timeoutMillis);
   }
 
   private final Vertx vertx;
@@ -78,7 +76,10 @@ final class Dialer {
         CheckResult::critical,
         (address, timeout) ->
             netClient()
-                .connect(new ConnectOptions(options).setRemoteAddress(address).setTimeout(timeout))
+                .connect(
+                    new ConnectOptions(options)
+                        .setRemoteAddress(SocketAddress.inetSocketAddress(address))
+                        .setTimeout(timeout))
                 .onSuccess(connected));
   }
 
@@ -99,13 +100,19 @@ final class Dialer {
         to,
         failed,
         (address, timeout) ->
-            client(http)
-                .request(new RequestOptions(options).setServer(address).setConnectTimeout(timeout))
+            open(http, new RequestOptions(options).setConnectTimeout(timeout), address)
                 .onSuccess(
                     request -> {
                       probe.closeAtEnd(request);
                       connected.handle(request);
                     }));
+  }
+
+  /** The client reads only the text of a server's address, and as the host of a URL. */
+  private Future<HttpClientRequest> open(Http http, RequestOptions options, InetSocketAddress to) {
+    String host = new HostPort(to.getAddress().getHostAddress(), to.getPort()).urlHost();
+    InetSocketAddress server = InetSocketAddress.createUnresolved(host, to.getPort());
+    return client(http).request(options.setServer(SocketAddress.inetSocketAddress(server)));
   }
 
   /** The same for a check that needs HTTP/2. */
@@ -120,7 +127,15 @@ final class Dialer {
     if (useTls) {
       options.setSsl(true).setSslOptions(Certificates.options(tls));
     }
-    request(probe, Http.V2, to, options, CheckResult::critical, connected);
+    HostAndPort authority =
+        HostAndPort.create(new HostPort(options.getHost(), to.port()).urlHost(), to.port());
+    request(
+        probe,
+        Http.V2,
+        to,
+        options,
+        CheckResult::critical,
+        request -> connected.handle(request.authority(authority)));
   }
 
   private <R> void dial(
@@ -133,30 +148,33 @@ final class Dialer {
         .onSuccess(
             all -> {
               probe.onTimeout(() -> failed.apply(DialFailure.timeout(all.getFirst(), to.port())));
-              tryFirst(probe, all, to.port(), connect, fail);
+              attempt(
+                  probe, new ConnectAttempts<>(all, to.port(), probe.remaining()), connect, fail);
             });
   }
 
-  private static void tryFirst(
+  private static void attempt(
       NetworkProbe<?> probe,
-      List<InetAddress> addresses,
-      int port,
+      ConnectAttempts<String> attempts,
       Connect connect,
       Consumer<String> fail) {
-    InetAddress address = addresses.getFirst();
-    List<InetAddress> others = addresses.subList(1, addresses.size());
-    int share = Math.max(1, probe.remaining() / addresses.size());
-    connect
-        .to(SocketAddress.inetSocketAddress(new InetSocketAddress(address, port)), share)
-        .onFailure(
-            e -> {
-              String why = DialFailure.connecting(address, port, e);
-              if (others.isEmpty() || probe.over()) {
-                fail.accept(why);
-              } else {
-                tryFirst(probe, others, port, connect, _ -> fail.accept(why));
-              }
-            });
+    InetSocketAddress to = attempts.address();
+    Future<?> connected;
+    try {
+      connected = connect.to(to, attempts.timeoutMillis());
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      // Vert.x refuses the address, or its client was closed during the previous attempt.
+      connected = Future.failedFuture(e);
+    }
+    connected.onFailure(
+        e -> {
+          String why = attempts.failed(DialFailure.connecting(to.getAddress(), to.getPort(), e));
+          if (why != null) {
+            fail.accept(why);
+          } else if (!probe.over()) {
+            attempt(probe, attempts, connect, fail);
+          }
+        });
   }
 
   private synchronized NetClient netClient() {

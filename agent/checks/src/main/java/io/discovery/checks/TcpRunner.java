@@ -34,6 +34,8 @@ final class TcpRunner {
         .setSslOptions(Certificates.options(tcp.tls()))
         .setHost(name)
         .setPort(tcp.port())
-        .setSniServerName(name);
+        // The JDK refuses an IPv6 address as a server name; the certificate is checked for the
+        // host.
+        .setSniServerName(name.indexOf(':') < 0 ? name : null);
   }
 }

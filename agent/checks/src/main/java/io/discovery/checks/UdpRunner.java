@@ -2,11 +2,13 @@ package io.discovery.checks;
 
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.definition.CheckKind;
+import io.discovery.os.ConnectAttempts;
 import io.discovery.os.HostPort;
 import io.discovery.os.Resolver;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
@@ -17,7 +19,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a datagram from a connected socket, which reports an error if no process listens on the
@@ -27,6 +31,8 @@ import java.util.List;
 final class UdpRunner {
   /** How long to wait for an error if no response is expected, ms: many times a round trip. */
   private static final long ERROR_WAIT_MILLIS = 1_000;
+
+  private static final String NO_ANSWER = "no answer in time";
 
   private final VertxInternal vertx;
   private final Resolver resolver;
@@ -45,17 +51,22 @@ final class UdpRunner {
         .onFailure(e -> probe.end(CheckResult.critical(DialFailure.resolving(udp.host(), e))));
   }
 
-  /** One run, which tries the addresses in turn until one does not refuse. */
+  /**
+   * One run, which tries the addresses in turn. A response may take longer than the share of its
+   * address, so a silent one stays open while the next is asked.
+   */
   private final class Run {
     private final CheckKind.Udp udp;
-    private final List<InetAddress> addresses;
+    private final ConnectAttempts<String> attempts;
     private final NetworkProbe<CheckResult> probe;
     private final String target;
-    private int tried;
+    private final List<Channel> channels = new ArrayList<>();
+    private @Nullable Channel current;
+    private long timer = -1;
 
     Run(CheckKind.Udp udp, List<InetAddress> addresses, NetworkProbe<CheckResult> probe) {
       this.udp = udp;
-      this.addresses = addresses;
+      this.attempts = new ConnectAttempts<>(addresses, udp.port(), probe.remaining());
       this.probe = probe;
       this.target = new HostPort(udp.host(), udp.port()).toString();
     }
@@ -64,31 +75,44 @@ final class UdpRunner {
       if (probe.over()) {
         return;
       }
-      InetSocketAddress to = new InetSocketAddress(addresses.get(tried++), udp.port());
+      InetSocketAddress to = attempts.address();
       Bootstrap bootstrap =
           new Bootstrap()
               .group(((ContextInternal) probe.context()).nettyEventLoop())
               .channelFactory(vertx.transport().datagramChannelFactory())
               .handler(new ResponseHandler(this));
-      Channel channel = bootstrap.connect(to).channel();
-      probe.releaseAtEnd(
-          () -> {
-            var _ = channel.close();
-          });
+      ChannelFuture connected = bootstrap.connect(to);
+      Channel channel = connected.channel();
+      channels.add(channel);
+      current = channel;
+      probe.releaseAtEnd(this::release);
       boolean expectsResponse = !udp.send().isEmpty();
       byte[] text = (expectsResponse ? udp.send().reveal() : "\n").getBytes(StandardCharsets.UTF_8);
-      // Runs after the channel has connected, which does not block.
-      channel.eventLoop().execute(() -> send(channel, text));
-      probe.onTimeout(() -> CheckResult.critical("UDP " + target + ": no answer in time"));
+      // Connecting does not block. It fails if the host has no route to this address.
+      var _ = connected.addListener(_ -> probe.context().runOnContext(_ -> send(connected, text)));
+      probe.onTimeout(() -> CheckResult.critical("UDP " + target + ": " + NO_ANSWER));
       if (!expectsResponse) {
         CheckResult quiet = new CheckResult(CheckStatus.PASSING, "UDP " + target + ": not refused");
-        long _ =
-            vertx.setTimer(
-                Math.min(ERROR_WAIT_MILLIS, probe.remaining()), _ -> passIfOpen(channel, quiet));
+        timer =
+            vertx.setTimer(Math.min(ERROR_WAIT_MILLIS, probe.remaining()), _ -> probe.end(quiet));
+      } else if (!attempts.isLast()) {
+        timer = vertx.setTimer(attempts.timeoutMillis(), _ -> failed(NO_ANSWER));
       }
     }
 
-    private void send(Channel channel, byte[] text) {
+    private void release() {
+      vertx.cancelTimer(timer);
+      for (Channel each : channels) {
+        var _ = each.close();
+      }
+    }
+
+    private void send(ChannelFuture connected, byte[] text) {
+      Channel channel = connected.channel();
+      if (!connected.isSuccess()) {
+        refused(channel, connected.cause());
+        return;
+      }
       var _ =
           channel
               .writeAndFlush(Unpooled.wrappedBuffer(text))
@@ -100,27 +124,25 @@ final class UdpRunner {
                   });
     }
 
-    /** Passes if this address has neither responded nor refused; a later one has its own timer. */
-    private void passIfOpen(Channel channel, CheckResult quiet) {
-      if (channel.isOpen()) {
-        probe.end(quiet);
-      }
-    }
-
     void responded() {
       probe.end(new CheckResult(CheckStatus.PASSING, "UDP connect " + target + ": Success"));
     }
 
     void refused(Channel channel, Throwable why) {
-      if (!channel.isOpen()) {
-        return;
-      }
       var _ = channel.close();
-      if (tried < addresses.size()) {
-        next();
-      } else {
+      if (channel.equals(current)) {
         boolean unreachable = why instanceof PortUnreachableException;
-        String reason = unreachable ? "connection refused" : String.valueOf(why.getMessage());
+        failed(unreachable ? "connection refused" : String.valueOf(why.getMessage()));
+      }
+    }
+
+    private void failed(String why) {
+      current = null;
+      vertx.cancelTimer(timer);
+      String reason = attempts.failed(why);
+      if (reason == null) {
+        next();
+      } else if (channels.stream().noneMatch(Channel::isOpen)) {
         probe.end(CheckResult.critical("UDP " + target + ": " + reason));
       }
     }

@@ -2,6 +2,7 @@ package io.discovery.command;
 
 import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
+import io.discovery.os.HostConnections;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -106,26 +108,57 @@ public record Connection(
 
   private HttpURLConnection send(String method, URI uri, @Nullable InputStream body, long length)
       throws IOException {
-    HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
-    if (tls != null && http instanceof HttpsURLConnection secure) {
-      secure.setSSLSocketFactory(tls);
-    }
-    http.setRequestMethod(method);
-    // The JDK would take the token to any server.
-    http.setInstanceFollowRedirects(false);
-    http.setConnectTimeout(Math.toIntExact(connectTimeout.toMillis()));
-    http.setReadTimeout(Math.toIntExact(readTimeout.toMillis()));
-    http.setUseCaches(false);
-    headers(method).forEach(http::setRequestProperty);
+    URL to = uri.toURL();
+    int timeout = Math.toIntExact(connectTimeout.toMillis());
+    long bodyBytes = body == null ? -1 : length;
+    // With TLS, the socket factory tries the addresses.
+    HttpURLConnection http =
+        to.getProtocol().equals("https")
+            ? connect(method, to, bodyBytes, Proxy.NO_PROXY, timeout)
+            : HostConnections.connect(
+                to.getHost(),
+                to.getPort() < 0 ? to.getDefaultPort() : to.getPort(),
+                timeout,
+                (address, millis) ->
+                    connect(
+                        method,
+                        to,
+                        bodyBytes,
+                        HostConnections.httpRoute(to.getHost(), address),
+                        millis));
     if (body != null) {
-      http.setDoOutput(true);
-      http.setFixedLengthStreamingMode(length);
       try (OutputStream out = http.getOutputStream()) {
         body.transferTo(out);
       }
     }
     // Only this getter reports a failed connection.
     var _ = http.getResponseCode();
+    return http;
+  }
+
+  /**
+   * Connects, and sends nothing yet.
+   *
+   * @param bodyBytes negative for no body
+   */
+  private HttpURLConnection connect(
+      String method, URL to, long bodyBytes, Proxy route, int timeoutMillis) throws IOException {
+    HttpURLConnection http = (HttpURLConnection) to.openConnection(route);
+    if (tls != null && http instanceof HttpsURLConnection secure) {
+      secure.setSSLSocketFactory(tls);
+    }
+    http.setRequestMethod(method);
+    // The JDK would take the token to any server.
+    http.setInstanceFollowRedirects(false);
+    http.setConnectTimeout(timeoutMillis);
+    http.setReadTimeout(Math.toIntExact(readTimeout.toMillis()));
+    http.setUseCaches(false);
+    headers(method).forEach(http::setRequestProperty);
+    if (bodyBytes >= 0) {
+      http.setDoOutput(true);
+      http.setFixedLengthStreamingMode(bodyBytes);
+    }
+    http.connect();
     return http;
   }
 

@@ -1,17 +1,20 @@
 package io.discovery.rpc;
 
+import io.discovery.os.ConnectAttempts;
 import io.discovery.os.HostPort;
 import io.discovery.os.NettyChannels;
 import io.discovery.os.Resolver;
 import io.discovery.tls.Tls;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * no resources until the first connection.
  */
 final class Connector {
+  /** Timeout for each address of a host, ms. */
   private static final int CONNECT_MILLIS = 2_000;
 
   private final Supplier<Vertx> vertx;
@@ -34,6 +38,10 @@ final class Connector {
   private final BooleanSupplier isClient;
   private final Resolver names = new Resolver("server-names");
   private @Nullable Client client;
+
+  /** For hosts without an address of the family of the local address. */
+  private @Nullable NetClient unbound;
+
   private volatile boolean closed;
 
   /** Receives a connection, or the reason why there is none. */
@@ -102,7 +110,7 @@ final class Connector {
     // servers.
     names
         .resolve(current.loop, server.host())
-        .compose(all -> current.sockets.connect(at(all.getFirst(), server.port())))
+        .compose(all -> open(current, all, server.port()))
         .onComplete(
             done -> {
               if (done.failed()) {
@@ -116,8 +124,41 @@ final class Connector {
             });
   }
 
-  private static SocketAddress at(InetAddress address, int port) {
-    return SocketAddress.inetSocketAddress(new InetSocketAddress(address, port));
+  /** Servers admit this agent by its local address, so a host's addresses of that family count. */
+  private Future<NetSocket> open(Client current, List<InetAddress> all, int port) {
+    String local = options.getLocalAddress();
+    List<InetAddress> usable = new ArrayList<>();
+    for (InetAddress each : all) {
+      if (local == null
+          || InetAddress.ofLiteral(local).getAddress().length == each.getAddress().length) {
+        usable.add(each);
+      }
+    }
+    List<InetAddress> tried = usable.isEmpty() ? all : usable;
+    return attempt(
+        usable.isEmpty() ? unbound(current) : current.sockets,
+        new ConnectAttempts<>(tried, port, CONNECT_MILLIS * tried.size()));
+  }
+
+  private synchronized NetClient unbound(Client current) {
+    if (unbound == null) {
+      unbound =
+          current.loop.owner().createNetClient(new NetClientOptions(options).setLocalAddress(null));
+    }
+    return unbound;
+  }
+
+  private Future<NetSocket> attempt(NetClient sockets, ConnectAttempts<Throwable> attempts) {
+    if (closed) {
+      return Future.failedFuture("this agent is stopping");
+    }
+    return sockets
+        .connect(SocketAddress.inetSocketAddress(attempts.address()))
+        .recover(
+            e -> {
+              Throwable failure = attempts.failed(e);
+              return failure == null ? attempt(sockets, attempts) : Future.failedFuture(failure);
+            });
   }
 
   private void secure(Tls tls, NetSocket socket, Callback callback) {
@@ -132,6 +173,9 @@ final class Connector {
   synchronized void close() {
     closed = true;
     names.close();
+    if (unbound != null) {
+      var _ = unbound.close();
+    }
     if (client != null) {
       var _ = client.sockets.close();
     }

@@ -23,8 +23,13 @@ public record HostPort(String host, int port) {
         Integer.parseInt(text.substring(colon + 1)));
   }
 
+  /** Returns the host as a URL has it: an IPv6 address is in brackets. */
+  public String urlHost() {
+    return host.indexOf(':') >= 0 ? "[" + host + "]" : host;
+  }
+
   @Override
   public String toString() {
-    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    return urlHost() + ":" + port;
   }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.stream.Stream;
 
 /**
  * Resolves host names with the system's resolver (hosts file, name service switch), which blocks.
@@ -26,9 +25,6 @@ public final class Resolver {
    * once.
    */
   private static final int MAX_WAITING = 256;
-
-  /** Maximum number of addresses returned for one name. */
-  private static final int MAX_ADDRESSES = 8;
 
   /** The system's resolver. */
   interface Lookup {
@@ -106,8 +102,7 @@ public final class Resolver {
 
   private void lookUp(String host) {
     try {
-      complete(
-          host, Future.succeededFuture(Stream.of(lookup.of(host)).limit(MAX_ADDRESSES).toList()));
+      complete(host, Future.succeededFuture(HostConnections.limited(lookup.of(host))));
     } catch (UnknownHostException | IllegalArgumentException e) {
       complete(host, Future.failedFuture(e));
     }

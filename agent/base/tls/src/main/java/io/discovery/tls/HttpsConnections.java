@@ -1,5 +1,6 @@
 package io.discovery.tls;
 
+import io.discovery.os.HostConnections;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -10,8 +11,8 @@ import java.util.Set;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Opens TLS connections. The server's certificate must contain the requested host name or the name
- * that the user gives: most certificates do not contain 127.0.0.1.
+ * Opens TLS connections to any address of a host. The server's certificate must contain the
+ * requested host name or the name that the user gives: most certificates do not contain 127.0.0.1.
  */
 public final class HttpsConnections extends SSLSocketFactory {
 
@@ -39,6 +40,11 @@ public final class HttpsConnections extends SSLSocketFactory {
     return new HttpsConnections(Credentials.read(settings).socketFactory(), name);
   }
 
+  /** Uses the certificates of another factory. The JDK reuses connections only for one instance. */
+  public static HttpsConnections of(SSLSocketFactory factory) {
+    return new HttpsConnections(factory, "");
+  }
+
   private static String systemAuthorities() throws IOException {
     for (Path each : HostAuthorities.DEFAULT_FILES) {
       if (Files.isReadable(each)) {
@@ -48,6 +54,12 @@ public final class HttpsConnections extends SSLSocketFactory {
     throw new IOException(
         "Cannot find the system's CA certificates; specify a CA file with"
             + " -ca-file or ca_file.");
+  }
+
+  /** The JDK's HTTPS client connects this socket, and then has TLS added to it. */
+  @Override
+  public Socket createSocket() throws IOException {
+    return new AnyAddressSocket();
   }
 
   @Override
@@ -68,7 +80,7 @@ public final class HttpsConnections extends SSLSocketFactory {
 
   @Override
   public Socket createSocket(String host, int port) throws IOException {
-    return createSocket(new Socket(host, port), host, port, true);
+    return createSocket(HostConnections.open(host, port, 0), host, port, true);
   }
 
   @Override

@@ -187,7 +187,7 @@ public final class RevocationPoller implements AutoCloseable {
   private SSLSocketFactory sockets() throws IOException {
     List<Credentials> inEffect = ports.stream().map(Tls::inEffect).toList();
     if (sockets == null || !inEffect.equals(trusted)) {
-      sockets = Credentials.anonymousClient(inEffect);
+      sockets = HttpsConnections.of(Credentials.anonymousClient(inEffect));
       trusted = inEffect;
       sources.forEach(RevocationSource::forget);
     }

@@ -1,9 +1,8 @@
 package io.discovery.doctor;
 
 import io.discovery.doctor.LocalInstallation.Server;
+import io.discovery.os.HostConnections;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -69,9 +68,9 @@ final class ServersProbe {
 
   /** Opens and closes a connection. Returns why that fails, or an empty text. */
   static String connect(String host, int port, Duration atMost) {
-    try (Socket socket = new Socket()) {
+    try {
       long millis = Math.clamp(atMost.toMillis(), 1, CONNECT_TIMEOUT.toMillis());
-      socket.connect(new InetSocketAddress(host, port), (int) millis);
+      HostConnections.open(host, port, (int) millis).close();
       return "";
     } catch (UnknownHostException e) {
       return "the name does not resolve";

@@ -2,7 +2,9 @@ package io.discovery.jgit;
 
 import io.discovery.git.GitSettings;
 import io.discovery.git.SyncFailure;
+import io.discovery.os.HostConnections;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.StringJoiner;
@@ -17,6 +19,7 @@ import org.eclipse.jgit.lib.NullProgressMonitor;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.Ref;
 import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.transport.Daemon;
 import org.eclipse.jgit.transport.FetchConnection;
 import org.eclipse.jgit.transport.RefSpec;
 import org.eclipse.jgit.transport.SshTransport;
@@ -31,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 final class Fetcher {
   /** Longest time without a byte from the repository's server, s. */
   private static final int TIMEOUT_SECONDS = 30;
+
+  static final int TIMEOUT_MILLIS = TIMEOUT_SECONDS * 1_000;
 
   /** Number of branches that a message names. */
   private static final int BRANCHES_NAMED = 5;
@@ -73,7 +78,7 @@ final class Fetcher {
   private Transport open() throws SyncFailure, NotSupportedException, TransportException {
     Transport transport;
     try {
-      transport = Transport.open(repository, new URIish(remote.url()));
+      transport = Transport.open(repository, reachable(new URIish(remote.url())));
     } catch (URISyntaxException e) {
       throw new SyncFailure(
           SyncFailure.Kind.FETCH, remote + " is not the URL of a repository; correct \"source\"");
@@ -93,6 +98,27 @@ final class Fetcher {
       }
     }
     return transport;
+  }
+
+  /** JGit's client of {@code git://} connects only to the first address of a name. */
+  private static URIish reachable(URIish uri) throws TransportException {
+    if (!"git".equals(uri.getScheme()) || uri.getHost() == null) {
+      return uri;
+    }
+    try {
+      int port = uri.getPort() > 0 ? uri.getPort() : Daemon.DEFAULT_PORT;
+      return at(uri, HostConnections.reachable(uri.getHost(), port, TIMEOUT_MILLIS));
+    } catch (IOException e) {
+      throw new TransportException(uri, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Returns the URI with which JGit connects to one address of the host. */
+  static URIish at(URIish uri, InetSocketAddress address) throws IOException {
+    // The SSH client refuses the brackets of an IPv6 address.
+    return !uri.getHost().startsWith("[") && HostConnections.isDefault(uri.getHost(), address)
+        ? uri
+        : uri.setHost(address.getAddress().getHostAddress());
   }
 
   private void closeSessions() {

@@ -1,13 +1,20 @@
 package io.discovery.jgit;
 
+import io.discovery.os.HostConnections;
 import io.discovery.tls.HostAuthorities;
+import io.discovery.tls.HttpsConnections;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URL;
+import java.net.URLConnection;
+import java.net.URLStreamHandler;
 import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.eclipse.jgit.transport.http.HttpConnection;
 import org.eclipse.jgit.transport.http.HttpConnectionFactory;
@@ -36,15 +43,45 @@ final class HttpConnections implements HttpConnectionFactory {
     if (first == null) {
       first = url;
     }
-    HttpConnection connection = new Connection(url, proxy, mayGetCredentials(first, url));
-    if (url.getProtocol().equals("https")) {
-      try {
-        connection.configure(null, new TrustManager[] {AUTHORITIES}, null);
-      } catch (GeneralSecurityException e) {
-        throw new IOException("TLS is not available", e);
-      }
+    // JGit opens the URL itself, and lets nobody else configure the JDK's connection.
+    @SuppressWarnings("deprecation") // URL.of needs a URI, which refuses paths that JGit accepts
+    URL ours = new URL(null, url.toString(), new Opener(url));
+    return new Connection(
+        ours, proxy == null ? Proxy.NO_PROXY : proxy, mayGetCredentials(first, url));
+  }
+
+  /** Opens a URL at any address of its host. */
+  private static final class Opener extends URLStreamHandler {
+    private final URL url;
+
+    Opener(URL url) {
+      this.url = url;
     }
-    return connection;
+
+    @Override
+    protected URLConnection openConnection(URL same) throws IOException {
+      return openConnection(same, Proxy.NO_PROXY);
+    }
+
+    @Override
+    protected URLConnection openConnection(URL same, Proxy proxy) throws IOException {
+      if (url.getProtocol().equals("http") && proxy.type() == Proxy.Type.DIRECT) {
+        InetSocketAddress address =
+            HostConnections.reachable(url.getHost(), port(url), Fetcher.TIMEOUT_MILLIS);
+        return url.openConnection(HostConnections.httpRoute(url.getHost(), address));
+      }
+      URLConnection connection = url.openConnection(proxy);
+      if (connection instanceof HttpsURLConnection secure) {
+        try {
+          SSLContext context = SSLContext.getInstance("TLS");
+          context.init(null, new TrustManager[] {AUTHORITIES}, null);
+          secure.setSSLSocketFactory(HttpsConnections.of(context.getSocketFactory()));
+        } catch (GeneralSecurityException e) {
+          throw new IOException("TLS is not available", e);
+        }
+      }
+      return connection;
+    }
   }
 
   /** Scheme, host and port of another server that asked for credentials; empty if none did. */
@@ -69,7 +106,7 @@ final class HttpConnections implements HttpConnectionFactory {
   private final class Connection extends JDKHttpConnection {
     private final boolean getsCredentials;
 
-    Connection(URL url, @Nullable Proxy proxy, boolean getsCredentials) throws IOException {
+    Connection(URL url, Proxy proxy, boolean getsCredentials) throws IOException {
       super(url, proxy);
       this.getsCredentials = getsCredentials;
     }

@@ -3,9 +3,11 @@ package io.discovery.jgit;
 import io.discovery.git.GitSettings;
 import io.discovery.git.SyncFailure;
 import io.discovery.os.FileFailure;
+import io.discovery.os.HostConnections;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +15,19 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.util.List;
+import java.util.Objects;
 import org.apache.sshd.common.NamedResource;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.util.security.SecurityUtils;
+import org.eclipse.jgit.errors.TransportException;
 import org.eclipse.jgit.transport.CredentialsProvider;
+import org.eclipse.jgit.transport.SshConstants;
+import org.eclipse.jgit.transport.URIish;
 import org.eclipse.jgit.transport.sshd.ServerKeyDatabase;
+import org.eclipse.jgit.transport.sshd.SshdSession;
 import org.eclipse.jgit.transport.sshd.SshdSessionFactory;
 import org.eclipse.jgit.transport.sshd.agent.ConnectorFactory;
+import org.eclipse.jgit.util.FS;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +38,12 @@ final class SshSessions extends SshdSessionFactory {
   private final Iterable<KeyPair> keys;
   private final Path knownHosts;
   private volatile String rejectedHostKey = "";
+
+  /** The host as the known hosts name it, whichever of its addresses is tried. */
+  private volatile String knownAs = "";
+
+  /** Whether a server has shown its key, after which a failure is not that of an address. */
+  private volatile boolean answered;
 
   private SshSessions(Iterable<KeyPair> keys, Path knownHosts, File directory) {
     super(null, null);
@@ -71,6 +85,42 @@ final class SshSessions extends SshdSessionFactory {
     return rejectedHostKey;
   }
 
+  /** JGit itself connects only to the first address of a name. */
+  @Override
+  public SshdSession getSession(URIish uri, CredentialsProvider user, FS files, int timeoutMillis)
+      throws TransportException {
+    int port = uri.getPort() > 0 ? uri.getPort() : SshConstants.SSH_DEFAULT_PORT;
+    knownAs = "[" + uri.getHost().replaceAll("[\\[\\]]", "") + "]:" + port;
+    answered = false;
+    IOException failure;
+    try {
+      return HostConnections.connect(
+          uri.getHost(),
+          port,
+          timeoutMillis,
+          (address, millis) -> attempt(Fetcher.at(uri, address), user, files, millis));
+    } catch (UncheckedIOException e) {
+      failure = Objects.requireNonNull(e.getCause());
+    } catch (IOException e) {
+      failure = e;
+    }
+    throw failure instanceof TransportException ofJGit
+        ? ofJGit
+        : new TransportException(uri, String.valueOf(failure.getMessage()), failure);
+  }
+
+  private SshdSession attempt(URIish uri, CredentialsProvider user, FS files, int timeoutMillis)
+      throws TransportException {
+    try {
+      return super.getSession(uri, user, files, timeoutMillis);
+    } catch (TransportException e) {
+      if (answered) {
+        throw new UncheckedIOException(e);
+      }
+      throw e;
+    }
+  }
+
   @Override
   protected @Nullable File getSshConfig(File directory) {
     return null;
@@ -102,7 +152,7 @@ final class SshSessions extends SshdSessionFactory {
     return new ServerKeyDatabase() {
       @Override
       public List<PublicKey> lookup(String host, InetSocketAddress address, Configuration config) {
-        return file.lookup(host, address, config);
+        return file.lookup(knownAs, address, config);
       }
 
       @Override
@@ -112,8 +162,9 @@ final class SshSessions extends SshdSessionFactory {
           PublicKey key,
           Configuration config,
           CredentialsProvider user) {
+        answered = true;
         // Without a user to ask, JGit refuses unknown and changed keys.
-        boolean known = file.accept(host, address, key, config, null);
+        boolean known = file.accept(knownAs, address, key, config, null);
         if (!known) {
           rejectedHostKey = KeyUtils.getKeyType(key) + " " + KeyUtils.getFingerPrint(key);
         }

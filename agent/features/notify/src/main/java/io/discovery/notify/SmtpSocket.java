@@ -1,5 +1,6 @@
 package io.discovery.notify;
 
+import io.discovery.os.HostConnections;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,22 +33,24 @@ final class SmtpSocket extends Socket {
 
   /** Connects to the first address of the host that answers: RFC 5321, section 5.1. */
   static SmtpSocket open(String host, int port) throws IOException {
-    IOException failure = new IOException("the host has no address");
-    for (InetAddress each : InetAddress.getAllByName(host)) {
-      SmtpSocket socket = new SmtpSocket();
-      try {
-        // The library verifies the certificate for the name of the socket's address. An address
-        // without one would get it from a reverse lookup, which anybody on the way can answer.
-        InetAddress named = InetAddress.getByAddress(host, each.getAddress());
-        socket.connect(new InetSocketAddress(named, port), CONNECT_MILLIS);
-        socket.setSoTimeout(IDLE_MILLIS);
-        return socket;
-      } catch (IOException e) {
-        socket.abort();
-        failure = e;
-      }
+    return HostConnections.connect(
+        host, port, CONNECT_MILLIS, (address, millis) -> open(host, address, millis));
+  }
+
+  private static SmtpSocket open(String host, InetSocketAddress address, int timeoutMillis)
+      throws IOException {
+    SmtpSocket socket = new SmtpSocket();
+    try {
+      // The library verifies the certificate for the name of the socket's address. An address
+      // without one would get it from a reverse lookup, which anybody on the way can answer.
+      InetAddress named = InetAddress.getByAddress(host, address.getAddress().getAddress());
+      socket.connect(new InetSocketAddress(named, address.getPort()), timeoutMillis);
+      socket.setSoTimeout(IDLE_MILLIS);
+      return socket;
+    } catch (IOException e) {
+      socket.abort();
+      throw e;
     }
-    throw failure;
   }
 
   /** The argument of EHLO: a full domain name, or else an address literal (RFC 5321, 4.1.4). */

@@ -2,9 +2,9 @@ package io.discovery.migration.verbs;
 
 import io.discovery.command.ApiException;
 import io.discovery.document.url.HttpUrl;
+import io.discovery.os.HostConnections;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Locale;
@@ -80,8 +80,7 @@ final class DnsProbe implements AutoCloseable {
 
   private byte[] exchange(byte[] query) throws IOException {
     if (socket == null) {
-      socket = new Socket();
-      socket.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MS);
+      socket = HostConnections.open(server.host(), server.port(), TIMEOUT_MS);
       socket.setSoTimeout(TIMEOUT_MS);
     }
     socket
