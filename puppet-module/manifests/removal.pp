@@ -10,10 +10,11 @@ class discovery::removal {
 
   discovery::puppet_dependency($facts.get('discovery_puppet', {}), $discovery::config).then |$dependency| {
     # Without files of discovery::forwarder, the answers may come from the agent of another machine.
-    if $facts.get('discovery_resolvers.forwarding', []).empty {
+    if $facts.get('discovery_resolvers.forwarding', []).empty or ! $discovery::falls_back {
       warning("discovery: after ensure => absent, this node may get no further catalog. ${dependency}")
     } else {
-      fail("discovery: ensure => absent is refused, because this node would get no further catalog. ${dependency}")
+      $otherwise = 'To remove the agent all the same, set config_fallback to false.'
+      fail("discovery: ensure => absent is refused, because this node would get no further catalog. ${dependency} ${otherwise}")
     }
   }
 

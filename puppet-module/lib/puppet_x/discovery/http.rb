@@ -176,7 +176,8 @@ module PuppetX
         first, *others = candidates
         deadline = now + seconds
         http = connection(seconds)
-        http.ipaddr = first
+        # The Ruby of Debian 12's Puppet server lacks this method, and tries the addresses by itself.
+        http.ipaddr = first if http.respond_to?(:ipaddr=)
         http.open_timeout = seconds.fdiv(candidates.size) if others.any?
         http.start
       rescue Timeout::Error, SystemCallError

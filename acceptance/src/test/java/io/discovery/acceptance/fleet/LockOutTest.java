@@ -2,6 +2,7 @@ package io.discovery.acceptance.fleet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
@@ -14,6 +15,18 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("container")
 class LockOutTest {
+  /** Kills Puppet as soon as its change has taken effect. */
+  private static final String KILLED_RUN =
+      """
+      puppet agent -t > /tmp/run 2>&1 &
+      until grep -q 'reads its forwarding.*Triggered' /tmp/run; do
+        kill -0 $!
+        read -r -t 0.1 <> <(:) || true
+      done
+      kill -KILL $!
+      test ! -e /etc/dnsmasq.d/discovery.conf
+      """;
+
   @Test
   void badChangesAreUndoneAndGoodOnesStay() {
     try (LockOutSite site = new LockOutSite("lockout", 1)) {
@@ -37,6 +50,28 @@ class LockOutTest {
       assertTrue(node.puppet().changed());
       assertEquals(0, node.run("getent", "hosts", "web.service.lan").status());
       assertFalse(node.run("discovery", "info").requireSuccess().out().contains("in_force"));
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void killedRunsLaterAttemptsAndTheSwitch() {
+    try (LockOutSite site = new LockOutSite("attempts", 1)) {
+      Node node = site.client;
+      site.commit(List.of(node), "forwarder::ensure: absent");
+      node.shell(KILLED_RUN).requireSuccess();
+      site.awaitHealth();
+
+      refused(site, "datacenter: away", "datacenter");
+      List<String> before = starts(node);
+      node.run("touch", "-d", "-2 hours", "/var/lib/discovery/configuration-refused")
+          .requireSuccess();
+      refused(site, "datacenter: away", "datacenter");
+      assertNotEquals(before, starts(node), "it was tried again");
+
+      site.commit(List.of(node), "datacenter: away; config_fallback: false");
+      var _ = node.puppet();
+      assertEquals("away", node.http("/v1/agent/self").get("Config").get("Datacenter").text());
     }
   }
 

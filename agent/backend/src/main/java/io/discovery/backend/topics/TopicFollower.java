@@ -1,6 +1,5 @@
 package io.discovery.backend.topics;
 
-import java.util.concurrent.RejectedExecutionException;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.TopicWatches;
@@ -24,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -295,13 +295,15 @@ public final class TopicFollower {
   }
 
   private Scheduler.Timer after(Duration delay, Runnable task) {
-    return Scheduler.SYSTEM.after(delay, () -> {
-      try {
-        thread.execute(task);
-      } catch (RejectedExecutionException e) {
-        // The agent has stopped meanwhile.
-      }
-    });
+    return Scheduler.SYSTEM.after(
+        delay,
+        () -> {
+          try {
+            thread.execute(task);
+          } catch (RejectedExecutionException e) {
+            // The agent has stopped meanwhile.
+          }
+        });
   }
 
   /** A {@link Poller} with its call and timer. */
