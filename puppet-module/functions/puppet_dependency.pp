@@ -13,7 +13,7 @@
 # @example
 #   discovery::puppet_dependency({ 'servers' => ['puppet.service.consul', 'puppet.example.lan'] }, {}) # => undef
 function discovery::puppet_dependency(Hash[String[1], Any] $puppet, Hash[String[1], Any] $config) >> Optional[String[1]] {
-  $domains = [$config.get('domain', 'discovery'), $config.get('alt_domain', 'consul')].regsubst(/\A\.+|\.+\z/, '', 'G') - ['']
+  $domains = discovery::domains($config)
   $of_agent = Regexp("(?i)\\.(${domains.map |$domain| { String(Regexp($domain, true), '%s') }.join('|')})\\.?\\z")
   $hosts = $puppet.get('servers', [])
   # Without srv_domain, Puppet looks for the records in the domain of the machine.

@@ -382,7 +382,8 @@ class discovery (
   $no_fallback = if ! $config_fallback and ('config_fallback' in $features or ! $packaged) { { 'config_fallback' => false } } else { {} }
   $config = discovery::agent_config(discovery::tls_defaults($certificates, $verifying, $negotiates, $revocations) + $no_fallback)
   # Where the agent may keep its last good configuration.
-  $state_dirs = [if $packaged { '/var/lib/discovery' }, $config['data_dir']].filter |$dir| { $dir =~ NotUndef }.unique
+  $unit_dir = if $packaged or $config_dir == '/etc/discovery' { '/var/lib/discovery' }
+  $state_dirs = [$unit_dir, $config['data_dir']].filter |$dir| { $dir =~ NotUndef }.unique
   $content = discovery::config_content($config, [$config_hash, $of_consul, $acl].any |$one| { $one =~ Sensitive }, $config_mode)
   $has_unused_certificates = $packaged and 'tls_copies' in $host and !("${certificates}/" in String($content.unwrap))
   # An agent that is installed by other means may be a server by its options.

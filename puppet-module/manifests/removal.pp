@@ -13,8 +13,8 @@ class discovery::removal {
     if $facts.get('discovery_resolvers.forwarding', []).empty or ! $discovery::falls_back {
       warning("discovery: after ensure => absent, this node may get no further catalog. ${dependency}")
     } else {
-      $otherwise = 'To remove the agent all the same, set config_fallback to false.'
-      fail("discovery: ensure => absent is refused, because this node would get no further catalog. ${dependency} ${otherwise}")
+      $otherwise = 'To remove the agent all the same, set config_fallback to false'
+      fail("discovery: ensure => absent is refused, because this node would get no further catalog. ${dependency}. ${otherwise}")
     }
   }
 

@@ -83,7 +83,7 @@ module PuppetX
       def record(running:)
         found = Array(@before)
         @files.store('Running' => running, 'Resolver' => found.include?(:resolver), 'Puppet' => found.include?(:puppet),
-                     'Digest' => @digest, 'Cause' => @cause)
+                     'Servers' => @lookups&.servers.to_s, 'Digest' => @digest, 'Cause' => @cause)
       end
 
       # A child process concludes the change if Puppet is killed, or aborts its run.
@@ -106,8 +106,6 @@ module PuppetX
       end
 
       def conclude
-        # The agent reads a copy of the settings in puppet.conf, which this run may have changed.
-        Forwarding.shell('systemctl restart discovery-puppet.service') if provisional?
         safely { record(running: false) }
         within(AGENT_SECONDS) { !provisional? }
         changed = @forwarding.read

@@ -29,6 +29,11 @@ module PuppetX
           [(:resolver if forwarded.any?(&:value)), (:puppet if puppet)].compact
         end
 
+        # The settings by which Puppet finds its server, for the agent.
+        def servers
+          settings.slice(*SETTINGS).map { |name, value| "#{name}=#{value}\n" }.join
+        end
+
         private
 
         def puppet?

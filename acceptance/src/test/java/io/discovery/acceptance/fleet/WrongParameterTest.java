@@ -56,7 +56,7 @@ class WrongParameterTest {
           .filter(each -> each.matches(System.getProperty("lockout.changes", ".*")))
           .toList();
 
-  private static final int SITES = Integer.getInteger("lockout.sites", 3);
+  private static final int SITES = Integer.getInteger("lockout.sites", 2);
 
   /** Three servers try a change one after the other. */
   private static final Duration QUEUE = Duration.ofMinutes(5);

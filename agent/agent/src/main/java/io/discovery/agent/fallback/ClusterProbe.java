@@ -16,6 +16,7 @@ import io.discovery.gossip.Member;
 import io.discovery.local.LocalAgent;
 import io.discovery.serf.Gossip;
 import io.discovery.serf.Tags;
+import java.net.InetAddress;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,12 @@ public record ClusterProbe(
         Condition.SERVICES,
         node != null && node.services().keySet().containsAll(local.view().services().keySet()));
     if (gossip.isOn()) {
-      met.put(Condition.GOSSIP, gossips());
+      boolean member = leader && gossips();
+      met.put(Condition.GOSSIP, member);
+      // Connections that the agent opens keep it a member even so.
+      met.put(
+          Condition.ADDRESS,
+          member && !InetAddress.ofLiteral(config.advertiseAddress()).isLoopbackAddress());
     }
     if (config.get(DnsKeys.PORT) >= 0) {
       met.put(Condition.DNS, leader && dnsReadsServices());

@@ -5,6 +5,7 @@ enum Condition {
   LEADER("the agent reached no server that has a leader"),
   SERVERS("the agent formed a cluster of its own"),
   GOSSIP("the agent did not reach its cluster by gossip"),
+  ADDRESS("the agent advertised a loopback address, which no other member reaches"),
   NODE("the agent could not register its node as healthy"),
   SERVICES("the agent could not register its services"),
   DNS("the agent's DNS token could not read the machine's services"),

@@ -44,9 +44,11 @@ record FallbackFiles(Path directory) {
    * @param time of the last change of this record, ms since the epoch
    * @param resolver whether {@link Condition#RESOLVER} held before the run
    * @param puppet the same for {@link Condition#PUPPET}
+   * @param servers Puppet's settings at that time, as {@code PuppetServers} reads them
    * @param cause why the run has undone its change of the forwarder
    */
-  record Run(boolean running, long time, boolean resolver, boolean puppet, String cause) {}
+  record Run(
+      boolean running, long time, boolean resolver, boolean puppet, String servers, String cause) {}
 
   State state() {
     return read("configuration-state.json", State.class)
@@ -58,7 +60,8 @@ record FallbackFiles(Path directory) {
   }
 
   Run run() {
-    return read("configuration-run.json", Run.class).orElse(new Run(false, 0, false, false, ""));
+    return read("configuration-run.json", Run.class)
+        .orElse(new Run(false, 0, false, false, "", ""));
   }
 
   /** Has the digest of a configuration that is not tried again while this file exists. */

@@ -54,8 +54,7 @@ final class HostProbe {
   /**
    * @param forwarding whether to test the forwarding. Where there is none, that takes a timeout
    */
-  Map<Condition, Boolean> examine(boolean forwarding) {
-    PuppetServers puppet = PuppetServers.read(config.puppetStateDirectory());
+  Map<Condition, Boolean> examine(PuppetServers puppet, boolean forwarding) {
     List<String> forwarded = forwarding ? forwardedDomains() : List.of();
     Map<Condition, Boolean> met = new EnumMap<>(Condition.class);
     if (forwarding) {

@@ -1,5 +1,6 @@
 package io.discovery.agent.fallback;
 
+import io.discovery.checks.PuppetServers;
 import io.discovery.local.puppet.PuppetRuns;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
@@ -117,18 +118,29 @@ final class TrialLoop implements Loop.Step {
     boolean steady = trial.phase() == Trial.Phase.STEADY;
     Map<Condition, Boolean> met = new EnumMap<>(Condition.class);
     if (steady && (trial.doubtsHost() || now().compareTo(nextLookup) >= 0)) {
-      met.putAll(host.examine(/* forwarding= */ true));
+      met.putAll(host.examine(puppetServers(), /* forwarding= */ true));
       nextLookup = now().plus(lookupPause);
       if (lookupPause.compareTo(MAX_LOOKUP_PAUSE) < 0) {
         lookupPause = lookupPause.multipliedBy(2);
       }
     } else if (!steady && trial.baseline().stream().anyMatch(Condition::isOfHost)) {
-      met.putAll(host.examine(trial.baseline().contains(Condition.RESOLVER)));
+      met.putAll(host.examine(puppetServers(), trial.baseline().contains(Condition.RESOLVER)));
     }
     // One write proves it; a fleet that waits for its Puppet runs must not keep writing.
     met.putAll(cluster.examine(!steady && !written));
     written = !steady && met.getOrDefault(Condition.NODE, false);
     return met;
+  }
+
+  /** The package's extract of puppet.conf is renewed only after a run, and may not exist at all. */
+  private PuppetServers puppetServers() {
+    PuppetServers extract = PuppetServers.read(cluster.config().puppetStateDirectory());
+    FallbackFiles.Run run = files.run();
+    boolean newer =
+        trial.phase() != Trial.Phase.STEADY && (isRunning(run) || run.time() >= started);
+    return !run.servers().isEmpty() && (newer || extract.hosts().isEmpty())
+        ? PuppetServers.parse(run.servers())
+        : extract;
   }
 
   private String cause() {

@@ -18,6 +18,12 @@ final class RiskIncidents {
   private static final int NAMED = 3;
   private static final int TEXTS = 10;
 
+  /**
+   * Puppet's runs are spread over half an hour, so a commit or its revert causes about three
+   * updates.
+   */
+  private static final long UPDATE_MILLIS = 600_000;
+
   private final Map<Risk, Signal> signals = new EnumMap<>(Risk.class);
 
   void decide(Decisions out) {
@@ -51,7 +57,16 @@ final class RiskIncidents {
           List.of());
     } else if (signal.isFailing() && out.isReminderDue(open)) {
       out.report(open, Notification.Event.REMINDER, report(risk, found));
+    } else if (risk == Risk.CONFIGURATION && isOutdated(out, open, found)) {
+      out.report(open, Notification.Event.UPDATE, report(risk, found));
     }
+  }
+
+  /** Whether the last message names other machines than those that report the risk now. */
+  private static boolean isOutdated(Decisions out, Incident open, Map<String, List<String>> found) {
+    return !found.isEmpty()
+        && out.now - open.last().timeMillis() >= UPDATE_MILLIS
+        && !report(Risk.CONFIGURATION, found).summary().equals(open.last().summary());
   }
 
   /** A machine that is down cannot withdraw its report, and has an incident of its own. */

@@ -297,26 +297,7 @@ class NotifierTest {
 
   @Test
   void aRiskOfTheWholeFleetIsOneIncident() {
-    Check check =
-        new Check(
-            Risk.CERTIFICATES.checkId(),
-            "",
-            CheckStatus.WARNING,
-            "",
-            "Renew the CA.",
-            Risk.SERVICE,
-            Risk.SERVICE,
-            List.of(),
-            "ttl",
-            0);
-    for (String node : MASTERS) {
-      site.apply(
-          new Command.Register(
-              Node.ofAgent(node, "", "192.0.2.1"),
-              true,
-              List.of(Service.of(Risk.SERVICE, Risk.SERVICE, 0)),
-              List.of(check)));
-    }
+    reportRisk(Risk.CERTIFICATES, "Renew the CA.", "a", "b", "c");
     assertEquals(
         List.of("[WARNING] discovery: certificates expire, reported by a, b, c"), site.pass(HOUR));
     assertTrue(site.messages.getFirst().toString().contains("c: Renew the CA."));
@@ -326,5 +307,39 @@ class NotifierTest {
     }
     assertEquals(1, site.pass(HOUR).size());
     assertTrue(site.state.alerts().incidents().isEmpty());
+  }
+
+  @Test
+  void machinesThatUndoAChangeLaterAreNamedInOneUpdate() {
+    String subject = "[WARNING] discovery: a change of the configuration was undone, reported by ";
+    reportRisk(Risk.CONFIGURATION, "Revert it.", "a");
+    assertEquals(List.of(subject + "a"), site.pass(100));
+    reportRisk(Risk.CONFIGURATION, "Revert it.", "b");
+    assertEquals(NOTHING, site.pass(100));
+    reportRisk(Risk.CONFIGURATION, "Revert it.", "c");
+    assertEquals(List.of(subject + "a, b, c"), site.pass(HOUR));
+  }
+
+  private void reportRisk(Risk risk, String output, String... nodes) {
+    Check check =
+        new Check(
+            risk.checkId(),
+            "",
+            CheckStatus.WARNING,
+            "",
+            output,
+            Risk.SERVICE,
+            Risk.SERVICE,
+            List.of(),
+            "ttl",
+            0);
+    for (String node : nodes) {
+      site.apply(
+          new Command.Register(
+              Node.ofAgent(node, "", "192.0.2.1"),
+              true,
+              List.of(Service.of(Risk.SERVICE, Risk.SERVICE, 0)),
+              List.of(check)));
+    }
   }
 }
