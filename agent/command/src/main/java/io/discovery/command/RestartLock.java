@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Lets one server restart at a time. The server holds a lock of the cluster through a session that
@@ -49,20 +51,49 @@ public final class RestartLock {
     if (needsNoLock()) {
       return true;
     }
-    return deadline.until(() -> isLocked() && othersHaveQuorum() && anotherServerLeads());
+    return deadline.until(this::mayRestart);
+  }
+
+  /**
+   * A server that waits for an unhealthy one leaves the lock to it, because it may need a restart.
+   */
+  private boolean mayRestart() {
+    if (othersHaveQuorum()) {
+      return isLocked() && othersHaveQuorum() && anotherServerLeads();
+    }
+    end();
+    return false;
   }
 
   /** Takes over the lock if another process of this server holds it; returns whether one does. */
   public boolean resume() {
     Response found = client.send("GET", LOCK_PATH);
-    if (found.status() == 200 && client.send("GET", LOCK_PATH + "?raw").text().equals(node())) {
-      session = found.list(Holder.class).getFirst().session();
+    if (found.status() == 200) {
+      Holder holder = found.list(Holder.class).getFirst();
+      session = holder.flags() == mark() ? holder.session() : "";
     }
     return !session.isEmpty();
   }
 
-  /** The member of a key that is needed here. */
-  record Holder(String session) {}
+  /** The members of a key that are needed here. */
+  record Holder(String session, long flags) {}
+
+  /** Stands for this server in the lock. Its name may change with the restart, or not be unique. */
+  private long mark() {
+    return Integer.toUnsignedLong(client.self().config().nodeId().hashCode());
+  }
+
+  /** The ids differ if {@code node_id} is configured. */
+  private Predicate<ServerHealth> isSelf(List<ServerHealth> servers) {
+    var self = client.self().config();
+    Predicate<ServerHealth> byId = each -> each.id().equals(self.nodeId());
+    return servers.stream().anyMatch(byId) ? byId : each -> each.name().equals(self.nodeName());
+  }
+
+  private Stream<ServerHealth> ownHealth() {
+    List<ServerHealth> servers = health();
+    return servers.stream().filter(isSelf(servers));
+  }
 
   /** Returns the last reason for waiting, for the user. */
   public String waitsFor() {
@@ -93,7 +124,7 @@ public final class RestartLock {
       renew();
     }
 
-    if (client.put(LOCK_PATH + "?acquire=" + session, node()).isTrue()) {
+    if (client.put(LOCK_PATH + "?acquire=" + session + "&flags=" + mark(), node()).isTrue()) {
       return true;
     }
     return waiting(client.send("GET", LOCK_PATH + "?raw").text() + " restarts first");
@@ -113,11 +144,13 @@ public final class RestartLock {
     int voters = 0;
     int healthy = 0;
     List<String> unhealthy = new ArrayList<>();
-    for (ServerHealth each : health()) {
+    List<ServerHealth> servers = health();
+    Predicate<ServerHealth> self = isSelf(servers);
+    for (ServerHealth each : servers) {
       if (each.voter()) {
         voters++;
         String name = each.name();
-        if (name.equals(node())) {
+        if (self.test(each)) {
           continue;
         }
         if (each.healthy()) {
@@ -142,11 +175,9 @@ public final class RestartLock {
   }
 
   private boolean anotherServerLeads() {
-    for (ServerHealth each : health()) {
-      if (each.name().equals(node()) && each.leader()) {
-        client.put("/v1/operator/raft/transfer-leader");
-        return waiting("leadership is being transferred to another server");
-      }
+    if (ownHealth().anyMatch(ServerHealth::leader)) {
+      client.put("/v1/operator/raft/transfer-leader");
+      return waiting("leadership is being transferred to another server");
     }
     return true;
   }
@@ -169,7 +200,7 @@ public final class RestartLock {
       return true;
     }
     renew();
-    return health().stream().anyMatch(e -> e.name().equals(node()) && e.healthy());
+    return ownHealth().anyMatch(ServerHealth::healthy);
   }
 
   /** Releases the lock for the next server. */
