@@ -45,7 +45,8 @@ class RevertedConfigurationTest extends Scenario {
 
   private String tls(String certname) {
     return authority.configuration(certname)
-        + ", \"verify_incoming\": true, \"verify_server_hostname\": true, \"server_certnames\": [\"server\"]";
+        + ", \"verify_incoming\": true, \"verify_server_hostname\": true, \"server_certnames\":"
+        + " [\"server\"]";
   }
 
   @BeforeAll

@@ -178,7 +178,8 @@ class HostFormsTest {
             agent(
                     "client",
                     shared
-                        + "'bind_addr': '127.0.0.1', 'client_addr': '127.0.0.1 ::1', 'retry_join': ['refuses.test'], 'access': {'allowed_hosts': ['families.test']}")
+                        + "'bind_addr': '127.0.0.1', 'client_addr': '127.0.0.1 ::1', 'retry_join':"
+                        + " ['refuses.test'], 'access': {'allowed_hosts': ['families.test']}")
                 .ready()) {
       command(
               "kv",
@@ -345,7 +346,8 @@ class HostFormsTest {
             each(
                 "watch",
                 SENDS,
-                "{'type': 'key', 'key': 'watched', 'handler_type': 'http', 'http_handler_config': {'path': 'http://ADDRESS/'}}"),
+                "{'type': 'key', 'key': 'watched', 'handler_type': 'http', 'http_handler_config':"
+                    + " {'path': 'http://ADDRESS/'}}"),
             String.join(
                 ",",
                 each("Git over HTTP", SENDS, git.formatted("http", "")),

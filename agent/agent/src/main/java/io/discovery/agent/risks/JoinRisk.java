@@ -38,11 +38,13 @@ public final class JoinRisk implements Supplier<String> {
     boolean lasts = seen && seenBefore;
     seenBefore = seen;
     if (lasts && unreadable.getAsBoolean()) {
-      return "This agent reaches the servers, but cannot decrypt their gossip. Compare \"encrypt\" and the TLS settings with those of the servers.";
+      return "This agent reaches the servers, but cannot decrypt their gossip. Compare \"encrypt\""
+          + " and the TLS settings with those of the servers.";
     }
     return lasts
         ? ("This agent reaches the servers, but cannot join gossip. Open port %d for UDP and TCP"
-                + " between all machines. If it is open, compare the gossip keys; the agent's log shows why the join fails.")
+                + " between all machines. If it is open, compare the gossip keys; the agent's log"
+                + " shows why the join fails.")
             .formatted(port)
         : "";
   }
