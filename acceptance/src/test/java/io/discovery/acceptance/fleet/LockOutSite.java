@@ -19,7 +19,7 @@ final class LockOutSite implements AutoCloseable {
       include discovery::forwarder
       discovery::service { 'web': port => 80 }
       if $trusted['hostname'] !~ /client/ {
-        discovery::service { 'puppetmaster': address => '%s', port => 8140 }
+        discovery::service { 'puppetmaster': address => 'ADDRESS', port => 8140 }
       }
       """;
 
@@ -32,7 +32,7 @@ final class LockOutSite implements AutoCloseable {
   /** The container's name server would leave queries for unknown names unanswered. */
   private static final String DNSMASQ =
       """
-      printf '%%s\\n' no-resolv local=/example.test/ listen-address=127.0.0.1 bind-interfaces %s \\
+      printf '%s\\n' no-resolv local=/example.test/ listen-address=127.0.0.1 bind-interfaces RECORDS \\
         > /etc/dnsmasq.d/site.conf
       systemctl enable -q --now dnsmasq
       echo 'nameserver 127.0.0.1' > /etc/resolv.conf
@@ -47,7 +47,8 @@ final class LockOutSite implements AutoCloseable {
     Fleet fleet = Fleet.shared();
     environment = fleet.server().environment(name);
     environment.write("hiera.yaml", HIERA);
-    environment.write("manifests/site.pp", MANIFEST.formatted(fleet.server().node().address()));
+    environment.write(
+        "manifests/site.pp", MANIFEST.replace("ADDRESS", fleet.server().node().address()));
     for (int number = 1; number <= serverCount; number++) {
       servers.add(fleet.resolverNode(name + number, environment));
     }
@@ -57,7 +58,7 @@ final class LockOutSite implements AutoCloseable {
     String records =
         all.stream().map(LockOutSite::record).collect(Collectors.joining())
             + record(fleet.server().node());
-    all.forEach(each -> each.shell(DNSMASQ.formatted(records)).requireSuccess());
+    all.forEach(each -> each.shell(DNSMASQ.replace("RECORDS", records)).requireSuccess());
     commit(all, "");
     run(all).forEach(PuppetRun::requireSuccess);
     for (Node each : all) {

@@ -45,7 +45,8 @@ final class ClusterMove {
 
   static final StreamMessage REFUSAL =
       new StreamMessage.Refused(
-          "the agent has moved to another cluster, because its retry_join has changed; join a server instead");
+          "the agent has moved to another cluster, because its retry_join has changed; join a"
+              + " server instead");
 
   private final GossipSettings settings;
   private final LongSupplier clock;
@@ -101,7 +102,9 @@ final class ClusterMove {
         former = before.joins().isEmpty() ? before.snapshot().others() : List.of();
         LOG.log(
             System.Logger.Level.WARNING,
-            "this agent has moved to another cluster, because retry_join has changed; if the old cluster still lists it, run `discovery force-leave -prune` with its node name there");
+            "this agent has moved to another cluster, because retry_join has changed; if the old"
+                + " cluster still lists it, run `discovery force-leave -prune` with its node name"
+                + " there");
       }
       moving = false;
       servers = found;

@@ -73,13 +73,17 @@ public final class GossipEncryption {
     if (before.current().encrypts() && !keyring.equals(before.current())) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "\"encrypt\" has changed, so the gossip keys of the last run are not used; they return with the previous value. To replace the key of a running cluster, use `discovery keyring`");
+          "\"encrypt\" has changed, so the gossip keys of the last run are not used; they return"
+              + " with the previous value. To replace the key of a running cluster, use `discovery"
+              + " keyring`");
     }
     if (keyring.encrypts()
         && (configured.isEmpty() || !keyring.keys().contains(new Key(configured)))) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "gossip uses the keys in serf/local.keyring of the data directory, and \"encrypt\" is not one of them; set it to the key in use, or remove that file and restart the agent");
+          "gossip uses the keys in serf/local.keyring of the data directory, and \"encrypt\" is not"
+              + " one of them; set it to the key in use, or remove that file and restart the"
+              + " agent");
     }
     return keyring;
   }

@@ -64,8 +64,8 @@ final class MalformedMessageLog {
       LOG.log(
           System.Logger.Level.WARNING,
           ("gossip %s dropped from=%s times=%d: %s. If the sender is one of your agents, its gossip"
-                  + " key may be wrong or missing: compare \"encrypt\" on both agents, or look in the"
-                  + " sender's log for a failure to fetch the key from the servers")
+               + " key may be wrong or missing: compare \"encrypt\" on both agents, or look in the"
+               + " sender's log for a failure to fetch the key from the servers")
               .formatted(what, from, number, why));
     }
   }

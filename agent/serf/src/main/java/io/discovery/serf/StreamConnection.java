@@ -109,7 +109,8 @@ final class StreamConnection {
     int length = channel.read(buffer.clear());
     if (length < 0) {
       throw new EOFException(
-          "the other side closed the connection without an answer, as an agent with another gossip key (\"encrypt\") does");
+          "the other side closed the connection without an answer, as an agent with another gossip"
+              + " key (\"encrypt\") does");
     }
     received += length;
     return reader.read(buffer.flip());

@@ -94,7 +94,8 @@ final class AutopilotLoop {
       warnedOfSettings = true;
       LOG.log(
           System.Logger.Level.WARNING,
-          "\"autopilot\" in the configuration is not used, because the cluster has stored other settings; change them with `discovery operator autopilot set-config`");
+          "\"autopilot\" in the configuration is not used, because the cluster has stored other"
+              + " settings; change them with `discovery operator autopilot set-config`");
     }
   }
 

@@ -97,7 +97,8 @@ public final class AgentTokens {
               System.Logger.Level.WARNING,
               "acl.tokens."
                   + kind.name().toLowerCase(Locale.ROOT)
-                  + " is not used, because `discovery acl set-agent-token` has replaced it; configure the token that the agent is to use");
+                  + " is not used, because `discovery acl set-agent-token` has replaced it;"
+                  + " configure the token that the agent is to use");
         }
       } else if (own != null) {
         tokens.put(kind, own);

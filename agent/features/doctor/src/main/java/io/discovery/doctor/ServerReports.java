@@ -15,7 +15,8 @@ import java.util.Map;
  */
 record ServerReports(List<ProbeJson> servers, long asked, long answered, String unreadable) {
   static final String SAME_KEY =
-      "give this agent the gossip key of the cluster: compare \"encrypt\" and the TLS settings with those of the servers, and see this agent's log for a stored key";
+      "give this agent the gossip key of the cluster: compare \"encrypt\" and the TLS settings with"
+          + " those of the servers, and see this agent's log for a stored key";
 
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;

@@ -33,7 +33,8 @@ class OpenPrefixTest extends LoopFixture {
   private Template aPrefixWithoutItsFolder() {
     Template list =
         Declarations.template(
-            "'path': '/x', 'content': '{{#p}}{{key}};{{/p}}', 'data': {'p': {'prefix': 'web', 'min_keys': 0}}");
+            "'path': '/x', 'content': '{{#p}}{{key}};{{/p}}', 'data': {'p': {'prefix': 'web',"
+                + " 'min_keys': 0}}");
     declare(list);
     keys(FOLDER);
     return list;
