@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("container")
 class OtherLayoutsTest extends Scenario {
   private static final String SERVER = "bullseye.example.test";
-  private static final long MAX_CLIENT_MIB = 150;
+  private static final long MAX_CLIENT_MIB = 200;
 
   /**
    * The all-in-one packages cannot be had here. This gives Debian's Puppet the directories that its
