@@ -19,8 +19,8 @@ class LockOutTest {
   private static final String KILLED_RUN =
       """
       puppet agent -t > /tmp/run 2>&1 &
-      until grep -q 'reads its forwarding.*Triggered' /tmp/run; do
-        kill -0 $!
+      while [ -e /etc/dnsmasq.d/discovery.conf ] || getent hosts web.service.consul; do
+        kill -0 $! || { cat /tmp/run; exit 1; }
         read -r -t 0.1 <> <(:) || true
       done
       kill -KILL $!
