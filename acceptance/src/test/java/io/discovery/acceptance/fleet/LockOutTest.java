@@ -19,11 +19,12 @@ class LockOutTest {
   private static final String KILLED_RUN =
       """
       puppet agent -t > /tmp/run 2>&1 &
+      puppet=$!
       while [ -e /etc/dnsmasq.d/discovery.conf ] || getent hosts web.service.consul; do
-        kill -0 $! || { cat /tmp/run; exit 1; }
+        kill -0 $puppet || { cat /tmp/run >&2; exit 1; }
         read -r -t 0.1 <> <(:) || true
       done
-      kill -KILL $!
+      kill -KILL $puppet
       test ! -e /etc/dnsmasq.d/discovery.conf
       """;
 
