@@ -31,9 +31,9 @@ public final class FeatureLevel {
    * Command.Transaction#BATCH_OPERATIONS} operations; 10: rolling restarts ({@link
    * Command.Rolling}); 11: external services ({@link Command.External}); 12: a restore may repeat a
    * part, and exceed 256 MiB; the budget for guarded changes ({@link RestartBudget}); incidents for
-   * risks; reservations.
+   * risks; reservations; 13: rollouts that begin on one machine; expected instances; silences.
    */
-  public static final int SUPPORTED = 12;
+  public static final int SUPPORTED = 13;
 
   /** The first level with access control. */
   public static final int ACCESS_CONTROL = 5;
@@ -70,6 +70,15 @@ public final class FeatureLevel {
 
   /** The first level at which policies reserve names of services. */
   public static final int RESERVATIONS = 12;
+
+  /** The first level at which a rollout begins on one machine, and stops at a failed turn. */
+  public static final int ROLLOUTS = 13;
+
+  /** The first level with the record of expected instances. */
+  public static final int EXPECTED = 13;
+
+  /** The first level with silences, and with acknowledgements that end. */
+  public static final int SILENCES = 13;
 
   private FeatureLevel() {}
 
