@@ -13,10 +13,17 @@ readonly MORE_TOOLS='/usr/lib/python3/dist-packages/consul:python3-consul go:gol
     zsh:zsh man-db bash-completion ss:iproute2 /usr/sbin/sshd:openssh-server ssh-keygen:openssh-client
     /usr/sbin/haproxy:haproxy patroni:patroni /usr/bin/pg_ctlcluster:postgresql
     ansible-playbook:ansible-core python3-jmespath policycoreutils selinux-utils secilc checkpolicy bzcat:bzip2'
+# For ValidatorsTest. Debian starts the two web servers when it installs them, so `./test all` does without them.
+readonly VALIDATED_TOOLS='/usr/sbin/nginx:nginx /usr/sbin/apache2ctl:apache2 /usr/sbin/haproxy:haproxy
+    /usr/bin/pg_ctlcluster:postgresql'
 
 # Finds these tools and those of the build, or installs them after one question.
 need_tools() { # [command:]package...
     need_build_tools "the tests" "$@"
+}
+
+need_validated_tools() {
+    need_tools "$VALIDATED_TOOLS"
 }
 
 need_micromamba() {

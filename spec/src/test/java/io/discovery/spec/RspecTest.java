@@ -50,8 +50,14 @@ class RspecTest {
   /** One version is enough: {@link GuardTest} tries the guard's hooks on each. */
   @Test
   void theSuiteOfTheGuardPasses() throws IOException, InterruptedException {
+    suiteWithPuppet("guard");
+  }
+
+  /** Runs a suite of {@code src/test/ruby}; further arguments are options of RSpec. */
+  static void suiteWithPuppet(String... arguments) throws IOException, InterruptedException {
     PuppetVersion version = PuppetVersion.PUPPET_8;
-    rspec("guard", RUBY, withRspec(version, Ruby.libraries(version)), SUITES, List.of("guard"));
+    List<String> libraries = withRspec(version, Ruby.libraries(version));
+    rspec(arguments[0], RUBY, libraries, SUITES, List.of(arguments));
   }
 
   /** Puppet Server compiles on JRuby, which has its own regular expressions and JSON library. */
