@@ -1,6 +1,7 @@
 package io.discovery.agent;
 
 import io.discovery.agent.fallback.ConfigFallback;
+import io.discovery.agent.risks.AgentFaults;
 import io.discovery.agent.risks.CertificateRisk;
 import io.discovery.agent.risks.JoinRisk;
 import io.discovery.agent.risks.RiskMonitor;
@@ -31,9 +32,10 @@ record AgentRisks(
 
   private static final Duration ON_CLIENT = Duration.ofMinutes(1);
 
-  void start(LocalLoop local, MetricsCollector metrics, ShutdownStack parts) throws IOException {
+  void start(AgentFaults faults, LocalLoop local, MetricsCollector metrics, ShutdownStack parts)
+      throws IOException {
     RiskMonitor monitor =
-        new RiskMonitor(sources(metrics), local, config.server() ? ON_SERVER : ON_CLIENT);
+        new RiskMonitor(sources(metrics), faults, local, config.server() ? ON_SERVER : ON_CLIENT);
     metrics.add(monitor);
     Loop loop = Scheduler.SYSTEM.loop("risks", monitor);
     parts.started(loop::close);

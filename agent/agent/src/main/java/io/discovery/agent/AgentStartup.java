@@ -5,6 +5,7 @@ import io.discovery.agent.dns.UdpSockets;
 import io.discovery.agent.fallback.ClusterProbe;
 import io.discovery.agent.fallback.ConfigFallback;
 import io.discovery.agent.info.SelfInfo;
+import io.discovery.agent.risks.AgentFaults;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
@@ -143,7 +144,8 @@ final class AgentStartup implements AutoCloseable {
     DatacenterMembership.join(members, config);
     followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
     running.forEach(each -> each.start(serving));
-    startMonitors(backend, tls, members, local, runs, control);
+    AgentFaults faults = new AgentFaults(agent, running, definitions);
+    startMonitors(backend, tls, members, local, runs, control, faults);
     beforeReady.accept(control);
     status.serving(first.loaded());
     status.startWatchdog(() -> probes(vertx, backend, members), parts);
@@ -157,9 +159,10 @@ final class AgentStartup implements AutoCloseable {
       Gossip members,
       LocalLoop local,
       PuppetRuns runs,
-      AgentControl control)
+      AgentControl control,
+      AgentFaults faults)
       throws IOException {
-    new AgentRisks(config, backend, tls, members, fallback).start(local, metrics, parts);
+    new AgentRisks(config, backend, tls, members, fallback).start(faults, local, metrics, parts);
     AddressFollower.start(config, members, control, parts);
     ClusterProbe cluster = new ClusterProbe(config, backend, members, local);
     Loop.Step trial = fallback.start(cluster, runs, control::restartInPlace).orElse(null);

@@ -1,6 +1,7 @@
 package io.discovery.agent.risks;
 
 import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.LocalView;
@@ -16,11 +17,13 @@ import io.discovery.telemetry.metrics.MetricValues;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Looks for each {@link Risk} regularly. An agent without one has no check for them. */
 public final class RiskMonitor implements Loop.Step, MetricValues.Source {
@@ -32,7 +35,14 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
   /** Spans the pause between two runs of a usual check, in which no thread is needed. */
   private static final Duration RECENT = Duration.ofMinutes(1);
 
+  /** After a start, the features have this time to connect before they are asked for faults. */
+  private static final Duration SETTLING = Duration.ofSeconds(20);
+
+  private final long started = Scheduler.SYSTEM.nanos();
   private final Map<Risk, Supplier<String>> sources;
+  private final AgentFaults faults;
+  private @Nullable LastingFaults lasting;
+  private volatile Set<Risk> watched;
   private final LocalAgent local;
   private final Duration interval;
   private volatile Map<Risk, String> found = Map.of();
@@ -42,8 +52,14 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
    * @param sources each returns cause and remedy, or an empty text. The text must not change with
    *     the mere passing of time
    */
-  public RiskMonitor(Map<Risk, Supplier<String>> sources, LocalAgent local, Duration interval) {
+  public RiskMonitor(
+      Map<Risk, Supplier<String>> sources,
+      AgentFaults faults,
+      LocalAgent local,
+      Duration interval) {
     this.sources = sources;
+    this.faults = faults;
+    watched = sources.keySet();
     this.local = local;
     this.interval = interval;
   }
@@ -51,9 +67,10 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
   @Override
   public Duration run() {
     Map<Risk, String> now = new EnumMap<>(Risk.class);
-    sources.forEach(
-        (risk, source) -> {
-          String text = source.get();
+    Map<Risk, String> texts = look();
+    watched = texts.keySet();
+    texts.forEach(
+        (risk, text) -> {
           if (!text.isEmpty()) {
             now.put(risk, text);
           }
@@ -76,6 +93,31 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
     }
     found = now;
     return interval;
+  }
+
+  private Map<Risk, String> look() {
+    LastingFaults seen = lasting;
+    if (seen == null) {
+      seen = new LastingFaults(restored());
+      lasting = seen;
+    }
+    Map<Risk, String> texts = new EnumMap<>(Risk.class);
+    long now = Scheduler.SYSTEM.nanos();
+    texts.putAll(seen.step(now, now - started < SETTLING.toNanos() ? List.of() : faults.look()));
+    sources.forEach((risk, source) -> texts.put(risk, source.get()));
+    return texts;
+  }
+
+  /** The risks among the stored registrations. */
+  private Map<Risk, String> restored() {
+    Map<Risk, String> texts = new EnumMap<>(Risk.class);
+    for (Risk each : Risk.values()) {
+      Check check = local.view().checks().get(each.checkId());
+      if (check != null) {
+        texts.put(each, check.output());
+      }
+    }
+    return texts;
   }
 
   /** See {@link Risk#DESCRIPTORS}. */
@@ -131,8 +173,6 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
   @Override
   public void collect(MetricValues values) {
     Map<Risk, String> now = found;
-    sources
-        .keySet()
-        .forEach(each -> values.add(Metric.RISK, now.containsKey(each) ? 1 : 0, each.label()));
+    watched.forEach(each -> values.add(Metric.RISK, now.containsKey(each) ? 1 : 0, each.label()));
   }
 }

@@ -157,7 +157,7 @@ public final class ServerRisks {
             .formatted(named(nodes), port);
   }
 
-  private static String named(List<String> nodes) {
+  static String named(List<String> nodes) {
     String first = nodes.stream().limit(NAMED).collect(Collectors.joining(", "));
     return nodes.size() <= NAMED ? first : first + " and " + (nodes.size() - NAMED) + " more";
   }

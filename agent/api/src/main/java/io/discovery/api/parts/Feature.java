@@ -102,6 +102,11 @@ public interface Feature {
       return CompletableFuture.completedFuture(null);
     }
 
+    /** One result for each of its risks, except those about which it knows nothing yet. */
+    default List<Fault> faults() {
+      return List.of();
+    }
+
     /** Whether the node must stay in the catalog when a signal stops the agent. */
     default boolean needsNode() {
       return false;

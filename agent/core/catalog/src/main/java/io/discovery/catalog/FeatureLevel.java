@@ -80,6 +80,9 @@ public final class FeatureLevel {
   /** The first level with silences, and with acknowledgements that end. */
   public static final int SILENCES = 13;
 
+  /** The first level with incidents for the risks of features, such as a lost datacenter. */
+  public static final int FEATURE_RISKS = 13;
+
   private FeatureLevel() {}
 
   /** The lowest level at which the command may be proposed. */

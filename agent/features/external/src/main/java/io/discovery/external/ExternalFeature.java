@@ -3,9 +3,11 @@ package io.discovery.external;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.external.ExternalJson.RunnerJson;
@@ -186,6 +188,25 @@ public final class ExternalFeature implements Feature {
           .filter(each -> each.node().value().name().equalsIgnoreCase(check.node()))
           .flatMap(each -> each.checks().stream())
           .anyMatch(each -> each.value().id().equals(check.id()));
+    }
+
+    @Override
+    public List<Fault> faults() {
+      if (declarations == null) {
+        return List.of();
+      }
+      // A registered check that the servers refuse may be one that consul-esm runs.
+      List<String> nodes =
+          ExternalEndpoints.all(agent.state(), List.of())
+              .filter(each -> !each.problem().isEmpty())
+              .map(ServiceJson::node)
+              .toList();
+      return List.of(
+          new Fault(
+              Risk.EXTERNAL,
+              Fault.USUAL_DELAY,
+              nodes,
+              "DNS may show outdated health. \"discovery external\" shows cause and remedy."));
     }
 
     @Override

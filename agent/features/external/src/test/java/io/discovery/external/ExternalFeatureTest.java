@@ -109,6 +109,7 @@ class ExternalFeatureTest {
       awaitInstances("db", "db1.example.lan passing");
       assertEquals(Map.of("", 1.0), server.metric(ExternalMetrics.CHECKS));
       assertEquals(Map.of("", 0.0), server.metric(ExternalMetrics.UNCHECKED));
+      assertEquals(List.of(), server.feature().faults().getFirst().names());
       String shown = external("-format=json").succeeds() + server.get("/v1/health/service/db");
       assertFalse(shown.contains("s3cr3t"), shown);
       assertEquals(403, server.api.get("/v1/external/runner/" + RunningApi.NODE).statusCode());
@@ -133,6 +134,7 @@ class ExternalFeatureTest {
             "its own files");
     assertTrue(server.get("/v1/agent/why/db").contains("on db1.example.lan is not checked"));
     assertEquals(Map.of("", 1.0), server.metric(ExternalMetrics.UNCHECKED));
+    assertEquals(List.of("db1.example.lan"), server.feature().faults().getFirst().names());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.discovery.git;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
@@ -61,6 +62,11 @@ public final class GitFeature implements Feature {
               .forEach(each -> note.accept(each, "\"discovery git status\" shows all Git sources"));
         }
       }
+    }
+
+    @Override
+    public List<Fault> faults() {
+      return GitStatus.faults(git.status());
     }
 
     @Override

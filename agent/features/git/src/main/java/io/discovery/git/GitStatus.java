@@ -1,10 +1,13 @@
 package io.discovery.git;
 
+import io.discovery.api.parts.Fault;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.git.GitProblem;
 import io.discovery.catalog.git.GitSource;
 import io.discovery.document.shell.ShellWords;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,9 @@ public record GitStatus(
   static final String OLD_SERVERS =
       "at least one server runs a version of discovery that does not support git_sync; upgrade all"
           + " servers";
+
+  /** Time to commit a value that was set by hand in an emergency. */
+  private static final Duration EDIT_DELAY = Duration.ofHours(1);
 
   static GitStatus of(String name, @Nullable GitSettings settings, Snapshot state) {
     GitSource source = state.git().source(name);
@@ -41,6 +47,26 @@ public record GitStatus(
       problem = new GitProblem("configuration", "", "", 0, OLD_SERVERS);
     }
     return new GitStatus(name, settings, source, problem);
+  }
+
+  /**
+   * The {@link #findings} as risks. Their texts may quote keys and values, so they are left out.
+   */
+  static List<Fault> faults(List<GitStatus> all) {
+    return List.of(
+        new Fault(
+            Risk.GIT,
+            Fault.USUAL_DELAY,
+            all.stream().filter(each -> each.problem != null).map(GitStatus::name).toList(),
+            "The keys keep their last values. \"discovery git status\" shows cause and remedy."),
+        new Fault(
+            Risk.EDITS,
+            EDIT_DELAY,
+            all.stream()
+                .filter(each -> !each.source.edited().isEmpty())
+                .map(GitStatus::name)
+                .toList(),
+            "Commit the changes, or undo them. \"discovery git status\" shows the keys."));
   }
 
   /** A prefix of all keys that the source owns or is going to write. */

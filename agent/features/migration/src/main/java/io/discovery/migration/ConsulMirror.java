@@ -1,16 +1,19 @@
 package io.discovery.migration;
 
 import io.discovery.api.http.Routes;
+import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.LeaderTask;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.mirror.Mirror;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
@@ -131,6 +134,25 @@ public final class ConsulMirror implements LeaderTask.Work, Feature.Running {
   private boolean lasts(long number) {
     PublishedState now = catalog.published();
     return !closed && leadership.leads(now) && now.term() == number;
+  }
+
+  @Override
+  public List<Fault> faults() {
+    MirrorTerm current = term;
+    MirrorSettings configured = settings;
+    boolean outdated =
+        current != null
+            && configured != null
+            && configured.enabled()
+            && System.currentTimeMillis() - current.updatedAt()
+                > configured.interval().plus(Fault.USUAL_DELAY).toMillis();
+    return List.of(
+        Fault.of(
+            Risk.MIRROR,
+            Duration.ZERO,
+            outdated,
+            "Changes in Consul do not arrive here. The log of this server shows the cause. If"
+                + " Consul was shut down for good, disable consul_mirror."));
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.discovery.snapshots;
 
+import io.discovery.api.parts.Fault;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.snapshots.archive.ArchiveWriter;
@@ -54,6 +56,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
   private final Supplier<Cluster> cluster;
   private final LongSupplier clock;
   private volatile String problem = "";
+  private volatile boolean hasRun;
 
   /** The snapshots that the last run found, the newest first. */
   private volatile List<StoredSnapshot> lastSeen = List.of();
@@ -152,6 +155,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
               + "); see the agent log of this server, and report this bug";
     } finally {
       runningSince = NEVER;
+      hasRun = true;
       if (!problem.isEmpty() && !problem.equals(before)) {
         LOG.log(System.Logger.Level.WARNING, problem);
       }
@@ -211,6 +215,23 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
   public String whyOverdue() {
     long now = clock.getAsLong();
     return policy.isOverdue(now, lastSeen) ? problem(now) : "";
+  }
+
+  /** Without the cause, which may change with the passing of time. */
+  List<Fault> faults() {
+    boolean overdue = !whyOverdue().isEmpty();
+    if (!hasRun && !overdue) {
+      return List.of();
+    }
+    // The next attempt may succeed, such as after a time without a leader.
+    Duration delay = Duration.ofMillis(2 * RETRY_MILLIS);
+    return List.of(
+        Fault.of(
+            Risk.SNAPSHOTS,
+            delay,
+            overdue,
+            "This server has no recent backup. \"discovery operator snapshots\" shows cause and"
+                + " remedy."));
   }
 
   private String problem(long now) {

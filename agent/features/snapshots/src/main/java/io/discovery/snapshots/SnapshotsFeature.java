@@ -3,6 +3,7 @@ package io.discovery.snapshots;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.schema.ConfigSection;
@@ -65,6 +66,11 @@ public final class SnapshotsFeature implements Feature {
         note.accept(
             overdue, "\"discovery operator snapshots\" shows the snapshot status of each server");
       }
+    }
+
+    @Override
+    public List<Fault> faults() {
+      return snapshots.faults();
     }
 
     @Override

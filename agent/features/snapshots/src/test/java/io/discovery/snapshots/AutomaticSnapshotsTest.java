@@ -244,6 +244,7 @@ class AutomaticSnapshotsTest {
     now.addAndGet(HOUR);
     assertEquals(1, overdue(server));
     assertTrue(server.whyOverdue().contains("has not answered for 60 minutes"));
+    assertEquals(List.of("snapshots"), server.faults().getFirst().names());
     answers.countDown();
     run.join();
     assertEquals(0, overdue(server));

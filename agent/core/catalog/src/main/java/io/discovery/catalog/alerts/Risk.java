@@ -1,25 +1,42 @@
 package io.discovery.catalog.alerts;
 
+import io.discovery.catalog.FeatureLevel;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 
 /**
- * A fault of discovery itself that may make DNS wrong. While an agent sees one, it has a check with
- * a warning for it. The checks have a service of their own, because a check of the node would take
- * its other services out of {@code ?passing}.
+ * A fault of discovery itself, which no check of a service shows. While an agent sees one, it has a
+ * check with a warning for it. The checks have a service of their own, because a check of the node
+ * would take its other services out of {@code ?passing}.
  */
 public enum Risk {
   CERTIFICATES("certificates expire"),
   CONFIGURATION("a change of the configuration was undone"),
+  DATACENTER("another datacenter is unavailable"),
+  DEFINITIONS("definition files are refused"),
   DESCRIPTORS("an agent has run out of file descriptors"),
   DUPLICATE("two machines have the same node name"),
+  EDITS("keys from Git were edited by hand"),
+  EXTERNAL("external services are not checked"),
+  GIT("a Git source does not follow its branch"),
   GOSSIP("gossip is blocked"),
   LAG("a server does not keep up"),
+  MIRROR("the mirror of Consul is out of date"),
+  PEERS("a server that is gone still has a vote"),
   QUOTA("the state is nearly full"),
   SILENT("agents do not reach the servers"),
+  SNAPSHOTS("automatic snapshots are overdue"),
   THREADS("an agent cannot start threads or programs");
 
   /** The service of the checks. */
   public static final String SERVICE = "discovery-risks";
+
+  /** Ends the names at the beginning of an output, see {@link #namesObjects}. */
+  public static final String AFTER_NAMES = ": ";
+
+  /** Most different lists of names in a summary. Servers usually agree on one. */
+  private static final int MAX_LISTS = 3;
 
   private final String summary;
 
@@ -30,6 +47,36 @@ public enum Risk {
   /** A clause for the subject of a message. */
   public String summary() {
     return summary;
+  }
+
+  /** The same with the names in these outputs of its checks. */
+  public String summary(Collection<String> outputs) {
+    List<String> names =
+        outputs.stream()
+            .filter(each -> namesObjects() && each.contains(AFTER_NAMES))
+            .map(each -> each.substring(0, each.indexOf(AFTER_NAMES)))
+            .distinct()
+            .sorted()
+            .limit(MAX_LISTS)
+            .toList();
+    return names.isEmpty() ? summary : summary + " (" + String.join("; ", names) + ")";
+  }
+
+  /** Whether the output of its check begins with the names of what is broken. */
+  public boolean namesObjects() {
+    return switch (this) {
+      case DATACENTER, EDITS, EXTERNAL, GIT, PEERS -> true;
+      default -> false;
+    };
+  }
+
+  /** The feature level that its incident needs: an older leader would never end it. */
+  public int level() {
+    return switch (this) {
+      case DATACENTER, DEFINITIONS, EDITS, EXTERNAL, GIT, MIRROR, PEERS, SNAPSHOTS ->
+          FeatureLevel.FEATURE_RISKS;
+      default -> FeatureLevel.RISKS;
+    };
   }
 
   /** Its name in metrics and incidents. */

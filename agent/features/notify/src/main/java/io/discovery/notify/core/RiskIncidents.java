@@ -45,7 +45,7 @@ final class RiskIncidents {
             .findAny()
             .orElse(null);
     if (open == null) {
-      if (signal.isSteady(out.now, out.timing)) {
+      if (signal.isSteady(out.now, out.timing) && out.state.featureLevel() >= risk.level()) {
         out.begin(
             Incident.Kind.RISK, List.of(risk.label()), signal.changedAt(), report(risk, found));
       }
@@ -57,16 +57,18 @@ final class RiskIncidents {
           List.of());
     } else if (signal.isFailing() && out.isReminderDue(open)) {
       out.report(open, Notification.Event.REMINDER, report(risk, found));
-    } else if (risk == Risk.CONFIGURATION && isOutdated(out, open, found)) {
+    } else if ((risk == Risk.CONFIGURATION || risk.namesObjects())
+        && isOutdated(out, risk, open, found)) {
       out.report(open, Notification.Event.UPDATE, report(risk, found));
     }
   }
 
-  /** Whether the last message names other machines than those that report the risk now. */
-  private static boolean isOutdated(Decisions out, Incident open, Map<String, List<String>> found) {
+  /** Whether the last message names other machines or objects than the present reports. */
+  private static boolean isOutdated(
+      Decisions out, Risk risk, Incident open, Map<String, List<String>> found) {
     return !found.isEmpty()
         && out.now - open.last().timeMillis() >= UPDATE_MILLIS
-        && !report(Risk.CONFIGURATION, found).summary().equals(open.last().summary());
+        && !report(risk, found).summary().equals(open.last().summary());
   }
 
   /** A machine that is down cannot withdraw its report, and has an incident of its own. */
@@ -94,7 +96,8 @@ final class RiskIncidents {
   private static Decisions.Report report(Risk risk, Map<String, List<String>> found) {
     List<String> nodes = found.values().stream().flatMap(List::stream).sorted().toList();
     return new Decisions.Report(
-        "discovery: %s, reported by %s".formatted(risk.summary(), Phrases.list(nodes, NAMED)),
+        "discovery: %s, reported by %s"
+            .formatted(risk.summary(found.keySet()), Phrases.list(nodes, NAMED)),
         false,
         List.of(Risk.SERVICE),
         List.of(),

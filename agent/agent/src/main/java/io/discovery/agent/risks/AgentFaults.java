@@ -1,0 +1,75 @@
+package io.discovery.agent.risks;
+
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Fault;
+import io.discovery.api.parts.Feature;
+import io.discovery.api.parts.ServerView;
+import io.discovery.backend.Datacenters;
+import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.config.files.ConfigDirectories;
+import io.discovery.federation.Reachability;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Looks for the faults of the features, and for those that belong to none. */
+public record AgentFaults(
+    AgentParts agent, List<Feature.Running> features, ConfigDirectories files) {
+  /** Longer than an election there, or the restart of its only server. */
+  private static final Duration DATACENTER_DELAY = Duration.ofSeconds(30);
+
+  /** Finds nothing without a leader, because the state may then be old or incomplete. */
+  public List<Fault> look() {
+    boolean server = agent.info().identity().server();
+    if (server && !agent.catalog().published().knownLeader()) {
+      return List.of();
+    }
+    List<Fault> found = new ArrayList<>();
+    // The names of files and their problems need the permission for diagnostics.
+    found.add(
+        Fault.of(
+            Risk.DEFINITIONS,
+            Fault.USUAL_DELAY,
+            !files.definitions().quarantined().isEmpty(),
+            "What these files declare is missing or outdated. \"discovery doctor\" on the machine"
+                + " names file and key."));
+    if (server) {
+      Datacenters others = agent.datacenters();
+      found.add(
+          datacenters(
+              others.nearestFirst().stream()
+                  .flatMap(each -> Stream.ofNullable(others.reach(each.name())))
+                  .toList()));
+      found.add(peers(agent.servers().servers(), agent.state().registry()));
+    }
+    features.forEach(each -> found.addAll(each.faults()));
+    return found;
+  }
+
+  static Fault datacenters(List<Reachability> all) {
+    return new Fault(
+        Risk.DATACENTER,
+        DATACENTER_DELAY,
+        all.stream()
+            .filter(each -> !each.reachable() || each.leader().isEmpty())
+            .map(Reachability::name)
+            .toList(),
+        "The servers there are unreachable or have no leader. \"discovery operator datacenters\""
+            + " shows the cause; its option -remove forgets a datacenter that was closed.");
+  }
+
+  /** While the catalog has the node of a failed server, that machine is reported. */
+  static Fault peers(List<ServerView.Server> all, Registry registry) {
+    return new Fault(
+        Risk.PEERS,
+        Fault.USUAL_DELAY,
+        all.stream()
+            .filter(each -> each.votes() && registry.node(each.node()).isEmpty())
+            .map(ServerView.Server::address)
+            .toList(),
+        "The cluster tolerates fewer failures. Start or replace the server, or remove it with"
+            + " \"discovery operator raft remove-peer\".");
+  }
+}

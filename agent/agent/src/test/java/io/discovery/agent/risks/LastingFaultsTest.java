@@ -1,0 +1,66 @@
+package io.discovery.agent.risks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.discovery.api.parts.ServerView;
+import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.federation.Reachability;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** When a fault becomes a risk, and when it stops being one. */
+class LastingFaultsTest {
+  private static final Reachability LOST = new Reachability("paris", false, "", "refused");
+  private static final Reachability BACK = new Reachability("paris", true, "192.0.2.1:8300", "");
+  private static final Reachability LEADERLESS = new Reachability("rome", true, "", "");
+
+  private LastingFaults faults = new LastingFaults(Map.of());
+
+  private String at(int second, Reachability... all) {
+    String text =
+        faults
+            .step(
+                Duration.ofSeconds(second).toNanos(),
+                List.of(AgentFaults.datacenters(List.of(all))))
+            .getOrDefault(Risk.DATACENTER, "");
+    return text.isEmpty() ? "" : Risk.DATACENTER.summary(List.of(text));
+  }
+
+  @Test
+  void eachDatacenterIsNamedOnceItHasBeenUnavailableWithoutInterruption() {
+    assertEquals("", at(0, LOST));
+    assertEquals("", at(20, BACK));
+    assertEquals("", at(40, LOST));
+    assertEquals("another datacenter is unavailable (paris)", at(70, LOST, LEADERLESS));
+    assertEquals("another datacenter is unavailable (paris, rome)", at(100, LOST, LEADERLESS));
+    assertEquals("", at(105, BACK));
+  }
+
+  @Test
+  void aRestartOfTheAgentIsNoRecovery() {
+    faults = new LastingFaults(Map.of(Risk.DATACENTER, "paris: before"));
+    assertEquals(Map.of(Risk.DATACENTER, "paris: before"), faults.step(0, List.of()));
+    assertEquals("another datacenter is unavailable (paris)", at(5, LOST));
+    assertEquals("another datacenter is unavailable (paris)", at(10, LOST, LEADERLESS));
+  }
+
+  @Test
+  void theRiskOfAFeatureThatWasTurnedOffEnds() {
+    faults = new LastingFaults(Map.of(Risk.SNAPSHOTS, "before"));
+    assertEquals(Map.of(Risk.SNAPSHOTS, "before"), faults.step(0, List.of()));
+    assertEquals(
+        Map.of(Risk.SNAPSHOTS, ""), faults.step(LastingFaults.MAX_UNKNOWN.toNanos(), List.of()));
+  }
+
+  @Test
+  void onlyAVoterWithoutANodeIsALostPeer() {
+    List<ServerView.Server> servers =
+        List.of(
+            new ServerView.Server("1", "1", "192.0.2.1:8300", false, true, false),
+            new ServerView.Server("2", "2", "192.0.2.2:8300", false, false, true));
+    assertEquals(List.of("192.0.2.1:8300"), AgentFaults.peers(servers, Registry.EMPTY).names());
+  }
+}
