@@ -10,6 +10,7 @@ import io.discovery.backend.access.AccessControl;
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.GossipKeys;
@@ -113,6 +114,10 @@ class NodeCertificateTest {
         new RollingCommands.Declare(OTHER, 0, List.of()),
         new RollingCommands.Release(OTHER, new RollingCommands.Decision("", "", "")),
         new RollingCommands.Stop(OTHER),
+        new ExpectedCommands.Declare(OTHER, List.of(), false),
+        new ExpectedCommands.Leave(OTHER),
+        new ExpectedCommands.Retire(OTHER, ""),
+        new ExpectedCommands.Expire(),
         new RollingCommands.Allow(new RollingCommands.Decision("", "", ""), 1),
         new RollingCommands.Pause(new RollingCommands.Decision("", "", "")),
         new Command.GossipKeysSet(0, GossipKeys.NONE),

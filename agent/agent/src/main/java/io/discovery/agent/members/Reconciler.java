@@ -7,8 +7,10 @@ import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
 import io.discovery.backend.TopicWakeup;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.leader.AbandonedRestore;
+import io.discovery.catalog.leader.ExpiryTimer;
 import io.discovery.catalog.leader.GossipOutage;
 import io.discovery.catalog.leader.Reconciliation;
 import io.discovery.catalog.registry.Node;
@@ -28,8 +30,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs {@link Reconciliation} whenever the members, the nodes or the leader change, and writes its
- * commands to the catalog. {@link AbandonedRestore} runs with it. Any thread; idle while nothing
- * changes.
+ * commands to the catalog. {@link AbandonedRestore} and {@link ExpiryTimer} run with it. Any
+ * thread; idle while nothing changes.
  */
 public final class Reconciler implements LeaderTask.Work, AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.members");
@@ -47,6 +49,7 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
 
   private final AgentStatuses statuses;
   private final Reconciliation reconciliation;
+  private final ExpiryTimer expiry = new ExpiryTimer();
   private final AbandonedRestore abandoned = new AbandonedRestore();
   private final LongSupplier clock;
   private final LeaderTask task;
@@ -123,6 +126,9 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
           "the restore was aborted, because the rest of the snapshot did not arrive (parts received: %d); start the restore again"
               .formatted(end.parts()));
       commands.add(end);
+    }
+    if (expiry.isDue(now, state.snapshot())) {
+      commands.add(new ExpectedCommands.Expire());
     }
     if (!commands.isEmpty()) {
       write(commands);

@@ -2,6 +2,7 @@ package io.discovery.acl;
 
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.Operation;
@@ -82,6 +83,7 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case ExternalCommands.EndIntervention c ->
           one("check.delete", c.node() + "/" + c.checkId(), Optional.empty());
       case ExternalCommands.Assign _, ExternalCommands.Report _ -> List.of();
+      case Command.Expected c -> expected(c);
       case GitCommands.Reset c -> one("git.reset", c.source(), Optional.empty());
       case GitCommands.Forget c -> one("git.forget", c.source(), Optional.empty());
       case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->
@@ -107,6 +109,14 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case RollingCommands.Stop _ -> List.of();
       case RollingCommands.Release c ->
           one("rolling.release", c.node() + "/" + c.decision(), Optional.empty());
+    };
+  }
+
+  private static List<AuditedChange> expected(Command.Expected command) {
+    return switch (command) {
+      case ExpectedCommands.Retire c -> one("node.retire", c.node(), Optional.empty());
+      case ExpectedCommands.Leave c -> one("node.retire", c.node(), Optional.empty());
+      case ExpectedCommands.Declare _, ExpectedCommands.Expire _ -> List.of();
     };
   }
 

@@ -1,6 +1,7 @@
 package io.discovery.acl;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.QueryCommands;
@@ -90,6 +91,9 @@ public final class CommandRequirements {
       case RollingCommands.Stop c -> write(Resource.NODE, c.node());
       case RollingCommands.Pause _, RollingCommands.Resume _, RollingCommands.Allow _ ->
           write(Resource.OPERATOR, "");
+      case ExpectedCommands.Declare c -> write(Resource.NODE, c.node());
+      case ExpectedCommands.Leave c -> write(Resource.NODE, c.node());
+      case ExpectedCommands.Retire _, ExpectedCommands.Expire _ -> write(Resource.OPERATOR, "");
       case Command.External c -> external(c);
       case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
       case Command.AutopilotSet _, Command.Alert _ -> write(Resource.OPERATOR, "");

@@ -18,6 +18,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.GossipKeys;
@@ -112,6 +113,10 @@ class CommandRequirementsTest {
         needs(new RollingCommands.Declare("n", 0, List.of()), WRITE_NODE),
         needs(new RollingCommands.Release("n", DECISION), WRITE_NODE),
         needs(new RollingCommands.Stop("n"), WRITE_NODE),
+        needs(new ExpectedCommands.Declare("n", List.of(), false), WRITE_NODE),
+        needs(new ExpectedCommands.Leave("n"), WRITE_NODE),
+        needs(new ExpectedCommands.Retire("n", ""), OPERATOR),
+        needs(new ExpectedCommands.Expire(), OPERATOR),
         needs(new RollingCommands.Pause(DECISION), OPERATOR),
         needs(new RollingCommands.Resume(DECISION), OPERATOR),
         needs(new RollingCommands.Allow(DECISION, 1), OPERATOR),

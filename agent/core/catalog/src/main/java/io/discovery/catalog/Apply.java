@@ -2,6 +2,7 @@ package io.discovery.catalog;
 
 import io.discovery.catalog.acl.AclChange;
 import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.expected.ExpectedChange;
 import io.discovery.catalog.external.ExternalChange;
 import io.discovery.catalog.external.ExternalEntries;
 import io.discovery.catalog.git.GitChange;
@@ -44,7 +45,8 @@ public final class Apply {
     Invariant.check(index > before.index(), "entries are applied in order");
     FeatureLevel.check(sinceLevel, before, index);
     long time = Math.max(before.clusterTime(), clusterTime);
-    return withEdits(RollingChange.follow(before, execute(before, index, time, command)));
+    ApplyResult applied = ExpectedChange.follow(before, execute(before, index, time, command));
+    return withEdits(RollingChange.follow(before, applied));
   }
 
   /** Notes the keys of Git sources that a command has edited, so that no scan has to find them. */
@@ -89,6 +91,7 @@ public final class Apply {
       case Command.Query c -> QueryChange.apply(at, c);
       case Command.Rolling c -> RollingChange.apply(at, c);
       case Command.External c -> ExternalChange.apply(at, c);
+      case Command.Expected c -> ExpectedChange.apply(at, c);
       case Command.Git c -> GitChange.apply(at, c);
       case Command.Transaction c -> TransactionApplier.apply(at, c);
       case Command.RestoreBegin c -> Restore.begin(at, c);

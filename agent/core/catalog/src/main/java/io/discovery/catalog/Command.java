@@ -252,6 +252,13 @@ public sealed interface Command {
           ExternalCommands.Intervene,
           ExternalCommands.EndIntervention {}
 
+  /** A change of which instances are expected. */
+  sealed interface Expected extends Command
+      permits ExpectedCommands.Declare,
+          ExpectedCommands.Leave,
+          ExpectedCommands.Retire,
+          ExpectedCommands.Expire {}
+
   /** A change of {@link AclState}. No such command contains a secret. */
   sealed interface Acl extends Command {}
 

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.discovery.catalog.acl.AclCodec;
 import io.discovery.catalog.alerts.AlertCodec;
+import io.discovery.catalog.expected.ExpectedCodec;
 import io.discovery.catalog.external.ExternalCodec;
 import io.discovery.catalog.git.GitCodec;
 import io.discovery.catalog.kv.KvCodec;
@@ -73,6 +74,7 @@ public final class CommandCodec {
       case Command.Query c -> entry.setQuery(QueryCodec.encode(c));
       case Command.External c -> entry.setExternal(ExternalCodec.encode(c));
       case Command.Rolling c -> entry.setRolling(RollingCodec.encode(c));
+      case Command.Expected c -> entry.setExpected(ExpectedCodec.encode(c));
       case Command.Git c -> entry.setGit(GitCodec.encode(c));
       case Command.Transaction c -> entry.setTransaction(TransactionCodec.encode(c));
       case Command.RestoreBegin c -> entry.setRestoreBegin(RestoreCodec.encode(c));
@@ -184,6 +186,7 @@ public final class CommandCodec {
       case QUERY -> QueryCodec.decode(entry.getQuery());
       case EXTERNAL -> ExternalCodec.decode(entry.getExternal());
       case ROLLING -> RollingCodec.decode(entry.getRolling());
+      case EXPECTED -> ExpectedCodec.decode(entry.getExpected());
       case GIT -> GitCodec.decode(entry.getGit());
       case TRANSACTION -> TransactionCodec.decode(entry.getTransaction());
       case RESTORE_BEGIN -> RestoreCodec.decode(entry.getRestoreBegin());

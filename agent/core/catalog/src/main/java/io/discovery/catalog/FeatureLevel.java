@@ -115,6 +115,7 @@ public final class FeatureLevel {
       case RollingCommands.Allow _, RollingCommands.Stop _ -> GUARDED_CHANGES;
       case Command.Rolling _ -> ROLLING;
       case Command.External _ -> EXTERNAL;
+      case Command.Expected _ -> EXPECTED;
     };
   }
 

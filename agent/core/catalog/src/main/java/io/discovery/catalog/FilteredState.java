@@ -1,6 +1,7 @@
 package io.discovery.catalog;
 
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.registry.AddressIndex;
@@ -44,7 +45,13 @@ public record FilteredState(Snapshot snapshot, boolean filtered) {
         yield registry(empty.with(view.queries()), view.registry(), visible);
       }
       case Topic.Subscribable _ -> registry(empty, TopicView.of(state, topic).registry(), visible);
-      case Topic.Checks _, Topic.Everything _ -> registry(empty, state.registry(), visible);
+      case Topic.Checks _, Topic.Everything _, Topic.Expected _ -> {
+        ExpectedState kept = state.expected().filtered(visible);
+        FilteredState rest = registry(empty.with(kept), state.registry(), visible);
+        yield new FilteredState(
+            rest.snapshot(),
+            rest.filtered() || kept.absences().size() < state.expected().absences().size());
+      }
       case Topic.Remote t -> of(state, t.topic(), visible);
       case Topic.Key t -> keys(empty, state.kv().get(t.key()).stream().toList(), visible);
       case Topic.KeyPrefix t -> keys(empty, state.kv().below(t.prefix()), visible);

@@ -113,6 +113,10 @@ final class Restore {
                 .with(ReindexedState.at(index, restored.registry()))
                 .with(restored.queries().restored(index, restored.sessions()))
                 .with(restored.external().restored(index))
+                .with(
+                    restored
+                        .expected()
+                        .at(before.featureLevel() < FeatureLevel.EXPECTED ? 0 : index))
                 .with(RestoredAcls.at(index, before.acl(), restored.acl()))
                 .with(
                     ReindexedState.at(index, locks.keys()),

@@ -2,6 +2,7 @@ package io.discovery.catalog;
 
 import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.external.ExternalState;
 import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.kv.KvStore;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param queries prepared queries; the same object until one of them changes
  * @param rolling turns and pauses of rolling restarts; a restore leaves them as they are
  * @param external services on machines without an agent, and who checks them
+ * @param expected which instances should be registered; the same object until that changes
  * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
  *     level; see {@link #isUpgraded}
  * @param restoring a restore in progress; readers do not see it
@@ -54,6 +56,7 @@ public record Snapshot(
     QueryState queries,
     RollingState rolling,
     ExternalState external,
+    ExpectedState expected,
     boolean upgraded,
     @Nullable PendingRestore restoring) {
   /** The state before the first entry. */
@@ -75,6 +78,7 @@ public record Snapshot(
           QueryState.EMPTY,
           RollingState.EMPTY,
           ExternalState.EMPTY,
+          ExpectedState.EMPTY,
           false,
           null);
 
@@ -154,6 +158,12 @@ public record Snapshot(
     return next.finish();
   }
 
+  public Snapshot with(ExpectedState another) {
+    Copy next = new Copy(this);
+    next.expected = another;
+    return next.finish();
+  }
+
   Snapshot with(GossipKeys keys) {
     Copy next = new Copy(this);
     next.gossipKeys = keys;
@@ -212,6 +222,7 @@ public record Snapshot(
           case Topic.TurnsOf t -> rolling.of(t.node()).index();
           case Topic.Externals _ -> external.index();
           case Topic.RunnerOf t -> external.runner(t.node()).index();
+          case Topic.Expected _ -> expected.index();
           case Topic.Leader _ -> termStart;
         };
     return Math.max(1, changed);
@@ -235,6 +246,7 @@ public record Snapshot(
     QueryState queries;
     RollingState rolling;
     ExternalState external;
+    ExpectedState expected;
     boolean upgraded;
     @Nullable PendingRestore restoring;
 
@@ -255,6 +267,7 @@ public record Snapshot(
       queries = of.queries;
       rolling = of.rolling;
       external = of.external;
+      expected = of.expected;
       upgraded = of.upgraded;
       restoring = of.restoring;
     }
@@ -277,6 +290,7 @@ public record Snapshot(
           queries,
           rolling,
           external,
+          expected,
           upgraded,
           restoring);
     }

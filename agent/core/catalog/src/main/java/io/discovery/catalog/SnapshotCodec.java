@@ -6,6 +6,8 @@ import io.discovery.catalog.acl.AclCodec;
 import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.alerts.AlertCodec;
 import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.expected.ExpectedCodec;
+import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.external.ExternalCodec;
 import io.discovery.catalog.external.ExternalState;
 import io.discovery.catalog.git.GitCodec;
@@ -50,6 +52,7 @@ public final class SnapshotCodec {
     parts.add(QueryCodec.records(snapshot.queries()));
     parts.add(RollingCodec.records(snapshot.rolling()));
     parts.add(ExternalCodec.records(snapshot.external()));
+    parts.addAll(ExpectedCodec.records(snapshot.expected()));
     GitCodec.records(snapshot.git()).forEach(parts::add);
     parts.add(RestoreCodec.records(snapshot));
     return new RecordIterator(parts);
@@ -88,6 +91,7 @@ public final class SnapshotCodec {
         .setQueriesIndex(s.queries().index())
         .setRollingFloor(s.rolling().floor())
         .setExternalIndex(s.external().index())
+        .setExpectedIndex(s.expected().index())
         .setUpgraded(s.upgraded())
         .setGossipKeys(
             s.gossipKeys().version() == 0
@@ -103,6 +107,7 @@ public final class SnapshotCodec {
     records += AclCodec.recordCount(s.acl()) + GitCodec.recordCount(s.git());
     records += AlertCodec.recordCount(s.alerts()) + s.queries().byId().size();
     records += RollingCodec.recordCount(s.rolling()) + ExternalCodec.recordCount(s.external());
+    records += ExpectedCodec.recordCount(s.expected());
     PendingRestore restoring = s.restoring();
     // A restore in progress has a record of its own, and its state has a header.
     return restoring == null ? records : records + 2 + afterHeader(restoring.partial());
@@ -132,6 +137,7 @@ public final class SnapshotCodec {
     private QueryState queries = QueryState.EMPTY;
     private RollingState rolling = RollingState.EMPTY;
     private ExternalState external = ExternalState.EMPTY;
+    private ExpectedState expected = ExpectedState.EMPTY;
     private KvStore present = KvStore.EMPTY;
     private final boolean mayRestore;
     private RestoreCodec.@Nullable Decoder restoring;
@@ -168,6 +174,7 @@ public final class SnapshotCodec {
       queries = stopped.partial().queries();
       rolling = stopped.partial().rolling();
       external = stopped.partial().external();
+      expected = stopped.partial().expected();
     }
 
     /**
@@ -193,6 +200,7 @@ public final class SnapshotCodec {
         case QUERY -> queries = QueryCodec.plus(queries, record);
         case ROLLING -> rolling = RollingCodec.plus(rolling, record.getRolling());
         case EXTERNAL -> external = ExternalCodec.plus(external, record.getExternal());
+        case EXPECTED -> expected = ExpectedCodec.plus(expected, record.getExpected());
         case NODE -> registry.node(record);
         case SERVICE -> registry.service(record);
         case CHECK -> registry.check(record);
@@ -299,6 +307,7 @@ public final class SnapshotCodec {
           queries.at(h.getQueriesIndex()),
           rolling.withFloor(h.getRollingFloor()),
           external.at(h.getExternalIndex()),
+          expected.at(h.getExpectedIndex()),
           h.getUpgraded(),
           restoring == null ? null : restoring.finish());
     }

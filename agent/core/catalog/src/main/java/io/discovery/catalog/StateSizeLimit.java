@@ -133,8 +133,8 @@ public record StateSizeLimit(long bytes, long heapBytes) {
       case Command.Git _ -> false;
       // A full state must not prevent notifications. They have limits of their own.
       case Command.Alert _ -> false;
-      // Prepared queries, turns and external services have limits of their own.
-      case Command.Query _, Command.Rolling _, Command.External _ -> false;
+      // Prepared queries, turns, external services and absences have limits of their own.
+      case Command.Query _, Command.Rolling _, Command.External _, Command.Expected _ -> false;
       case Command.Transaction c ->
           c.operations().stream()
               .map(Operation::change)

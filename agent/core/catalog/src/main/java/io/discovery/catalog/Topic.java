@@ -107,6 +107,9 @@ public sealed interface Topic {
     }
   }
 
+  /** The absent instances, and those that are no longer expected. */
+  record Expected() implements Topic {}
+
   /** All policies, roles and tokens. */
   record Acls() implements Topic {}
 

@@ -2,6 +2,7 @@ package io.discovery.catalog;
 
 import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.external.ExternalState;
 import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.kv.KvStore;
@@ -194,6 +195,7 @@ public final class TopicView {
         QueryState.EMPTY,
         RollingState.EMPTY,
         ExternalState.EMPTY,
+        ExpectedState.EMPTY,
         of.upgraded(),
         null);
   }

@@ -143,6 +143,7 @@ class IndexesNeverDecreaseTest {
       case Topic.OfSession t -> s.sessions().get(t.id());
       case Topic.Queries _, Topic.OfQuery _ -> s.queries();
       case Topic.Acls _ -> s.acl();
+      case Topic.Expected _ -> s.expected().absences();
       case Topic.Externals _, Topic.RunnerOf _ -> s.external().entries();
       case Topic.TurnsOf t -> s.rolling().of(t.node()).turns();
       case Topic.Leader _ -> s.termStart();

@@ -49,6 +49,7 @@ public final class RestoreSource {
             .with(ReindexedState.at(1, state.registry()))
             .with(state.queries().restored(1, state.sessions()))
             .with(state.external().restored(1))
+            .with(state.expected().at(1))
             .with(
                 ReindexedState.at(1, keys),
                 ReindexedState.at(1, state.sessions()),

@@ -52,6 +52,7 @@ final class Trace {
           Command.SessionDestroy _,
           Command.DeregisterNode _,
           Command.Rolling _,
+          Command.Expected _,
           Command.External _ ->
           command.toString();
       default -> command.getClass().getSimpleName();

@@ -157,6 +157,7 @@ enum LockBug implements BugSeams {
             now.queries(),
             now.rolling(),
             now.external(),
+            now.expected(),
             now.upgraded(),
             now.restoring());
     return new ApplyResult(next, applied.result(), applied.changed());

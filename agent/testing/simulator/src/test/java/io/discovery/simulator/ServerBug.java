@@ -90,6 +90,7 @@ enum ServerBug implements BugSeams {
               applied.next().queries(),
               applied.next().rolling(),
               applied.next().external(),
+              applied.next().expected(),
               applied.next().upgraded(),
               null);
       return new ApplyResult(next, applied.result(), applied.changed());
@@ -124,6 +125,7 @@ enum ServerBug implements BugSeams {
               applied.next().queries(),
               applied.next().rolling(),
               applied.next().external(),
+              applied.next().expected(),
               applied.next().upgraded(),
               pending);
       return new ApplyResult(next, applied.result(), applied.changed());

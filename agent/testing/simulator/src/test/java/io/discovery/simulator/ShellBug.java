@@ -225,6 +225,7 @@ public enum ShellBug {
         state.queries(),
         state.rolling(),
         state.external(),
+        state.expected(),
         state.upgraded(),
         state.restoring());
   }

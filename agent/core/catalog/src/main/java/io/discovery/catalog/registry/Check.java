@@ -34,6 +34,12 @@ public record Check(
   /** Id of the check for the health of a node's agent; Consul uses the same name. */
   public static final String SERF_HEALTH = "serfHealth";
 
+  /** Id of the check of a node in maintenance. */
+  public static final String NODE_MAINTENANCE = "_node_maintenance";
+
+  /** With the id of an instance, the id of its check in maintenance. */
+  public static final String SERVICE_MAINTENANCE = "_service_maintenance:";
+
   /** Type of the check with which an operator puts a node or a service into maintenance. */
   public static final String MAINTENANCE = "maintenance";
 

@@ -16,7 +16,7 @@ import org.pcollections.TreePMap;
  * are folded names, the times are cluster times.
  *
  * @param allowances by service; the empty name stands for all
- * @param stopped by node
+ * @param stopped by node; from feature level 13 on, the record of expected instances has them
  * @param repairs by service: when a failed turn of Puppet last ended
  */
 public record BudgetState(

@@ -3,6 +3,7 @@ package io.discovery.catalog.rolling;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceKey;
@@ -89,6 +90,8 @@ public final class RestartBudget {
             .forEach(key -> unavailable.putIfAbsent(key, each.node() + " was stopped"));
       }
     }
+    Expectations.stopped(state, service)
+        .forEach(each -> unavailable.putIfAbsent(each.key(), each.node().name() + " was stopped"));
     // Clients of the catalog API may write any text.
     limit =
         limits.stream()

@@ -9,6 +9,7 @@ import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.RollingCommands.Decision;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.expected.ExpectedChange;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.rolling.RollingState.NodeTurns;
 import io.discovery.catalog.rolling.Turn.State;
@@ -33,7 +34,7 @@ public final class RollingChange {
   /** After so long without a turn, the next one begins another rollout, ms. */
   private static final long ROLLOUT_GAP_MILLIS = 3_600_000;
 
-  private final Snapshot at;
+  private Snapshot at;
   private final Set<Topic> changed;
   private final boolean guarded;
   private RollingState next;
@@ -65,7 +66,7 @@ public final class RollingChange {
   public static ApplyResult follow(Snapshot before, ApplyResult applied) {
     Snapshot at = applied.next();
     if ((at.rolling().nodes().isEmpty() && at.rolling().budgets().stopped().isEmpty())
-        || at.registry() == before.registry()) {
+        || (at.registry() == before.registry() && at.expected() == before.expected())) {
       return applied;
     }
     RollingChange change = new RollingChange(at, applied.changed());
@@ -260,6 +261,10 @@ public final class RollingChange {
     if (node == null) {
       return Apply.CONFLICT;
     }
+    if (at.featureLevel() >= FeatureLevel.EXPECTED) {
+      at = ExpectedChange.stopping(at, name);
+      return Apply.DONE;
+    }
     SortedMap<String, String> instances = new TreeMap<>();
     node.services().forEach((id, service) -> instances.put(id, service.value().name()));
     BudgetState.Stopped stopped =
@@ -277,7 +282,12 @@ public final class RollingChange {
             turn.state().isOpen() && (service.isEmpty() || turn.concerns(service))
                 ? turn.in(State.RELEASED, at.clusterTime())
                 : turn);
-    boolean wasStopped = next.budgets().stopped().containsKey(FoldedNames.fold(c.node()));
+    ApplyResult released = ExpectedChange.release(at, c.node());
+    at = released.next();
+    changed.addAll(released.changed());
+    boolean wasStopped =
+        released.result().equals(Apply.DONE)
+            || next.budgets().stopped().containsKey(FoldedNames.fold(c.node()));
     next = next.with(next.budgets().withoutStopped(c.node()));
     if (turns.equals(old.turns())) {
       return wasStopped ? Apply.DONE : Apply.CONFLICT;

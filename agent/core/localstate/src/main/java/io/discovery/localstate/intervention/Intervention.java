@@ -30,7 +30,7 @@ public record Intervention(
   /** The kinds of interventions. */
   public enum Kind {
     /** The node or service is excluded from DNS and has a critical check. */
-    MAINTENANCE("_service_maintenance:"),
+    MAINTENANCE(Check.SERVICE_MAINTENANCE),
     /** The instance has another weight than in its definition; its checks are unaffected. */
     WEIGHT("_service_weight:");
 
@@ -47,7 +47,7 @@ public record Intervention(
    * @param serviceId empty for the whole node, for which only maintenance is possible
    */
   public record Key(Kind kind, String serviceId) {
-    private static final String OF_NODE = "_node_maintenance";
+    private static final String OF_NODE = Check.NODE_MAINTENANCE;
 
     /** Why definitions must not use ids as in {@link #checkId}, and the remedy. */
     public static final String RESERVED =

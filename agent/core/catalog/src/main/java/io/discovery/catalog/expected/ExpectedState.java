@@ -1,0 +1,152 @@
+package io.discovery.catalog.expected;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.acl.AclRule;
+import io.discovery.catalog.registry.InstanceKey;
+import io.discovery.invariant.Invariant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/**
+ * The record of expected instances. The keys are folded names. Read it with {@link Expectations}.
+ *
+ * @param plans of registered nodes, so the size of the registry limits them
+ * @param absences those of a reinstalled machine may still be registered
+ * @param byService the keys of the absences
+ * @param bytes approximate memory of the absences
+ * @param index last change of an absence or a removal
+ */
+public record ExpectedState(
+    PSortedMap<String, MachinePlan> plans,
+    PSortedMap<InstanceKey, Absence> absences,
+    PSortedMap<String, PSortedSet<InstanceKey>> byService,
+    PSortedMap<InstanceKey, Removal> removals,
+    long bytes,
+    long index) {
+  public static final ExpectedState EMPTY =
+      new ExpectedState(
+          TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), 0, 0);
+
+  /** Most memory of the absences: some 10,000 usual instances, bytes. */
+  static final long MAX_BYTES = 16L << 20;
+
+  /** Most removals: as many as there can be absences. */
+  static final int MAX_REMOVALS = 10_000;
+
+  public ExpectedState at(long changed) {
+    return new ExpectedState(plans, absences, byService, removals, bytes, changed);
+  }
+
+  /** Only the absences that a reader may see. */
+  public ExpectedState filtered(BiPredicate<AclRule.Resource, String> visible) {
+    ExpectedState kept = EMPTY;
+    for (Absence each : absences.values()) {
+      if (visible.test(AclRule.Resource.NODE, each.key().node())
+          && visible.test(AclRule.Resource.SERVICE, each.service().name())) {
+        kept = kept.plus(each);
+      }
+    }
+    return kept;
+  }
+
+  /** The cluster time at which the next entry expires; {@link Long#MAX_VALUE} without any. */
+  public long nextExpiry() {
+    return LongStream.concat(
+            absences.values().stream().mapToLong(Absence::untilMillis),
+            removals.values().stream().mapToLong(each -> each.millis() + Removal.KEPT_MILLIS))
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  MachinePlan plan(String node) {
+    return plans.getOrDefault(FoldedNames.fold(node), MachinePlan.NONE);
+  }
+
+  List<Absence> absencesOn(String node) {
+    return onNode(absences, node).toList();
+  }
+
+  boolean hasDeclaredAbsence(String node) {
+    return onNode(absences, node).anyMatch(Absence::declared);
+  }
+
+  Stream<Absence> absencesOf(String service) {
+    return byService.getOrDefault(FoldedNames.fold(service), TreePSet.empty()).stream()
+        .map(key -> Invariant.present(absences.get(key), "absence of a service"));
+  }
+
+  List<Removal> removalsOn(String node) {
+    return onNode(removals, node).toList();
+  }
+
+  private static <T> Stream<T> onNode(PSortedMap<InstanceKey, T> all, String node) {
+    String folded = FoldedNames.fold(node);
+    return Stream.iterate(
+            all.ceilingEntry(new InstanceKey(folded, "")),
+            each -> each != null && each.getKey().node().equals(folded),
+            each -> all.higherEntry(each.getKey()))
+        .map(Map.Entry::getValue);
+  }
+
+  ExpectedState with(String node, MachinePlan plan) {
+    if (plan.equals(plan(node))) {
+      return this;
+    }
+    String key = FoldedNames.fold(node);
+    return new ExpectedState(
+        plan.equals(MachinePlan.NONE) ? plans.minus(key) : plans.plus(key, plan),
+        absences,
+        byService,
+        removals,
+        bytes,
+        index);
+  }
+
+  ExpectedState plus(Absence added) {
+    InstanceKey key = added.key();
+    ExpectedState rest = withoutAbsence(key);
+    String service = FoldedNames.fold(added.service().name());
+    PSortedSet<InstanceKey> keys = rest.byService.getOrDefault(service, TreePSet.empty());
+    return new ExpectedState(
+        plans,
+        absences.plus(key, added),
+        rest.byService.plus(service, keys.plus(key)),
+        removals,
+        rest.bytes + added.bytes(),
+        index);
+  }
+
+  ExpectedState withoutAbsence(InstanceKey key) {
+    Absence old = absences.get(key);
+    if (old == null) {
+      return this;
+    }
+    String service = FoldedNames.fold(old.service().name());
+    PSortedSet<InstanceKey> keys = byService.getOrDefault(service, TreePSet.empty()).minus(key);
+    return new ExpectedState(
+        plans,
+        absences.minus(key),
+        keys.isEmpty() ? byService.minus(service) : byService.plus(service, keys),
+        removals,
+        bytes - old.bytes(),
+        index);
+  }
+
+  ExpectedState plus(Removal added) {
+    return new ExpectedState(
+        plans, absences, byService, removals.plus(added.key(), added), bytes, index);
+  }
+
+  ExpectedState withoutRemoval(InstanceKey key) {
+    return removals.containsKey(key)
+        ? new ExpectedState(plans, absences, byService, removals.minus(key), bytes, index)
+        : this;
+  }
+}

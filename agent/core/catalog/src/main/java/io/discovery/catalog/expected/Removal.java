@@ -1,0 +1,33 @@
+package io.discovery.catalog.expected;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.registry.InstanceKey;
+
+/**
+ * Why an instance or a machine is no longer expected.
+ *
+ * @param serviceId empty for the machine itself, and so is {@code service}
+ * @param author who or what has retired it; empty for other reasons
+ * @param millis cluster time
+ */
+public record Removal(
+    String node, String serviceId, String service, Reason reason, String author, long millis) {
+  /** How long it is kept: longer than an outage of the servers delays a notification, ms. */
+  static final long KEPT_MILLIS = 86_400_000;
+
+  /** Snapshots contain the names. */
+  public enum Reason {
+    /** Somebody has decided that the machine does not return. */
+    RETIRED,
+    /** The machine runs, and no longer declares the instance. */
+    WITHDRAWN,
+    /** The machine has not returned in time. */
+    EXPIRED,
+    /** The machine runs under another name. */
+    RENAMED
+  }
+
+  public InstanceKey key() {
+    return new InstanceKey(FoldedNames.fold(node), serviceId);
+  }
+}
