@@ -44,6 +44,7 @@
     <module>features/templates</module>
     <module>features/inventory</module>
     <module>features/reservations</module>
+    <module>features/expected</module>
     <module>features/external</module>
     <module>features/watches</module>
     <module>features/snapshots</module>

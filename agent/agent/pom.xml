@@ -49,6 +49,10 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-expected</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-reservations</artifactId>
     </dependency>
     <dependency>

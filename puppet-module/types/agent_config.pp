@@ -34,6 +34,7 @@ type Discovery::Agent_config = Struct[
     Optional['auto_encrypt']                                => Any,
     Optional['auto_reload_config']                          => Any,
     Optional['autopilot']                                   => Discovery::Autopilot,
+    Optional['autoscaled']                                  => Boolean,
     Optional['bind_addr']                                   => String[1],
     Optional['bootstrap']                                   => Boolean,
     Optional['bootstrap_expect']                            => Discovery::Whole_number,

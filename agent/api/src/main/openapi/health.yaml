@@ -15,6 +15,7 @@ operations:
     uses: [near, nodes, tags]
     query:
       passing: boolean; Only instances whose checks pass, unless `protect_threshold` applies.
+      include-absent: boolean; Also declared instances whose machines are shut down, each with one critical check. Not with `passing`.
     200: list<CatalogJson.HealthJson>
   GET /v1/health/connect/{service}:
     path: string; Name of the service.

@@ -95,6 +95,9 @@ class OpenApiAnswersTest {
       keyring(api, "PUT", NEW_KEY);
       keyring(api, "DELETE", OLD_KEY);
       api.get("operator/probe?node=server2");
+      api.put("kv/discovery/expected/gone");
+      api.put("expected/retire/gone?author=test");
+      api.get("expected/absent?service=web");
       otherDatacenter(api, servers.serverPort());
       api.await("POST", "operator/raft/transfer-leader", "true");
       api.await("PUT", "operator/raft/transfer-leader", "true");
@@ -103,6 +106,7 @@ class OpenApiAnswersTest {
       api.await("operator/raft/configuration", "\"Leader\":true");
       api.await("DELETE", "operator/raft/peer?address=127.0.0.3:" + servers.serverPort(), "");
       api.put("agent/force-leave/server3?prune");
+
       new CheckedClient(description, servers.all().get(1), Map.of())
           .await("PUT", "agent/leave?force", "");
       api.put("agent/restart");

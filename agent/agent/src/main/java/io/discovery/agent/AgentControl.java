@@ -103,6 +103,10 @@ final class AgentControl implements Lifecycle {
 
   @Override
   public CompletionStage<@Nullable Void> leave(boolean force) {
+    return features.leaving().thenCompose(_ -> leaveCluster(force));
+  }
+
+  private CompletionStage<@Nullable Void> leaveCluster(boolean force) {
     return backend
         .leave(force)
         .thenCompose(_ -> leaveGossip())
@@ -133,7 +137,7 @@ final class AgentControl implements Lifecycle {
     var _ =
         features
             .stopping()
-            .thenCompose(_ -> leave(force))
+            .thenCompose(_ -> leaveCluster(force))
             .whenComplete(
                 (_, failure) -> {
                   if (failure != null) {

@@ -3,6 +3,7 @@ package io.discovery.agent;
 import io.discovery.api.parts.Feature;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.doctor.DoctorFeature;
+import io.discovery.expected.ExpectedFeature;
 import io.discovery.external.ExternalFeature;
 import io.discovery.git.GitFeature;
 import io.discovery.inventory.InventoryFeature;
@@ -21,6 +22,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The list of features, and the features of one run of an agent. */
@@ -34,6 +37,7 @@ public final class Features {
   public static final List<Feature> ALL =
       List.of(
           new DoctorFeature(),
+          new ExpectedFeature(),
           new ExternalFeature(),
           new GitFeature(),
           new InventoryFeature(),
@@ -67,11 +71,21 @@ public final class Features {
   }
 
   /** Completes when all features are ready for the agent to leave after a signal, or are late. */
-  synchronized CompletableFuture<?> stopping() {
+  CompletableFuture<?> stopping() {
+    return briefly(Feature.Running::stopping);
+  }
+
+  /** The same before the agent leaves permanently. */
+  CompletableFuture<?> leaving() {
+    return briefly(Feature.Running::leaving);
+  }
+
+  private synchronized CompletableFuture<?> briefly(
+      Function<Feature.Running, CompletionStage<?>> notice) {
     CompletableFuture<?> all =
         CompletableFuture.allOf(
             running.stream()
-                .map(each -> each.stopping().toCompletableFuture())
+                .map(each -> notice.apply(each).toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new));
     CompletableFuture<Boolean> over = new CompletableFuture<>();
     Scheduler.Timer timer = Scheduler.SYSTEM.after(STOPPING, () -> over.complete(false));

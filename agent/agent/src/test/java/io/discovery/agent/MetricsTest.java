@@ -52,8 +52,9 @@ class MetricsTest {
           Metric.TLS_EXPIRY,
           Metric.WATCH_RUNS);
 
-  private static final Set<String> OF_TURNS =
-      Set.of("discovery_turn_failed", "discovery_turn_pending_seconds");
+  private static final Set<String> OF_TURNS_AND_ABSENCES =
+      Set.of(
+          "discovery_absent_instances", "discovery_turn_failed", "discovery_turn_pending_seconds");
 
   @TempDir Path definitions;
 
@@ -78,7 +79,7 @@ class MetricsTest {
           MetricsPageTest.declared().stream()
               .filter(each -> !NOT_REPORTED.contains(each))
               .map(MetricFamily::published)
-              .filter(name -> !OF_TURNS.contains(name))
+              .filter(name -> !OF_TURNS_AND_ABSENCES.contains(name))
               .collect(Collectors.toSet());
       assertEquals(expected, reported);
       assertTrue(text.contains("discovery_raft_leading 1\n"), text);

@@ -146,7 +146,7 @@ final class EncodedAnswer {
   private void describe(Response response, PublishedState published, long lastContactMillis) {
     response.putHeader(ResponseWriter.INDEX, index);
     ResponseWriter.describe(response, published, lastContactMillis);
-    if (part == CatalogRead.Part.REGISTRY) {
+    if (part == CatalogRead.Part.REGISTRY || part == CatalogRead.Part.INSTANCES) {
       response.putHeader(ResponseWriter.CONSISTENCY, consistency.text());
     }
     ResponseWriter.describe(response, content);

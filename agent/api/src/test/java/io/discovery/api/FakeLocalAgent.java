@@ -50,7 +50,8 @@ final class FakeLocalAgent implements LocalAgent {
         new TreeMap<>(),
         List.copyOf(interventions.values()),
         Set.of(),
-        Map.of());
+        Map.of(),
+        null);
   }
 
   @Override

@@ -45,6 +45,12 @@ public final class CommandFailure extends RuntimeException {
     return kind;
   }
 
+  /** Whether a stage has failed with a failure of that kind. */
+  public static boolean is(@Nullable Throwable failure, Kind kind) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof CommandFailure known && known.kind == kind;
+  }
+
   /** Blocks until the stage completes. A failure of this type is thrown without its wrapper. */
   public static <T extends @Nullable Object> T await(CompletionStage<T> stage) {
     try {

@@ -43,6 +43,7 @@ class UsageTest {
         "inventory",
         "notify",
         "reservations",
+        "retire",
         "rolling",
         "snapshot",
         "template",

@@ -76,6 +76,7 @@ final class TrainingRequests {
           "/v1/git/status",
           "/v1/notify/status",
           "/v1/rolling/status",
+          "/v1/expected/absent",
           "/v1/agent/rolling",
           "/v1/agent/templates",
           "/v1/external/services",

@@ -3,6 +3,7 @@ package io.discovery.local;
 import io.discovery.localstate.LocalView;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -17,9 +18,11 @@ public final class LocalViews {
     return now;
   }
 
-  /** Publishes a view. Callbacks run if services have changed. */
+  /** Publishes a view. Callbacks run if services or their sources have changed. */
   public void publish(LocalView next) {
-    boolean changed = !next.services().equals(now.services());
+    boolean changed =
+        !next.services().equals(now.services())
+            || !Objects.equals(next.fromFiles(), now.fromFiles());
     now = next;
     if (changed) {
       for (Runnable each : new ArrayList<>(waiting)) {

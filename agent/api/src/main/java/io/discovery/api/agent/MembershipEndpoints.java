@@ -7,18 +7,26 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.document.LogText;
 import io.discovery.gossip.Member;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/agent/join} and {@code force-leave}: changes the membership of the datacenter. */
 public record MembershipEndpoints(AgentParts agent) implements Endpoints {
+  private static final System.Logger LOG = System.getLogger("io.discovery.members");
+
+  /** Many times a write takes. A member must also be removable while there is no leader. */
+  private static final long RETIRE_SECONDS = 3;
 
   @Override
   public void addTo(Routes routes) {
@@ -44,8 +52,41 @@ public record MembershipEndpoints(AgentParts agent) implements Endpoints {
   private void forceLeave(HttpExchange exchange) {
     String node = exchange.tail();
     boolean prune = exchange.query().flag("prune");
-    CompletionStage<?> left = prune ? prune(node) : agent.gossip().forceLeave(node, false);
+    CompletionStage<?> left =
+        prune ? retireAndPrune(exchange, node) : agent.gossip().forceLeave(node, false);
     exchange.answerAfter(left);
+  }
+
+  /** Gossip forgets a member long before its instances expire, so it need not know the name. */
+  private CompletionStage<?> retireAndPrune(HttpExchange exchange, String node) {
+    Command retire =
+        new ExpectedCommands.Retire(
+            node, exchange.request().caller().toString(), /* alsoRunning= */ true);
+    return agent
+        .catalog()
+        .submit(retire, exchange.secret())
+        .thenApply(applied -> applied.result() instanceof Command.Result.Done)
+        .toCompletableFuture()
+        .orTimeout(RETIRE_SECONDS, TimeUnit.SECONDS)
+        .exceptionally(failure -> notRetired(node, failure))
+        .thenCompose(
+            retired ->
+                retired && !isMember(node) ? prune(node).exceptionally(_ -> null) : prune(node));
+  }
+
+  private static boolean notRetired(String node, Throwable failure) {
+    if (!CommandFailure.is(failure, CommandFailure.Kind.UNSUPPORTED)) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "the servers may still expect a removed member node="
+              + LogText.value(node)
+              + "; run \"discovery retire\" with its name on a server");
+    }
+    return false;
+  }
+
+  private boolean isMember(String node) {
+    return agent.gossip().members().stream().anyMatch(each -> each.name().equals(node));
   }
 
   /**

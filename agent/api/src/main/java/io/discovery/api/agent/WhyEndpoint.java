@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
@@ -145,9 +146,21 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
               explain.apply(
                   request.connection() != null && LocalUsers.isRootOrAgent(request.caller()));
           exchange.after(
-              request.isFromRemoteAgent() ? known : known.thenCompose(this::withRemoteReports),
+              request.isFromRemoteAgent()
+                  ? known
+                  : known
+                      .thenCompose(this::withRemoteReports)
+                      .thenCompose(this::withOtherInstances),
               found -> answerWithNotes(exchange, found));
         });
+  }
+
+  private CompletionStage<Explanation> withOtherInstances(Explanation known) {
+    CompletionStage<Explanation> all = CompletableFuture.completedFuture(known);
+    for (Feature.Running each : features) {
+      all = all.thenCompose(each::addInstances);
+    }
+    return all;
   }
 
   private void answerWithNotes(HttpExchange exchange, Explanation found) {

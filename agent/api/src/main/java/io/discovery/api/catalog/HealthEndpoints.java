@@ -14,6 +14,7 @@ import io.discovery.api.model.ExternalDefinition;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -154,10 +155,15 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
     String name = exchange.tail("Missing service name");
     InstanceFilter filter = InstanceFilter.of(exchange.query());
     boolean passing = exchange.query().flag("passing");
-    return CatalogRead.ofRegistry(
-        new Topic.OfService(name),
+    boolean absent = exchange.query().flag("include-absent");
+    if (absent && passing) {
+      throw HttpProblem.bad(
+          "An absent instance is never passing: omit ?passing or ?include-absent");
+    }
+    CatalogRead.Body body =
         snapshot -> {
-          List<Instance> all = snapshot.registry().instances(name);
+          List<Instance> all =
+              absent ? Expectations.instances(snapshot, name) : snapshot.registry().instances(name);
           InstanceSelection selection = InstanceSelection.of(all, true);
           return exchange.nearSort().sorted(all).stream()
               .filter(each -> filter.matches(each) && (!passing || selection.selects(each)))
@@ -166,6 +172,8 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
                       HealthJson.of(
                           datacenter, each, passing && selection.selectsForProtection(each)))
               .filter(exchange.listFilter());
-        });
+        };
+    Topic topic = new Topic.OfService(name);
+    return absent ? CatalogRead.withAbsent(topic, body) : CatalogRead.ofRegistry(topic, body);
   }
 }

@@ -6,6 +6,7 @@ import io.discovery.acl.Visibility;
 import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.TopicView;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclRule.Resource;
 import java.util.ArrayList;
@@ -27,6 +28,11 @@ public record CatalogRead(List<Topic> topics, Part part, Body body) {
   /** A read of nodes, services and checks. */
   public static CatalogRead ofRegistry(Topic topic, Body body) {
     return new CatalogRead(List.of(topic), Part.REGISTRY, body);
+  }
+
+  /** A read of registered and absent instances, which only a server can answer. */
+  public static CatalogRead withAbsent(Topic topic, Body body) {
+    return new CatalogRead(List.of(topic, new Topic.Expected()), Part.INSTANCES, body);
   }
 
   /** A read of keys and values. */
@@ -73,7 +79,7 @@ public record CatalogRead(List<Topic> topics, Part part, Body body) {
     if (required != null) {
       all.add(required);
     }
-    if (part == Part.REGISTRY) {
+    if (part == Part.REGISTRY || part == Part.INSTANCES) {
       all.add(Requirement.readAll(Resource.NODE));
       all.add(
           topic instanceof Topic.OfService service
@@ -94,6 +100,14 @@ public record CatalogRead(List<Topic> topics, Part part, Body body) {
     if (part == Part.QUERIES) {
       // Whether a query is shown depends on how it is asked for, so the body decides.
       return new FilteredState(snapshot, false);
+    }
+    if (part == Part.INSTANCES) {
+      // What is hidden of other services must not mark this answer as filtered.
+      Snapshot read =
+          topics.getFirst() instanceof Topic.OfService service
+              ? TopicView.of(snapshot, service).with(snapshot.expected().ofService(service.name()))
+              : snapshot;
+      return Visibility.of(read, new Topic.Expected(), permissions);
     }
     Topic topic = topics.size() == 1 ? topics.getFirst() : new Topic.Everything();
     return topic instanceof Topic.Services
@@ -124,6 +138,8 @@ public record CatalogRead(List<Topic> topics, Part part, Body body) {
   /** A part of a snapshot. It is the same object in all snapshots until its content changes. */
   public enum Part {
     REGISTRY,
+    /** The registry and the absent instances. Only the snapshot itself contains both. */
+    INSTANCES,
     KEYS,
     SESSIONS,
     QUERIES,
@@ -132,6 +148,7 @@ public record CatalogRead(List<Topic> topics, Part part, Body body) {
     public Object in(Snapshot snapshot) {
       return switch (this) {
         case REGISTRY -> snapshot.registry();
+        case INSTANCES -> snapshot;
         case KEYS -> snapshot.kv();
         case QUERIES -> snapshot.queries();
         case ACLS -> snapshot.acl();

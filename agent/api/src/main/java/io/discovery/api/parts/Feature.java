@@ -8,6 +8,7 @@ import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.localstate.explanation.Explanation;
 import io.discovery.telemetry.metrics.FeatureMetric;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Context;
@@ -105,6 +106,16 @@ public interface Feature {
     /** One result for each of its risks, except those about which it knows nothing yet. */
     default List<Fault> faults() {
       return List.of();
+    }
+
+    /** Adds instances that the registry lacks to an explanation. Completes soon and normally. */
+    default CompletionStage<Explanation> addInstances(Explanation found) {
+      return CompletableFuture.completedFuture(found);
+    }
+
+    /** Called before the agent leaves permanently, which waits briefly for the result. */
+    default CompletionStage<?> leaving() {
+      return CompletableFuture.completedFuture(null);
     }
 
     /** Whether the node must stay in the catalog when a signal stops the agent. */

@@ -18,7 +18,9 @@ import picocli.CommandLine.Parameters;
     })
 public final class ForceLeaveCommand extends ApiVerb {
 
-  @Option(names = "-prune", description = "Also removes the member from the member list.")
+  @Option(
+      names = "-prune",
+      description = "Also removes the member from the member list, and retires it.")
   private boolean prune;
 
   @Parameters(

@@ -117,7 +117,7 @@ public final class MemberKeys {
           .positive("reconnect_timeout", Duration.ofDays(3))
           .doc("Time after which a failed member is removed. Default: 72h.");
 
-  /** A server that stops is expected to return, a client agent is not. */
+  /** A server that stops stays a member, because the quorum counts it. */
   public static final ConfigKey<Boolean> LEAVE_ON_TERMINATE =
       byRole(
           "leave_on_terminate",

@@ -28,6 +28,9 @@ public interface ExpectedCommands {
    * @param alsoRunning whether a machine that still runs is retired if it is shut down soon
    */
   record Retire(String node, String author, boolean alsoRunning) implements Command.Expected {
+    /** Longest author that is kept, characters. */
+    public static final int MAX_AUTHOR = 128;
+
     public Retire(String node, String author) {
       this(node, author, /* alsoRunning= */ false);
     }

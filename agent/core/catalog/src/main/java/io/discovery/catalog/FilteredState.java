@@ -1,6 +1,7 @@
 package io.discovery.catalog;
 
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.kv.KvStore;
@@ -48,9 +49,12 @@ public record FilteredState(Snapshot snapshot, boolean filtered) {
       case Topic.Checks _, Topic.Everything _, Topic.Expected _ -> {
         ExpectedState kept = state.expected().filtered(visible);
         FilteredState rest = registry(empty.with(kept), state.registry(), visible);
-        yield new FilteredState(
-            rest.snapshot(),
-            rest.filtered() || kept.absences().size() < state.expected().absences().size());
+        // The answers about other topics have no absent instances that could be hidden.
+        boolean hides =
+            topic instanceof Topic.Expected
+                && Expectations.absent(state).stream()
+                    .anyMatch(each -> !kept.absences().containsKey(each.key()));
+        yield new FilteredState(rest.snapshot(), rest.filtered() || hides);
       }
       case Topic.Remote t -> of(state, t.topic(), visible);
       case Topic.Key t -> keys(empty, state.kv().get(t.key()).stream().toList(), visible);

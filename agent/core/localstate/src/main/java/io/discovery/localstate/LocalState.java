@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * The local state of the agent: what this machine declares and measures, and which changes the
@@ -37,6 +39,7 @@ public final class LocalState {
   private PSortedMap<String, Service> serviceView = TreePMap.empty();
   private PSortedMap<String, Check> checkView = TreePMap.empty();
   private PSortedMap<String, String> pending = TreePMap.empty();
+  private PSortedSet<String> fromFiles = TreePSet.empty();
   private boolean filesRead;
   private boolean storeRead;
   private boolean begun;
@@ -100,7 +103,13 @@ public final class LocalState {
     var active = interventions.view();
     LocalView view =
         new LocalView(
-            serviceView, checkView, pending, active, checks.flapping(), checks.definitions());
+            serviceView,
+            checkView,
+            pending,
+            active,
+            checks.flapping(),
+            checks.definitions(),
+            filesRead ? fromFiles : null);
     return step.output(view, watchRun(), aliases.nodes(), timers.next());
   }
 
@@ -300,6 +309,8 @@ public final class LocalState {
 
   private void resolveService(String id, StepContext step) {
     Owned<Service> owned = ownership.service(id);
+    boolean ofFile = owned != null && owned.owner() instanceof Owner.File;
+    fromFiles = ofFile ? fromFiles.plus(id) : fromFiles.minus(id);
     if (owned == null) {
       if (services.has(id)) {
         announcements.disappeared(id, step.now);

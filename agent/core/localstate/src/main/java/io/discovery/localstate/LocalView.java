@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of the local state, which {@code /v1/agent/services} and {@code
@@ -21,6 +22,7 @@ import java.util.SortedMap;
  * @param interventions sorted by service; those of the node come first
  * @param flapping ids of the checks that are flapping
  * @param definitions of the declared checks, by id
+ * @param fromFiles ids of the services that files declare; null until the files have been read
  */
 public record LocalView(
     SortedMap<String, Service> services,
@@ -28,10 +30,11 @@ public record LocalView(
     SortedMap<String, String> pending,
     List<Intervention> interventions,
     Set<String> flapping,
-    Map<String, CheckDefinition> definitions) {
+    Map<String, CheckDefinition> definitions,
+    @Nullable Set<String> fromFiles) {
 
   /** A view with only services and checks. */
   public LocalView(SortedMap<String, Service> services, SortedMap<String, Check> checks) {
-    this(services, checks, Collections.emptySortedMap(), List.of(), Set.of(), Map.of());
+    this(services, checks, Collections.emptySortedMap(), List.of(), Set.of(), Map.of(), null);
   }
 }

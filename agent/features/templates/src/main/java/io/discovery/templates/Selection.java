@@ -10,6 +10,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
@@ -54,6 +55,12 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
 
   /** The topics whose changes may change the source. */
   List<Topic> topics(Selector of) {
+    return of.includeAbsent()
+        ? Stream.concat(ownTopics(of).stream(), Stream.of(new Topic.Expected())).toList()
+        : ownTopics(of);
+  }
+
+  private List<Topic> ownTopics(Selector of) {
     return switch (of.kind()) {
       case SERVICE -> List.of(new Topic.OfService(of.name()));
       case QUERY -> List.of(new Topic.Queries(), new Topic.OfService(service(of)));
@@ -101,7 +108,11 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
     Predicate<String> changed = name -> state.registry().indexOfService(name) > since;
     sources.forEach(
         (name, source) -> {
-          if (source.kind() == Source.Kind.SERVICES && since > 0 && since <= index) {
+          boolean absencesChanged = source.includeAbsent() && state.expected().index() > since;
+          if (source.kind() == Source.Kind.SERVICES
+              && since > 0
+              && since <= index
+              && !absencesChanged) {
             found.put(name, services(source, serviceNames(source).filter(changed)));
             unchanged.put(name, serviceNames(source).filter(changed.negate()).toList());
           } else {
@@ -170,13 +181,24 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
 
   private Stream<String> serviceNames(Selector of) {
     String beginning = FoldedNames.fold(of.name());
-    return state.registry().services().keySet().stream().filter(name -> name.startsWith(beginning));
+    Stream<String> names = state.registry().services().keySet().stream();
+    if (of.includeAbsent()) {
+      names =
+          Stream.concat(names, state.expected().byService().keySet().stream()).distinct().sorted();
+    }
+    return names.filter(name -> name.startsWith(beginning));
+  }
+
+  private List<Instance> instances(Selector of, String service) {
+    return of.includeAbsent()
+        ? Expectations.instances(state, service)
+        : state.registry().instances(service);
   }
 
   private Found services(Selector of, Stream<String> names) {
     List<Member> firsts =
         names
-            .map(name -> members(of, state.registry().instances(name)).toList())
+            .map(name -> members(of, instances(of, name)).toList())
             .filter(all -> !all.isEmpty())
             .map(
                 all ->
@@ -195,7 +217,8 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
 
   /** The instances of a service, without the work of collecting their checks. */
   private Stream<Service> definitions(String name) {
-    return state.registry().service(name).orElseThrow().instances().stream()
+    return state.registry().service(name).stream()
+        .flatMap(entry -> entry.instances().stream())
         .map(
             key ->
                 Objects.requireNonNull(
@@ -212,7 +235,7 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
     return of.healthy()
         ? QuerySelection.ofHealth(service, of.onlyPassing(), of.ignoredChecks())
             .instances(state.registry())
-        : state.registry().instances(service);
+        : instances(of, service);
   }
 
   private static boolean hasTags(Selector of, Service service) {

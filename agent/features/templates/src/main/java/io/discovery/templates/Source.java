@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param name of the service, query, key or prefix. Like a tag, it may have Mustache variables
  * @param datacenter empty for the agent's own, or {@link #ALL_DATACENTERS}
  * @param healthy whether only the instances count that DNS answers
+ * @param includeAbsent whether absent instances count, too
  * @param minInstances with fewer instances or keys, the file stays as it is
  * @param failover whether a query also selects in other datacenters
  */
@@ -32,6 +33,7 @@ record Source(
     String filter,
     boolean healthy,
     boolean onlyPassing,
+    boolean includeAbsent,
     int minInstances,
     boolean failover,
     KeyOptions keys) {
@@ -91,9 +93,10 @@ record Source(
           filter,
           healthy,
           strict,
-          List.of());
+          List.of(),
+          includeAbsent);
     }
-    return new Selector(kind, name, fixedTags, filter, healthy, strict, List.of());
+    return new Selector(kind, name, fixedTags, filter, healthy, strict, List.of(), includeAbsent);
   }
 
   /** What is selected. The names in lower case are keys of a declaration. */
@@ -126,7 +129,27 @@ record Source(
       String filter,
       boolean healthy,
       @Json.OmitEmpty boolean onlyPassing,
-      @Json.OmitEmpty List<String> ignoredChecks) {}
+      @Json.OmitEmpty List<String> ignoredChecks,
+      @Json.OmitEmpty boolean includeAbsent) {
+    Selector(
+        Kind kind,
+        String name,
+        List<String> tags,
+        String filter,
+        boolean healthy,
+        boolean onlyPassing,
+        List<String> ignoredChecks) {
+      this(
+          kind,
+          name,
+          tags,
+          filter,
+          healthy,
+          onlyPassing,
+          ignoredChecks,
+          /* includeAbsent= */ false);
+    }
+  }
 
   /** The sources of one request, by name. */
   record Request(Map<String, Selector> sources) {}

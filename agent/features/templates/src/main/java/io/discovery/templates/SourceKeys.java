@@ -96,6 +96,7 @@ final class SourceKeys {
     // written.
     boolean addsSlash = kind == Kind.PREFIX && name.matches(".*[\\p{L}\\p{N}}]");
     boolean mayBeOpen = addsSlash && !Source.hasVariables(name);
+    boolean absent = ofServices && fields.bool("include_absent", false);
     Source source =
         new Source(
             kind,
@@ -103,11 +104,24 @@ final class SourceKeys {
             fields.text("datacenter", ""),
             ofServices ? fields.textList("tags") : List.of(),
             ofKeys ? "" : fields.text("filter", ""),
-            !ofServices || fields.bool("healthy", healthy),
+            !ofServices || fields.bool("healthy", healthy && !absent),
             ofServices && fields.bool("only_passing", false),
+            absent,
             minimum(fields, kind, place),
             kind == Kind.QUERY && fields.bool("failover", false),
             ofKeys ? keyOptions(fields, kind, place, mayBeOpen) : Source.KeyOptions.NONE);
+    check(fields, source, ofKeys);
+    return source;
+  }
+
+  private static void check(Fields fields, Source source, boolean ofKeys) {
+    Kind kind = source.kind();
+    if (source.includeAbsent() && source.healthy()) {
+      fields.refuse(
+          "include_absent",
+          "an absent instance is never healthy",
+          "remove this key or \"healthy\"");
+    }
     if (source.datacenter().equals(Source.ALL_DATACENTERS) && (ofKeys || kind == Kind.QUERY)) {
       fields.refuse(
           "datacenter",
@@ -123,7 +137,6 @@ final class SourceKeys {
     } catch (HttpProblem e) {
       fields.refuse("filter", "is invalid: " + e.responseText(), "correct it");
     }
-    return source;
   }
 
   private static String name(Fields fields, Kind kind) {

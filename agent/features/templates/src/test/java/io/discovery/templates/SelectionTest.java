@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.json.Json;
 import io.discovery.catalog.Apply;
+import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.ExpectedCommands;
+import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -22,7 +25,10 @@ class SelectionTest {
       Map.of(
           "all",
           new Source.Selector(
-              Source.Kind.SERVICES, "", List.of("http"), "", true, false, List.of()));
+              Source.Kind.SERVICES, "", List.of("http"), "", true, false, List.of()),
+          "expected",
+          new Source.Selector(
+              Source.Kind.SERVICES, "", List.of(), "", false, false, List.of(), true));
 
   private final Random random = new Random(1);
 
@@ -38,7 +44,8 @@ class SelectionTest {
     CheckStatus status = List.of(CheckStatus.values()).get(random.nextInt(3));
     Check check =
         new Check(id, id, status, "", "", random.nextBoolean() ? id : "", "", List.of(), "", 0, "");
-    return switch (random.nextInt(8)) {
+    return switch (random.nextInt(9)) {
+      case 8 -> new ExpectedCommands.Declare(node.name(), List.of(id), false);
       case 0 -> new Command.DeregisterNode(node.name());
       case 1 -> new Command.DeregisterService(node.name(), id);
       case 2, 3 -> new Command.Register(node, true, List.of(), List.of(check));
@@ -47,8 +54,35 @@ class SelectionTest {
   }
 
   @Test
+  void aSourceWithAbsentInstancesChangesAtARetirementAndNotAtAShutdown() {
+    Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.EXPECTED);
+    for (Command each :
+        List.of(
+            new Command.Register(
+                Node.ofAgent("a", "", "192.0.2.1"),
+                false,
+                List.of(Service.of("web", "web", 80)),
+                List.of()),
+            new ExpectedCommands.Declare("a", List.of("web"), false),
+            new Command.DeregisterNode("a"))) {
+      state = Apply.apply(state, state.index() + 1, 0, each).next();
+    }
+    ApplyResult retired =
+        Apply.apply(state, state.index() + 1, 0, new ExpectedCommands.Retire("a", ""));
+    for (Source.Kind kind : List.of(Source.Kind.SERVICE, Source.Kind.SERVICES)) {
+      Source.Selector source =
+          new Source.Selector(kind, "web", List.of(), "", false, false, List.of(), true);
+      Selection away = new Selection(state, "home", List.of());
+      assertEquals("192.0.2.1:80", away.find(source).members().getFirst().endpoint());
+      assertTrue(away.topics(source).stream().anyMatch(retired.changed()::contains));
+      assertEquals(
+          List.of(), new Selection(retired.next(), "home", List.of()).find(source).members());
+    }
+  }
+
+  @Test
   void theChangedServicesCompleteThePreviousAnswer() {
-    Snapshot state = Snapshot.EMPTY;
+    Snapshot state = Apply.configured(Snapshot.EMPTY, 0, FeatureLevel.EXPECTED);
     Source.Answer known = new Source.Answer(0, Map.of());
     int leftOut = 0;
     for (int index = 1; index <= 2000; index++) {

@@ -42,9 +42,6 @@ public final class ExpectedChange {
   /** Scripts remove a machine from Puppet first, and shut it down within this time, ms. */
   private static final long RETIRING_MILLIS = 3_600_000;
 
-  /** Longest author that is kept, characters. */
-  private static final int MAX_AUTHOR = 128;
-
   private final long now;
   private final Set<Topic> changed;
   private Snapshot at;
@@ -306,27 +303,15 @@ public final class ExpectedChange {
     String author =
         c.author()
             .codePoints()
-            .limit(MAX_AUTHOR)
+            .limit(ExpectedCommands.Retire.MAX_AUTHOR)
             .mapToObj(Character::toString)
             .collect(Collectors.joining());
     NodeEntry node = at.registry().findNode(c.node());
     if (node == null) {
-      Removal earlier = Expectations.removal(at, c.node(), "");
-      if (earlier == null
-          && next.absencesOn(c.node()).isEmpty()
-          && PuppetDeclarations.keys(at, c.node()).isEmpty()) {
-        return Apply.CONFLICT;
-      }
-      for (Removal each : next.removalsOn(c.node())) {
-        if (each.reason() == Reason.EXPIRED) {
-          next =
-              next.plus(
-                  new Removal(
-                      each.node(), each.serviceId(), each.service(), Reason.RETIRED, author, now));
-        }
-      }
-      endMachine(c.node(), null, Reason.RETIRED, author);
-      return Apply.DONE;
+      // For force-leave, a certname or an earlier removal does not make a name known.
+      boolean known =
+          !next.absencesOn(c.node()).isEmpty() || (!c.alsoRunning() && isRemembered(c.node()));
+      return known ? retireRemoved(c.node(), author) : Apply.CONFLICT;
     }
     if (hasFailed(node)) {
       Command.Result result = retireAtRemoval(c.node(), RETIRING_MILLIS, author);
@@ -346,6 +331,24 @@ public final class ExpectedChange {
         ? new Command.Result.Refused(
             "its agent is running; shut the machine down first, or run \"discovery leave\" on it")
         : Apply.DONE;
+  }
+
+  private boolean isRemembered(String node) {
+    return Expectations.removal(at, node, "") != null
+        || !PuppetDeclarations.keys(at, node).isEmpty();
+  }
+
+  private Command.Result retireRemoved(String node, String author) {
+    for (Removal each : next.removalsOn(node)) {
+      if (each.reason() == Reason.EXPIRED) {
+        next =
+            next.plus(
+                new Removal(
+                    each.node(), each.serviceId(), each.service(), Reason.RETIRED, author, now));
+      }
+    }
+    endMachine(node, null, Reason.RETIRED, author);
+    return Apply.DONE;
   }
 
   private Command.Result retireAtRemoval(String node, long withinMillis, String author) {

@@ -56,6 +56,15 @@ public record ExpectedState(
     return kept;
   }
 
+  /** Only the absences of a service. */
+  public ExpectedState ofService(String service) {
+    ExpectedState kept = EMPTY;
+    for (Absence each : absencesOf(service).toList()) {
+      kept = kept.plus(each);
+    }
+    return kept;
+  }
+
   /** The cluster time at which the next entry expires; {@link Long#MAX_VALUE} without any. */
   public long nextExpiry() {
     return LongStream.concat(

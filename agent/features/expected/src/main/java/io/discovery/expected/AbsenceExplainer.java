@@ -1,0 +1,109 @@
+package io.discovery.expected;
+
+import io.discovery.api.http.PercentEncoding;
+import io.discovery.api.json.Json;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.catalog.expected.Expectations;
+import io.discovery.document.shell.ShellWords;
+import io.discovery.localstate.explanation.Explanation;
+import io.discovery.localstate.explanation.ExplanationRequest;
+import io.discovery.localstate.explanation.ExplanationStep;
+import io.discovery.localstate.explanation.InstanceExplanation;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Adds the absent instances to an explanation of {@code why}. */
+record AbsenceExplainer(AgentParts agent, RequestForwarder api) {
+  private static final int MAX_BYTES = 8 << 20;
+
+  /** An explanation must also come while no server answers. */
+  private static final long TIMEOUT_SECONDS = 2;
+
+  CompletionStage<Explanation> extend(Explanation found) {
+    ExplanationRequest question = found.question();
+    boolean here =
+        question.datacenter().isEmpty()
+            || question.datacenter().equalsIgnoreCase(agent.datacenter());
+    return here && !question.service().isEmpty()
+        ? absent(question.service()).thenApply(all -> with(found, all))
+        : CompletableFuture.completedFuture(found);
+  }
+
+  private CompletionStage<List<AbsenceJson>> absent(String service) {
+    if (agent.info().identity().server()) {
+      return CompletableFuture.completedFuture(
+          AbsenceJson.Listing.of(Expectations.absent(agent.state(), service)).instances());
+    }
+    String target = "/v1/expected/absent?stale&service=" + PercentEncoding.encode(service);
+    CompletableFuture<ForwardedResponse> asked =
+        api.ask(new ForwardedRequest("GET", target, List.of(), new byte[0], agent.node()));
+    return asked
+        .thenCompose(AbsenceExplainer::read)
+        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .exceptionally(
+            _ -> {
+              asked.cancel(false);
+              return List.of();
+            });
+  }
+
+  private static CompletionStage<List<AbsenceJson>> read(ForwardedResponse answer) {
+    return answer
+        .body()
+        .whole(MAX_BYTES)
+        .thenApply(
+            body ->
+                answer.status() == 200
+                    ? Json.read(body, AbsenceJson.Listing.class).instances()
+                    : List.of());
+  }
+
+  private static Explanation with(Explanation found, List<AbsenceJson> absent) {
+    List<InstanceExplanation> added =
+        absent.stream()
+            .filter(each -> isLacking(found, each))
+            .map(AbsenceExplainer::explain)
+            .toList();
+    if (added.isEmpty()) {
+      return found;
+    }
+    // The steps about the question say that the service or the node is unknown.
+    return new Explanation(
+        found.question(),
+        found.steps().stream()
+            .filter(each -> each.link() != ExplanationStep.Link.QUESTION)
+            .toList(),
+        Stream.concat(found.chains().stream(), added.stream()).toList());
+  }
+
+  private static boolean isLacking(Explanation found, AbsenceJson instance) {
+    String node = found.question().node();
+    return (node.isEmpty() || node.equalsIgnoreCase(instance.node()))
+        && found.chains().stream()
+            .noneMatch(
+                each ->
+                    each.node().equalsIgnoreCase(instance.node())
+                        && each.id().equals(instance.id()));
+  }
+
+  private static InstanceExplanation explain(AbsenceJson of) {
+    ExplanationStep step =
+        new ExplanationStep(
+            ExplanationStep.Link.NODE,
+            ExplanationStep.Finding.STOPS,
+            "%s %s, so this instance has been absent since %s"
+                .formatted(of.node(), of.cause(), of.since()),
+            "start the machine and its agent, or run Puppet there; if the instance will not return,"
+                + " run: "
+                + ShellWords.of("discovery", "retire", of.node()),
+            Instant.parse(of.since()).toEpochMilli());
+    return new InstanceExplanation(of.node(), "", of.id(), "", /* whole= */ false, List.of(step));
+  }
+}

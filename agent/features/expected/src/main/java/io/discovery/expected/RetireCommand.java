@@ -1,0 +1,61 @@
+package io.discovery.expected;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Arguments;
+import io.discovery.command.Columns;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code retire}. */
+@Command(
+    name = "retire",
+    description = {
+      "Retires a machine that is down and will not return.",
+      "Its instances are then no longer reported as absent. If the machine does return, it is"
+          + " expected again."
+    })
+public final class RetireCommand extends ApiVerb {
+  @Option(names = "-list", description = "Lists the absent instances, and changes nothing.")
+  private boolean list;
+
+  @Parameters(arity = "0..*", paramLabel = "NODE", description = "Name of the machine's node.")
+  private List<String> nodes = new ArrayList<>();
+
+  /** An option after a name must not count as another name. */
+  @Override
+  protected void configure(CommandLine parser) {
+    parser.setStopAtPositional(false);
+  }
+
+  @Override
+  protected void run() {
+    if (list != nodes.isEmpty()) {
+      throw usageError("Specify either node names or -list.");
+    }
+    if (list) {
+      print(client().get("/v1/expected/absent").as(AbsenceJson.Listing.class).instances());
+    }
+    for (String node : nodes) {
+      client().put(ApiClient.path("/v1/expected/retire/{}?author={}", node, Arguments.user()));
+      println("Retired " + node + ".");
+    }
+  }
+
+  private void print(List<AbsenceJson> absent) {
+    if (absent.isEmpty()) {
+      println("No instance is absent.");
+      return;
+    }
+    Columns table = new Columns("Node", "Service", "ID", "Machine", "Since", "Until");
+    absent.forEach(
+        each ->
+            table.row(
+                each.node(), each.service(), each.id(), each.cause(), each.since(), each.until()));
+    table.print(out());
+  }
+}
