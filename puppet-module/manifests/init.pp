@@ -151,6 +151,8 @@
 #   The directory of the agent's state. Default: `/var/lib/discovery`.
 # @param node_meta
 #   Metadata of the node, as a hash of names and values.
+# @param autoscaled
+#   Whether a shutdown retires this machine. Default: false, so its instances are reported as absent.
 # @param bind_addr
 #   The address for traffic between agents.
 # @param advertise_addr
@@ -284,6 +286,7 @@ class discovery (
   Optional[Discovery::Datacenter]                                $datacenter                 = undef,
   Optional[Discovery::Absolute_path]                             $data_dir                   = undef,
   Optional[Discovery::Meta]                                      $node_meta                  = undef,
+  Optional[Boolean]                                              $autoscaled                 = undef,
   Optional[String[1]]                                            $bind_addr                  = undef,
   Optional[String[1]]                                            $advertise_addr             = undef,
   Optional[String[1]]                                            $client_addr                = undef,
@@ -325,6 +328,7 @@ class discovery (
     'datacenter'                 => $datacenter,
     'data_dir'                   => $data_dir,
     'node_meta'                  => $node_meta,
+    'autoscaled'                 => $autoscaled,
     'bind_addr'                  => $bind_addr,
     'advertise_addr'             => $advertise_addr,
     'client_addr'                => $client_addr,

@@ -42,6 +42,8 @@
 #   The datacenter of the instances, or `*` for all. Default: that of the agent.
 # @param healthy
 #   Whether only healthy instances count. Default: true, except for `nftables_set`, `hosts` and `prometheus`.
+# @param include_absent
+#   Whether all instances count, also those whose machines are shut down. Default: false.
 # @param min_instances
 #   The minimum number of instances; below it, the file keeps its last content. Default: 1.
 # @param data
@@ -90,6 +92,7 @@ define discovery::template (
   Optional[String[1]]                      $filter          = undef,
   Optional[Discovery::Id]                  $datacenter      = undef,
   Optional[Boolean]                        $healthy         = undef,
+  Optional[Boolean]                        $include_absent  = undef,
   Optional[Discovery::Whole_number]        $min_instances   = undef,
   Optional[Hash[Pattern[/\A\w+\z/], Hash]] $data            = undef,
   Optional[Enum['word', 'json', 'none']]   $escape          = undef,
@@ -140,30 +143,31 @@ define discovery::template (
       before  => Discovery::Definition["template ${title}"],
     }
     $template = {
-      'path'          => $path,
-      'format'        => $format,
-      'content'       => $content,
-      'service'       => $service,
-      'query'         => $query,
-      'failover'      => $failover,
-      'services'      => if $services { true },
-      'tags'          => $tags,
-      'filter'        => $filter,
-      'datacenter'    => $datacenter,
-      'healthy'       => $healthy,
-      'min_instances' => $min_instances,
-      'data'          => $data,
-      'escape'        => $escape,
-      'name'          => $pool_name,
-      'table'         => $table,
-      'options'       => $options,
-      'directives'    => $directives,
-      'owner'         => $owner,
-      'group'         => $group,
-      'mode'          => $mode,
-      'validate_cmd'  => $validate_cmd,
-      'reload'        => $reload,
-      'interval'      => $interval.then |$length| { discovery::duration($length) },
+      'path'           => $path,
+      'format'         => $format,
+      'content'        => $content,
+      'service'        => $service,
+      'query'          => $query,
+      'failover'       => $failover,
+      'services'       => if $services { true },
+      'tags'           => $tags,
+      'filter'         => $filter,
+      'datacenter'     => $datacenter,
+      'healthy'        => $healthy,
+      'include_absent' => $include_absent,
+      'min_instances'  => $min_instances,
+      'data'           => $data,
+      'escape'         => $escape,
+      'name'           => $pool_name,
+      'table'          => $table,
+      'options'        => $options,
+      'directives'     => $directives,
+      'owner'          => $owner,
+      'group'          => $group,
+      'mode'           => $mode,
+      'validate_cmd'   => $validate_cmd,
+      'reload'         => $reload,
+      'interval'       => $interval.then |$length| { discovery::duration($length) },
     }.filter |$_key, $value| { $value =~ NotUndef }
     $declaration = discovery::content({ 'templates' => [$template] })
     $agent = discovery::agent_address($discovery::config)

@@ -264,7 +264,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
 
   def endpoints(scope, key, service, options, context)
     query = { 'dc' => service['datacenter'], 'tag' => service['tag'] }.compact.map { |name, value| "#{name}=#{escape(value)}" }
-    query << 'passing' if service.fetch('passing', true)
+    query << (service.fetch('passing', true) ? 'passing' : 'include-absent')
     path = "/v1/health/service/#{escape(service['service'])}#{'?' unless query.empty?}#{query.join('&')}"
     # A minimum protects a pool, so the service is not treated as missing if the agent does not answer.
     text = ask(scope, "the service '#{service['service']}'", path, options.merge('required' => service.key?('min')), context)

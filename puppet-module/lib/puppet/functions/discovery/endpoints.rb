@@ -17,12 +17,14 @@ require_relative '../../../puppet_x/discovery/isolated'
 # without it, a failure fails the catalog. `on_error` overrides this. Denied access is a failure, and so
 # is a list from which the agent omitted instances.
 #
-# Use healthy instances, the default, for decisions. Use `passing => false` for lists that are written
+# Use healthy instances, the default, for decisions. Use `include_absent => true` for lists that are written
 # into files: declared instances change with the configuration, but healthy ones change at any time.
 #
 # All options are optional:
 #
-# * `passing`: whether only instances whose checks all pass are returned; default `true`
+# * `passing`: whether only instances whose checks all pass are returned; default `true`, unless `include_absent` is set
+# * `include_absent`: whether all instances are returned, also those whose machines are shut down. This list
+#   never comes from the agent's cache
 # * `tag`: only instances with this tag
 # * `datacenter`, or `dc`: the datacenter of the service; default that of the agent. If you set this option and use no
 #   token, the agent answers from its cache, even while that datacenter is unreachable
@@ -119,8 +121,12 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
       raise ArgumentError, "discovery::endpoints: the option '#{key}' is #{shown}, which is invalid: " \
                            "use #{form}"
     end
+    if given['passing'] && given['include_absent']
+      raise ArgumentError, "discovery::endpoints: an absent instance is never passing: remove the option 'passing' or 'include_absent'"
+    end
+
     # The timeout covers a restart of the agent on a saturated host, and an election.
-    settings = { 'passing' => true, 'on_error' => given.key?('default') ? 'default' : 'fail',
+    settings = { 'passing' => !given['include_absent'], 'on_error' => given.key?('default') ? 'default' : 'fail',
                  'timeout' => 30, 'address' => '127.0.0.1', 'port' => given['tls'] ? 8501 : 8500 }.merge(given)
     settings.merge('client' => client(settings))
   end
@@ -146,6 +152,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     {
       'passing' => ['true or false', ->(value) { [true, false].include?(value) }],
       'tag' => string,
+      'include_absent' => ['true or false', ->(value) { [true, false].include?(value) }],
       'datacenter' => string,
       'dc' => string,
       'min' => ['a whole number, 0 or more', ->(value) { value.is_a?(Integer) && value >= 0 }],
@@ -229,6 +236,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     datacenter = settings['datacenter'] || settings['dc']
     query = { 'dc' => datacenter, 'tag' => settings['tag'] }.compact.map { |key, value| "#{key}=#{escape(value)}" }
     query << 'passing' if settings['passing']
+    query << 'include-absent' if settings['include_absent']
     query << 'cached' if datacenter
     "/v1/health/service/#{escape(name)}#{'?' unless query.empty?}#{query.join('&')}"
   end

@@ -81,6 +81,7 @@ class EndpointsTest {
       value = {
         "'db' | '' | /v1/health/service/db?passing",
         "'db' | 'passing => false' | /v1/health/service/db",
+        "'db' | 'include_absent => true' | /v1/health/service/db?include-absent",
         "'db' | 'tag => \"a b\"' | /v1/health/service/db?tag=a%20b&passing",
         "'db' | 'datacenter => away, passing => false' | /v1/health/service/db?dc=away&cached",
         "'db' | 'dc => away' | /v1/health/service/db?dc=away&passing&cached",
@@ -234,6 +235,7 @@ class EndpointsTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
+        "'db', { passing => true, include_absent => true } | an absent instance is never passing",
         "'db', { tagg => 'a' } | unknown option 'tagg': use one of passing, tag,",
         "'db', { timeout => 0 } | the option 'timeout' is 0, which is invalid: use a number"
             + " of seconds, more than 0 and at most 30",

@@ -56,7 +56,7 @@ class HieraServiceKeyTest extends HieraSpec {
   @CsvSource(
       delimiter = '|',
       value = {
-        "db?passing=false&min=0 | db",
+        "db?passing=false&min=0 | db?include-absent",
         "db?tag=a%20b&datacenter=away | db?dc=away&tag=a%20b&passing",
         "a%2Eb | a.b?passing",
         "a::b | a%3A%3Ab?passing",

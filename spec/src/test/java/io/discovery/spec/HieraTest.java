@@ -18,7 +18,7 @@ class HieraTest extends HieraSpec {
             .with(NODE, "{\"a\": \"of %{facts.networking.hostname}\", \"h\": {\"x\": 1}}")
             .with(
                 COMMON, "a: common\nb: [1, 2]\nh: { y: 2 }\nlookup_options: { h: { merge: deep } }")
-            .with(APP, ONE)) {
+            .with(ALL_OF_APP, ONE)) {
       HieraSpec level = level(version, agent.port(), LONG_TIMEOUT);
       assertEquals("of puppetmaster", level.lookup("'a'"));
       assertEquals(List.of(1L, 2L), level.lookup("'b'"));
@@ -47,7 +47,7 @@ class HieraTest extends HieraSpec {
   @CsvSource({
     "'passing: true', /v1/health/service/app?passing",
     "'tag: a b', /v1/health/service/app?tag=a%20b&passing",
-    "'datacenter: away, passing: false', /v1/health/service/app?dc=away",
+    "'datacenter: away, passing: false', /v1/health/service/app?dc=away&include-absent",
   })
   void optionsOfAServiceBecomeParametersOfTheRequest(String options, String path) {
     try (FakeAgent agent = FakeAgent.answering().with(path, ONE)) {
@@ -72,15 +72,15 @@ class HieraTest extends HieraSpec {
   @Test
   void everyDocumentIsRequestedOnceForEachCatalog() {
     try (FakeAgent agent =
-        FakeAgent.answering().with(NODE, "a: 1").with(COMMON, "b: 2").with(APP, ONE)) {
+        FakeAgent.answering().with(NODE, "a: 1").with(COMMON, "b: 2").with(ALL_OF_APP, ONE)) {
       level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT);
       String manifest =
           "Integer[1, 20].each |$i| { notice(lookup('a'), lookup('b'), lookup('web::backends'),"
               + " lookup(\"c${i}\", { default_value => 0 })) }";
       puppet.compile(manifest);
-      assertEquals(List.of(NODE, COMMON, APP), agent.requests());
+      assertEquals(List.of(NODE, COMMON, ALL_OF_APP), agent.requests());
       puppet.compile(manifest);
-      assertEquals(List.of(NODE, COMMON, APP, NODE, COMMON, APP), agent.requests());
+      assertEquals(List.of(NODE, COMMON, ALL_OF_APP, NODE, COMMON, ALL_OF_APP), agent.requests());
     }
   }
 

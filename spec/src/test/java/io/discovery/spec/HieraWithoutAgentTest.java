@@ -164,7 +164,7 @@ class HieraWithoutAgentTest extends HieraSpec {
   @Test
   void answersBeforeAFailureStayValidForTheCatalog() {
     try (FakeAgent agent =
-        FakeAgent.answering().with(NODE, "a: 1").with(APP, 500, "No cluster leader")) {
+        FakeAgent.answering().with(NODE, "a: 1").with(ALL_OF_APP, 500, "No cluster leader")) {
       level(PuppetVersion.PUPPET_8, agent.port(), RETRY_TIMEOUT + "\n      on_error: default");
       Outcome.Compiled compiled =
           puppet.compile(
