@@ -14,8 +14,16 @@ operations:
       service!: list<string>; Ids of the instances, before and after the run.
       run-age!: duration; How long ago the run began.
       catalog-age!: duration; How long ago the run's catalog was requested.
+      keeps: boolean; The run removes no instance.
     200: RollingJson.LocalTurnJson
     409: text/plain; Why the machine cannot take this turn.
+  GET /v1/agent/rolling/connect:
+    description: Needs `node:read` and `service:read` on all names.
+    query:
+      of!: string; Name of the instance's node.
+      id!: string; Id of the instance.
+    200: RollingJson.ConnectionJson
+    404: text/plain; The instance is not in a turn.
   PUT /v1/agent/rolling/withdraw:
     uses: [decision]
     query:
@@ -37,13 +45,19 @@ operations:
     path: string; Name of the node.
     uses: [blocking, consistency]
     query:
-      explain: present; Adds why each turn waits.
+      explain: present; Adds why each turn waits, and the names of its services.
+      targets: present; Adds the addresses of the instances in a turn, and the machines that try them.
     200: RollingJson.NodeJson
   PUT /v1/rolling/pause:
     uses: [rollout, decision]
     200: boolean
   PUT /v1/rolling/resume:
     uses: [rollout, decision]
+    200: boolean
+  PUT /v1/rolling/accept:
+    uses: [decision]
+    query:
+      service!: string; Name of the service.
     200: boolean
   PUT /v1/rolling/allow:
     uses: [rollout, decision]

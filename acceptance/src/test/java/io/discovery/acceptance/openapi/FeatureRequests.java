@@ -111,10 +111,12 @@ record FeatureRequests(CheckedClient api, Path home) {
     api.get("rolling/node/nodea");
     api.await("agent/rolling", "[]");
     api.put("rolling/allow?service=web&for=1m");
+    api.put("rolling/accept?service=web");
     String times = "&grace=0s&timeout=5m&run-age=1s&catalog-age=1s";
     String change = CoreRequests.id(api.put("agent/rolling/change?service=web" + times));
     api.await("PUT", "agent/rolling/turn/" + change + "?step=await&wait=1s", "ready");
     api.get("rolling/status");
+    api.get("rolling/node/nodea?targets", "agent/rolling/connect?of=nodea&id=web");
     api.put("agent/rolling/turn/" + change + "?step=start");
     api.put(
         "agent/rolling/turn/" + change + "?step=report",

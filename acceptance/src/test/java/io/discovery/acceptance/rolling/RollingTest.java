@@ -12,6 +12,8 @@ import io.discovery.acceptance.Json;
 import io.discovery.acceptance.Servers;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -186,6 +188,41 @@ class RollingTest {
     rolling(server, "release stopped").requireSuccess();
     assertSays(0, "Restarted", rolling(a, "-service=ldap", "true"));
     a.remove("ldap.json");
+  }
+
+  /** The instances have no checks, so only the other agent can notice the closed port. */
+  @Test
+  void aChangeThatClosesThePortFails_untilTheInstanceListensOnItsNewOne() throws IOException {
+    String definition = "{\"service\": {\"name\": \"api\", \"port\": %d}}";
+    String turn;
+    try (ServerSocket old = new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress())) {
+      a.drop("api.json", definition.formatted(old.getLocalPort()));
+      b.drop("api.json", definition.formatted(old.getLocalPort()));
+      awaitAnswers("api", 2);
+      String begin =
+          "/v1/agent/rolling/change?service=api&grace=0s&timeout=1s&run-age=0s&catalog-age=0s";
+      turn = "/v1/agent/rolling/turn/" + a.http().put(begin, "").json().get("ID").text();
+      awaitTurn(turn, "\"ready\"");
+      a.http().put(turn + "?step=start", "").requireSuccess();
+    }
+    a.http()
+        .put(
+            turn + "?step=report",
+            "{\"Outcome\": \"succeeded\", \"Result\": {\"Services\": [\"api\"]}}")
+        .requireSuccess();
+    awaitTurn(turn, "api is unreachable");
+    try (ServerSocket moved =
+        new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress())) {
+      a.drop("api.json", definition.formatted(moved.getLocalPort()));
+      awaitTurn(turn, "\"done\"");
+    }
+    a.remove("api.json");
+    b.remove("api.json");
+  }
+
+  private static void awaitTurn(String path, String text) {
+    Eventually.await(
+        text, () -> a.http().put(path + "?step=await", "").body(), it -> it.contains(text));
   }
 
   @Test

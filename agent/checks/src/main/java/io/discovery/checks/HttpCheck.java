@@ -59,6 +59,9 @@ final class HttpCheck {
             + " "
             + redactor.apply(answer.reason().reveal())
             + " Output: ";
+    if (!answer.elsewhere().isEmpty()) {
+      line = Redirects.note(answer.elsewhere()) + line;
+    }
     CheckStatus status = status(http, answer);
     if (status != CheckStatus.CRITICAL && !answer.body().reveal().contains(http.expectBody())) {
       status = CheckStatus.CRITICAL;

@@ -21,6 +21,7 @@ public sealed interface HttpResult {
    * @param retryAfter the header {@code Retry-After}; empty without one
    * @param isWhole false if the body ends at the size limit, the timeout or an error
    * @param session null without TLS
+   * @param elsewhere the address of another host to which a redirect has led; or empty
    */
   record Answered(
       String method,
@@ -30,7 +31,8 @@ public sealed interface HttpResult {
       Secret retryAfter,
       Secret body,
       boolean isWhole,
-      @Nullable SSLSession session)
+      @Nullable SSLSession session,
+      String elsewhere)
       implements HttpResult {
     public boolean isSuccess() {
       return status >= 200 && status <= 299;

@@ -7,9 +7,11 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.HostAndPort;
+import io.vertx.core.net.SocketAddress;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends an {@link HttpRequest} and follows its redirects. Every request opens a new connection: on
@@ -45,6 +48,8 @@ final class HttpSender {
   private HttpUrl url;
   private Secret body;
   private int redirects;
+  private String firstAddress = "";
+  private String elsewhere = "";
 
   HttpSender(Dialer dialer, HttpRequest request, NetworkProbe<HttpResult> probe) {
     this.dialer = dialer;
@@ -117,6 +122,7 @@ final class HttpSender {
   private void connected(HttpClientRequest request) {
     probe.onTimeout(
         () -> failed("context deadline exceeded (Client.Timeout exceeded while awaiting headers)"));
+    noteAddress(request.connection());
     request.authority(authority());
     Future<HttpClientResponse> answer =
         body.isEmpty() ? request.send() : request.send(Buffer.buffer(body.reveal()));
@@ -128,6 +134,20 @@ final class HttpSender {
               Secret detail = Secret.of(String.valueOf(e.getMessage()));
               probe.end(new HttpResult.Failed(method, url, why, detail));
             });
+  }
+
+  private void noteAddress(HttpConnection connection) {
+    String remote = address(connection.remoteAddress());
+    firstAddress = redirects == 0 ? remote : firstAddress;
+    elsewhere =
+        Redirects.leadsElsewhere(firstAddress, remote, address(connection.localAddress()))
+            ? remote
+            : "";
+  }
+
+  /** A connection that has closed already may have none. */
+  private static String address(@Nullable SocketAddress of) {
+    return of == null ? "" : Objects.requireNonNullElse(of.hostAddress(), "");
   }
 
   /** The value of the {@code Host} header: that of the user, or that of the URL. */
@@ -169,7 +189,8 @@ final class HttpSender {
         Secret.of(Objects.requireNonNullElse(response.getHeader("Retry-After"), "")),
         Secret.of(content.toString(StandardCharsets.UTF_8)),
         isWhole,
-        response.request().connection().sslSession());
+        response.request().connection().sslSession(),
+        elsewhere);
   }
 
   private boolean follows(int status) {

@@ -118,6 +118,7 @@ class NodeCertificateTest {
         new ExpectedCommands.Leave(OTHER),
         new ExpectedCommands.Retire(OTHER, ""),
         new ExpectedCommands.Expire(),
+        new RollingCommands.Accept(new RollingCommands.Decision("web", "", "")),
         new RollingCommands.Allow(new RollingCommands.Decision("", "", ""), 1),
         new RollingCommands.Pause(new RollingCommands.Decision("", "", "")),
         new Command.GossipKeysSet(0, GossipKeys.NONE),

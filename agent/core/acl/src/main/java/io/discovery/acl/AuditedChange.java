@@ -106,6 +106,7 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case RollingCommands.Pause c -> one("rolling.pause", "" + c.decision(), Optional.empty());
       case RollingCommands.Resume c -> one("rolling.resume", "" + c.decision(), Optional.empty());
       case RollingCommands.Allow c -> one("rolling.allow", "" + c.decision(), Optional.empty());
+      case RollingCommands.Accept c -> one("rolling.accept", "" + c.decision(), Optional.empty());
       case RollingCommands.Stop _ -> List.of();
       case RollingCommands.Release c ->
           one("rolling.release", c.node() + "/" + c.decision(), Optional.empty());

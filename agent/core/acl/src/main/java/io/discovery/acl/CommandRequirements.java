@@ -89,7 +89,10 @@ public final class CommandRequirements {
       case RollingCommands.Declare c -> write(Resource.NODE, c.node());
       case RollingCommands.Release c -> write(Resource.NODE, c.node());
       case RollingCommands.Stop c -> write(Resource.NODE, c.node());
-      case RollingCommands.Pause _, RollingCommands.Resume _, RollingCommands.Allow _ ->
+      case RollingCommands.Pause _,
+          RollingCommands.Resume _,
+          RollingCommands.Allow _,
+          RollingCommands.Accept _ ->
           write(Resource.OPERATOR, "");
       case ExpectedCommands.Declare c -> write(Resource.NODE, c.node());
       case ExpectedCommands.Leave c -> write(Resource.NODE, c.node());

@@ -120,6 +120,7 @@ class CommandRequirementsTest {
         needs(new RollingCommands.Pause(DECISION), OPERATOR),
         needs(new RollingCommands.Resume(DECISION), OPERATOR),
         needs(new RollingCommands.Allow(DECISION, 1), OPERATOR),
+        needs(new RollingCommands.Accept(DECISION), OPERATOR),
         needs(new Command.AutopilotSet(AutopilotSettings.DEFAULT, OptionalLong.empty()), OPERATOR),
         needs(new Command.RestoreBegin("r"), ACL),
         needs(new Command.RestorePart("r", 0, new byte[0]), ACL),

@@ -242,6 +242,7 @@ public sealed interface Command {
           RollingCommands.Resume,
           RollingCommands.Release,
           RollingCommands.Allow,
+          RollingCommands.Accept,
           RollingCommands.Stop {}
 
   /** A change of {@link ExternalState}. */

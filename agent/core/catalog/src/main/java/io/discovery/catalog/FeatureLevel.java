@@ -113,6 +113,7 @@ public final class FeatureLevel {
       case Command.Alert _ -> ALERTS;
       case Command.Query _ -> QUERIES;
       case RollingCommands.Allow _, RollingCommands.Stop _ -> GUARDED_CHANGES;
+      case RollingCommands.Accept _ -> ROLLOUTS;
       case Command.Rolling _ -> ROLLING;
       case Command.External _ -> EXTERNAL;
       case Command.Expected _ -> EXPECTED;

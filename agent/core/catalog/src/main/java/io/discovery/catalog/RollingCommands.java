@@ -35,11 +35,14 @@ public interface RollingCommands {
   /** Grants no further turn to healthy instances. */
   record Pause(Decision decision) implements Command.Rolling {}
 
-  /** Ends a pause or an allowance; conflicts if there is none. */
+  /** Ends a pause, an allowance or an acceptance; conflicts if there is none. */
   record Resume(Decision decision) implements Command.Rolling {}
 
   /** For that long, grants every turn, and requires no instance to come back. */
   record Allow(Decision decision, long millis) implements Command.Rolling {}
+
+  /** Declares the doubts about the change of one service as intended. */
+  record Accept(Decision decision) implements Command.Rolling {}
 
   /** A signal stops the node's agent. Its instances count as unavailable once the node has left. */
   record Stop(String node) implements Command.Rolling {}

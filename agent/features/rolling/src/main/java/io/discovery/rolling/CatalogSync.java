@@ -171,8 +171,12 @@ final class CatalogSync {
 
   /** The request for the turns of a node, in its own name. */
   static ForwardedRequest request(String node, String query) {
+    return request(node, node, query);
+  }
+
+  static ForwardedRequest request(String asker, String node, String query) {
     String target = "/v1/rolling/node/" + PercentEncoding.encode(node) + "?" + query;
-    return new ForwardedRequest("GET", target, List.of(), new byte[0], node);
+    return new ForwardedRequest("GET", target, List.of(), new byte[0], asker);
   }
 
   private <T> CompletableFuture<T> waking(CompletableFuture<T> result) {

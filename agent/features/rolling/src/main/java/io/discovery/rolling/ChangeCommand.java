@@ -1,6 +1,7 @@
 package io.discovery.rolling;
 
 import io.discovery.api.json.Json;
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.command.ApiException;
 import io.discovery.rolling.RollingJson.ReportJson;
 import io.discovery.rolling.TurnClient.Postponed;
@@ -33,7 +34,12 @@ import picocli.CommandLine.Option;
 final class ChangeCommand extends TurnVerb {
   private static final String GO = "discovery: the turn has come";
   private static final String HOLD = "discovery: hold: ";
+  private static final String PROVED = "discovery: proved: ";
   private static final int TOO_OLD = 2;
+
+  // Variables instead of options, because the module must also drive the command of version 0.4.0.
+  private static final String PROTOCOL = "DISCOVERY_TURN_PROTOCOL";
+  private static final String KEEPS = "DISCOVERY_TURN_KEEPS";
 
   /** A sixth of the lease. */
   private static final Duration RENEWAL = Duration.ofSeconds(5);
@@ -117,9 +123,13 @@ final class ChangeCommand extends TurnVerb {
     boolean first = !turn.hasBegun();
     String begin =
         "change?run-age=%sms&catalog-age=%sms&%s"
-            .formatted(runAge.toMillis(), catalogAge.toMillis(), query());
+                .formatted(runAge.toMillis(), catalogAge.toMillis(), query())
+            + ("1".equals(System.getenv(KEEPS)) ? "&keeps" : "");
     try {
       prepare(turn, begin, drain);
+      if ("2".equals(System.getenv(PROTOCOL))) {
+        show(PROVED + (turn.hasBegun() ? String.join(" ", turn.proved()) : ""));
+      }
       println(GO);
     } catch (Postponed | Undecided e) {
       if (first) {
@@ -148,7 +158,12 @@ final class ChangeCommand extends TurnVerb {
       throw new ApiException("The result of the turn is unknown. " + e.getMessage());
     }
     if (turn.phase() == Phase.DONE) {
-      println("The turn is complete.");
+      println(
+          report.result().unchanged()
+              ? "Nothing has changed, so the slot is free."
+              : "The turn is complete.");
+    } else if (turn.phase() == Phase.FAILED && !turn.turn().doubts().isEmpty()) {
+      explainDoubts(turn);
     } else if (turn.phase() != Phase.PENDING) {
       warn(
           (turn.phase() == Phase.FAILED
@@ -156,6 +171,20 @@ final class ChangeCommand extends TurnVerb {
                       + " or correct the commit, then run Puppet here. Cause: "
                   : "The turn has not completed: ")
               + turn.problemOr("see \"discovery rolling status\""));
+      failIf(true);
+    }
+  }
+
+  /** A loss does not fail the run: removing a declaration is the usual way to retire a service. */
+  private void explainDoubts(TurnClient turn) {
+    String text =
+        turn.turn().problem()
+            + ". Revert the commit and run Puppet here, or if the change is intended, run: "
+            + Doubt.remedy(turn.service());
+    if (Doubt.areLosses(turn.turn().doubts())) {
+      show("Other machines hold this change for up to a day, because " + text);
+    } else {
+      warn("The turn has failed, and keeps its slot. Cause: " + text);
       failIf(true);
     }
   }

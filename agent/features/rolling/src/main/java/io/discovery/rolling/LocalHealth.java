@@ -4,6 +4,8 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.rolling.Standby;
+import io.discovery.checks.Redirects;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.Owner;
 import io.discovery.localstate.ServiceReport;
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the health of this machine's instances from their checks. Blocks; one thread. */
 final class LocalHealth {
+  /** An instance that has failed within this time may fail again without any change. */
+  private static final Duration UNSTABLE = Duration.ofMinutes(10);
+
   private final AgentParts agent;
   private final Scheduler scheduler;
 
@@ -67,7 +72,49 @@ final class LocalHealth {
             .max(CheckStatus::compareTo)
             .orElse(CheckStatus.PASSING),
         worst.latest(),
-        worst.text());
+        worst.text(),
+        traits(declared.service(), checks, findings));
+  }
+
+  private InstanceHealth.Traits traits(
+      Service service, List<Measured> checks, List<Finding> findings) {
+    String redirect =
+        checks.stream()
+            .filter(it -> it.kind() instanceof CheckKind.Http)
+            .flatMap(it -> agent.local().history(it.check().id()).stream().limit(1))
+            .map(it -> Redirects.hostIn(it.output()))
+            .filter(host -> !host.isEmpty())
+            .findFirst()
+            .orElse("");
+    boolean standby =
+        Standby.is(service, checks.stream().map(Measured::check))
+            && findings.stream().filter(it -> it.latest() == CheckStatus.CRITICAL).count() == 1;
+    return new InstanceHealth.Traits(checks.size(), redirect, standby);
+  }
+
+  /** The ids of the instances whose checks pass, and have not failed recently. */
+  List<String> stable() {
+    return agent.local().view().services().keySet().stream().filter(this::isStable).toList();
+  }
+
+  private boolean isStable(String id) {
+    ServiceReport.Declared declared = declared(id);
+    return declared != null
+        && declared.checks().stream()
+            .filter(it -> it.check().serviceId().equals(id))
+            .allMatch(
+                it ->
+                    it.check().status() == CheckStatus.PASSING
+                        && !it.flapping()
+                        && !hasFailedRecently(it.check()));
+  }
+
+  /** Failures before the first success are the start of the program. */
+  private boolean hasFailedRecently(Check check) {
+    long since = scheduler.millis() - UNSTABLE.toMillis();
+    return agent.local().history(check.id()).reversed().stream()
+        .dropWhile(it -> it.status() == CheckStatus.CRITICAL)
+        .anyMatch(it -> it.status() == CheckStatus.CRITICAL && it.at() >= since);
   }
 
   /**

@@ -22,12 +22,13 @@ import picocli.CommandLine.Parameters;
     customSynopsis = {
       "discovery rolling [OPTIONS] -service <id> -- COMMAND...",
       "       discovery rolling [OPTIONS] -reboot [-- COMMAND...]",
-      "       discovery rolling status|pause|resume|allow|release|change ..."
+      "       discovery rolling status|pause|resume|accept|allow|release|change ..."
     },
     subcommands = {
       RollingControl.Status.class,
       RollingControl.Pause.class,
       RollingControl.Resume.class,
+      RollingControl.Accept.class,
       RollingControl.Allow.class,
       RollingControl.Release.class,
       ChangeCommand.class

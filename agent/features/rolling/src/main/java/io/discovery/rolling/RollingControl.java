@@ -80,6 +80,13 @@ final class RollingControl {
                     each.until(),
                     new RollingCommands.Decision(each.service(), each.author(), each.reason())));
       }
+      for (RollingJson.AcceptanceJson each : status.acceptances()) {
+        show(
+            "A change is accepted until %s for %s"
+                .formatted(
+                    each.until(),
+                    new RollingCommands.Decision(each.service(), each.author(), each.reason())));
+      }
       for (RolloutJson each : status.rollouts()) {
         show(each.service() + ": " + each.summary());
         each.turns().forEach(this::print);
@@ -145,13 +152,41 @@ final class RollingControl {
   @Command(
       name = "resume",
       description = {
-        "Ends a pause, or an allowed outage.",
+        "Ends a pause, an acceptance or an allowed outage.",
         "Give the same -service option that the pause or outage was started with."
       })
   static final class Resume extends Decision {
     @Override
     protected void run() {
       show("The pause or allowed outage for " + send("resume") + " has ended.");
+    }
+  }
+
+  /** {@code rolling accept}. */
+  @Command(
+      name = "accept",
+      description = {
+        "Lets an intended change go on that has failed its turn although the checks pass.",
+        "Examples are a removed service or check, a tightened firewall and a redirect to another"
+            + " host. The machines still take turns, and their checks must still pass."
+      })
+  static final class Accept extends ApiVerb {
+    @Mixin private Why why;
+
+    @Option(
+        names = "-service",
+        paramLabel = "<name>",
+        required = true,
+        description = "The service whose change is intended.")
+    private String service = "";
+
+    @Override
+    protected void run() {
+      supported(
+          client()
+              .send(
+                  "PUT", ApiClient.path("/v1/rolling/accept?service={}&", service) + why.query()));
+      show("The change of " + service + " is accepted. Its checks and its budget still apply.");
     }
   }
 

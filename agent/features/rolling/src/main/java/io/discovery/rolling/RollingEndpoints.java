@@ -40,6 +40,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
         .put("pause", Permission.OPERATOR_WRITE, this::pause, "Pauses rolling restarts.")
         .put("resume", Permission.OPERATOR_WRITE, this::resume, "Ends a pause or a planned outage.")
         .put("allow", Permission.OPERATOR_WRITE, this::allow, "Allows a planned outage.")
+        .put("accept", Permission.OPERATOR_WRITE, this::accept, "Accepts a change as intended.")
         .put("release/", Permission.NODE_WRITE, this::release, "Ends a node's restart turns.");
   }
 
@@ -64,6 +65,9 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
   private void node(HttpExchange exchange) {
     String node = exchange.tail("Missing node name");
     exchange.require(Requirement.read(Resource.NODE, node));
+    if (exchange.query().has("targets")) {
+      exchange.requireWholeRegistry();
+    }
     TopicWait.then(
         exchange,
         agent.catalog(),
@@ -75,12 +79,24 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
     Snapshot state = agent.state();
     Rollouts rollouts = new Rollouts(state);
     Map<String, String> obstacles = new TreeMap<>();
+    Map<String, List<String>> names = new TreeMap<>();
     if (exchange.query().has("explain") && readsAll(exchange)) {
       state.rolling().of(node).turns().stream()
           .filter(turn -> turn.state() == Turn.State.WAITING)
           .forEach(turn -> obstacles.put(turn.request().id(), rollouts.obstacle(node, turn)));
+
+      state
+          .rolling()
+          .of(node)
+          .turns()
+          .forEach(turn -> names.put(turn.request().id(), List.copyOf(turn.instances().values())));
     }
-    return new NodeJson(CatalogTurns.of(state, node), obstacles);
+    boolean targets = exchange.query().has("targets");
+    return new NodeJson(
+        CatalogTurns.of(state, node),
+        obstacles,
+        names,
+        targets ? Targets.of(state, node) : List.of());
   }
 
   private void pause(HttpExchange exchange) {
@@ -93,6 +109,21 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
         exchange,
         new RollingCommands.Allow(ofKnownService(exchange, "allow an outage of"), millis),
         "");
+  }
+
+  private void accept(HttpExchange exchange) {
+    Decision decision = decision(exchange);
+    Snapshot state = agent.state();
+    // The service may exist only in the turn that has removed it.
+    if (state.registry().service(decision.service()).isEmpty()
+        && state.rolling().nodes().values().stream()
+            .flatMap(it -> it.turns().stream())
+            .noneMatch(it -> it.concerns(decision.service()))) {
+      throw HttpProblem.bad(
+          "There is no service \"%s\"; specify the service whose change is intended"
+              .formatted(decision.service()));
+    }
+    write(exchange, new RollingCommands.Accept(decision), "");
   }
 
   /** A misspelt name would have no effect on the rollout. */

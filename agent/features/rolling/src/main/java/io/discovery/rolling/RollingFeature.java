@@ -39,6 +39,7 @@ public final class RollingFeature implements Feature {
     public void addTo(Routes routes) {
       new TurnEndpoints(agent, turns).addTo(routes);
       new RollingEndpoints(agent).addTo(routes);
+      new ConnectEndpoint(agent, turns).addTo(routes);
     }
 
     @Override
@@ -48,7 +49,7 @@ public final class RollingFeature implements Feature {
 
     @Override
     public boolean needsNode() {
-      return turns.current().stream().anyMatch(turn -> turn.phase().holds());
+      return turns.current().stream().anyMatch(turn -> turn.phase().holds() && !turn.isRemoval());
     }
 
     @Override

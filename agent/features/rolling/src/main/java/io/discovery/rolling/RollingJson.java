@@ -1,5 +1,6 @@
 package io.discovery.rolling;
 
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.core.CatalogTurns;
 import io.discovery.rolling.core.LocalTurn;
@@ -15,7 +16,10 @@ import java.util.Objects;
 public interface RollingJson {
   /** The services with a rollout in progress or just over, and the decisions of operators. */
   record StatusJson(
-      List<RolloutJson> rollouts, List<PauseJson> pauses, List<AllowanceJson> allowances) {}
+      List<RolloutJson> rollouts,
+      List<PauseJson> pauses,
+      List<AllowanceJson> allowances,
+      List<AcceptanceJson> acceptances) {}
 
   /** The restarts of one service. Its turns are the open ones, holders first. */
   record RolloutJson(
@@ -58,6 +62,24 @@ public interface RollingJson {
   /** An outage that an operator accepts; its service is empty if it applies to all. */
   record AllowanceJson(String service, String author, String reason, String until) {}
 
+  /** The doubts that fail no turn of a service. */
+  record AcceptanceJson(
+      String service, String author, String reason, List<Doubt> doubts, String until) {}
+
+  /**
+   * An instance in a turn, as clients find it.
+   *
+   * @param peers other living machines of its service, which can try to connect
+   */
+  record TargetJson(String id, String address, int port, List<String> peers) {}
+
+  /**
+   * One attempt to connect to an instance.
+   *
+   * @param failure empty after a success
+   */
+  record ConnectionJson(String address, int port, String failure) {}
+
   /** How a Puppet run has ended, and what it has done in its turn. */
   record ReportJson(LocalTurn.Outcome outcome, RunResult result) {
     static final ReportJson NONE = new ReportJson(LocalTurn.Outcome.UNKNOWN, RunResult.NONE);
@@ -72,8 +94,13 @@ public interface RollingJson {
    * The turns of one node.
    *
    * @param obstacles what holds up a turn, by its id
+   * @param names of the services of each turn, by its id
    */
-  record NodeJson(CatalogTurns catalog, Map<String, String> obstacles) {}
+  record NodeJson(
+      CatalogTurns catalog,
+      Map<String, String> obstacles,
+      Map<String, List<String>> names,
+      List<TargetJson> targets) {}
 
   /** A turn of the agent that answers. */
   record LocalTurnJson(
@@ -83,7 +110,8 @@ public interface RollingJson {
       LocalTurn.Phase phase,
       List<String> alone,
       String since,
-      String problem) {
+      String problem,
+      List<Doubt> doubts) {
     static LocalTurnJson of(LocalTurn turn) {
       Order order = turn.order();
       return new LocalTurnJson(
@@ -93,7 +121,8 @@ public interface RollingJson {
           turn.phase(),
           turn.alone(),
           time(order.requestedAt()),
-          turn.problem());
+          turn.problem(),
+          turn.evidence().doubts());
     }
   }
 

@@ -3,7 +3,9 @@ package io.discovery.rolling;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.rolling.Acceptance;
 import io.discovery.catalog.rolling.BudgetState;
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.rolling.Turn;
@@ -92,7 +94,19 @@ final class Rollouts {
         state.rolling().budgets().allowances().values().stream()
             .filter(it -> it.untilMillis() > Math.max(now, state.clusterTime()))
             .map(Rollouts::json)
+            .toList(),
+        state.rolling().budgets().acceptances().values().stream()
+            .filter(it -> it.untilMillis() > Math.max(now, state.clusterTime()))
+            .map(Rollouts::json)
             .toList());
+  }
+
+  private static String problem(Turn turn) {
+    return turn.request().problem()
+        + (turn.doubts().isEmpty() || turn.instances().isEmpty()
+            ? ""
+            : "; if that is intended, run: "
+                + Doubt.remedy(turn.instances().values().iterator().next()));
   }
 
   private RolloutJson rollout(String service, List<OnNode> turns) {
@@ -143,7 +157,7 @@ final class Rollouts {
         request.author(),
         request.reason(),
         RollingJson.time(of.since()),
-        request.state().holds() ? request.problem() : obstacle(of.node(), of.turn()),
+        request.state().holds() ? problem(of.turn()) : obstacle(of.node(), of.turn()),
         request.run().resources());
   }
 
@@ -153,6 +167,16 @@ final class Rollouts {
         decision.service(),
         decision.author(),
         decision.reason(),
+        RollingJson.time(of.untilMillis()));
+  }
+
+  private static RollingJson.AcceptanceJson json(Acceptance of) {
+    RollingCommands.Decision decision = of.decision();
+    return new RollingJson.AcceptanceJson(
+        decision.service(),
+        decision.author(),
+        decision.reason(),
+        of.doubts(),
         RollingJson.time(of.untilMillis()));
   }
 

@@ -1,18 +1,22 @@
 package io.discovery.rolling;
 
 import io.discovery.api.json.Json;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Deadline;
 import io.discovery.command.Response;
 import io.discovery.rolling.RollingJson.LocalTurnJson;
 import io.discovery.rolling.RollingJson.NodeJson;
+import io.discovery.rolling.core.CatalogTurns;
 import io.discovery.rolling.core.LocalTurn.Phase;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One turn, as its command sees it. An agent that restarts meanwhile is waited for. */
@@ -138,10 +142,42 @@ final class TurnClient {
 
   /** Whether a server shows the turn's drain. */
   boolean isDrained() {
-    Response answer = send("GET", ApiClient.path("/v1/rolling/node/{}", node()), _ -> true);
-    return answer.status() == 200
-        && answer.as(NodeJson.class).catalog().turns().stream()
-            .anyMatch(each -> each.id().equals(turn().id()) && each.drained());
+    return seen().anyMatch(CatalogTurns.Seen::drained);
+  }
+
+  /** The digests of the changes that other machines have proved, as far as a server says. */
+  List<String> proved() {
+    return seen()
+        .flatMap(it -> it.proved().stream())
+        .filter(
+            it -> !it.isEmpty() && !it.equals(Turn.Run.UNPROVED) && !it.equals(Turn.Run.UNCHANGED))
+        .toList();
+  }
+
+  /**
+   * The name of one of the turn's services. Without a server it is an id, which is mostly equal.
+   */
+  String service() {
+    return fromServer("?explain")
+        .flatMap(it -> it.names().getOrDefault(turn().id(), List.of()).stream())
+        .findFirst()
+        .orElse(turn().services().getFirst());
+  }
+
+  private Stream<CatalogTurns.Seen> seen() {
+    return fromServer("")
+        .flatMap(it -> it.catalog().turns().stream())
+        .filter(it -> it.id().equals(turn().id()));
+  }
+
+  private Stream<NodeJson> fromServer(String query) {
+    try {
+      Response answer =
+          send("GET", ApiClient.path("/v1/rolling/node/{}", node()) + query, _ -> true);
+      return answer.status() == 200 ? Stream.of(answer.as(NodeJson.class)) : Stream.empty();
+    } catch (Undecided | ApiException e) {
+      return Stream.empty();
+    }
   }
 
   private String node() {

@@ -120,6 +120,7 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
     List<String> ids = namedIds(exchange);
     Duration runAge = age(exchange.query(), "run-age");
     long catalogAge = age(exchange.query(), "catalog-age").toMillis();
+    boolean keeps = exchange.query().flag("keeps");
     begin(
         exchange,
         ids,
@@ -127,7 +128,9 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
         false,
         () ->
             new Order.PuppetRun(
-                ids.stream().filter(id -> turns.health().served(id, runAge)).toList(), catalogAge));
+                ids.stream().filter(id -> turns.health().served(id, runAge)).toList(),
+                catalogAge,
+                keeps));
   }
 
   private void withdraw(HttpExchange exchange) {

@@ -47,7 +47,8 @@ final class TurnLoop {
   private TurnFile.@Nullable Content stored;
   private long recheckAt;
 
-  private record Parts(Turns turns, Drains drains, CatalogSync sync, String boot) {}
+  private record Parts(
+      Turns turns, Drains drains, CatalogSync sync, MachineObserver machine, String boot) {}
 
   private record Call(ObjLongConsumer<Turns> input, CompletableFuture<Boolean> stored) {}
 
@@ -169,14 +170,14 @@ final class TurnLoop {
     of.sync().receive(of.turns());
     // Until the files are read, the instances would count as removed, or as without checks.
     if (agent.info().definitionsLoaded()) {
-      of.turns().advance(scheduler.nanos(), health::of);
+      of.turns().advance(scheduler.nanos(), of.machine());
     }
     RuntimeException failure = store(of);
     CompletableFuture<?> drained = of.drains().set(of.turns().drains(), scheduler.millis());
     of.sync().send(of.turns());
     recheck(of.turns());
     if (of.turns().all().isEmpty()) {
-      health.clear();
+      of.machine().clear();
     }
     // A failure is repeated in the next step, and the servers never see a drain that has failed.
     drained.exceptionally(_ -> null).join();
@@ -191,6 +192,7 @@ final class TurnLoop {
         new Turns(agent.node(), content.turns(), !boot.equals(content.boot()), scheduler.nanos()),
         new Drains(agent.local(), content.replaced()),
         new CatalogSync(agent, own, scheduler, loop),
+        new MachineObserver(agent, own, health, scheduler, loop::wake),
         boot);
   }
 

@@ -19,7 +19,8 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
   private static final int MAX_NOTES = 5;
   private static final int MAX_BYTES = 8 << 20;
   private static final long TIMEOUT_SECONDS = 1;
-  private static final StatusJson UNKNOWN = new StatusJson(List.of(), List.of(), List.of());
+  private static final StatusJson UNKNOWN =
+      new StatusJson(List.of(), List.of(), List.of(), List.of());
 
   /** Adds this machine's turns. */
   void addOwn(List<LocalTurn> own, String service) {

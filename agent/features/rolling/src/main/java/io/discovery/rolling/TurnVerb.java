@@ -171,8 +171,8 @@ abstract class TurnVerb extends ApiVerb {
             id ->
                 show(
                     id
-                        + " is the only instance of its service, so no other instance can take its"
-                        + " traffic."));
+                        + " is the only instance of its service that can take its traffic, so it is"
+                        + " not drained."));
   }
 
   private void awaitGrace(TurnClient turn, boolean drain) {

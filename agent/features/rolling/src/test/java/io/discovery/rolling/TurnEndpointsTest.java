@@ -12,7 +12,10 @@ import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.intervention.Intervention;
 import io.discovery.rolling.RollingJson.LocalTurnJson;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -246,5 +249,37 @@ class TurnEndpointsTest {
     String id = running("service=web" + TIMES);
     refused(403, "turn/" + id + "?step=succeed" + db, "Permission denied");
     assertEquals(200, agent.api.put(ROUTES + "turn/" + id + "?step=await" + web, "").statusCode());
+  }
+
+  @Test
+  void anAgentConnectsOnlyToAnInstanceInATurn() throws IOException {
+    String connect = ConnectEndpoint.PATH + "?of=web2&id=web";
+    try (ServerSocket program = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
+      agent.put(
+          "/v1/catalog/register",
+          "{'Node': 'web2', 'Address': '127.0.0.1', 'Service': {'Service': 'web', 'Port': %d}}"
+              .formatted(program.getLocalPort()));
+      new OtherMachines(agent).declare("web2", Turn.State.PENDING);
+      assertEquals(404, agent.api.send("GET", connect, "").statusCode());
+      new OtherMachines(agent).declare("web2", Turn.State.WAITING);
+      assertTrue(agent.get(connect).contains("\"Failure\":\"\""), () -> agent.get(connect));
+    }
+  }
+
+  @Test
+  void anAddressThatMeansTheConnectingMachineOrItsLinkIsNotTried() {
+    InetAddress own = InetAddress.ofLiteral("192.0.2.1");
+    for (String address : List.of("127.0.0.1", "::1", "0.0.0.0", "fe80::1")) {
+      assertFalse(ConnectEndpoint.isOfAnotherMachine(InetAddress.ofLiteral(address), own));
+    }
+  }
+
+  @Test
+  void anInstanceThatHasFailedRecentlyIsNotStable() {
+    LocalHealth health = new LocalHealth(agent.parts(), Scheduler.SYSTEM);
+    assertEquals(List.of("web"), health.stable());
+    report(CheckStatus.CRITICAL);
+    report(CheckStatus.PASSING);
+    assertEquals(List.of(), health.stable());
   }
 }

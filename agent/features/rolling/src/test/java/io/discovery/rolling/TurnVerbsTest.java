@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.Polling;
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.VerbRun;
 import java.io.ByteArrayInputStream;
@@ -151,5 +152,20 @@ class TurnVerbsTest {
   @Test
   void anUnknownLineIsWrongUsage() {
     change("change", "restart").fails(2, "A line of the input is not");
+  }
+
+  @Test
+  void aLostInstanceSucceeds_andNamesTheCommandThatLetsTheOthersFollow() {
+    String out =
+        change("change", "{'Outcome': 'succeeded', 'Result': {'Lost': ['web']}}").succeeds();
+    assertTrue(out.contains("run: discovery rolling accept -service web"), out);
+    awaitStatus("no longer declares web");
+    assertEquals(
+        List.of(Doubt.REMOVED), new TurnFile(data).read().turns().getFirst().evidence().doubts());
+    String accept = "rolling accept " + agent.addressOption();
+    VerbRun.of(new RollingFeature(), accept, "-service=wbe").fails(1, "There is no service");
+    VerbRun.of(new RollingFeature(), accept, "-service=web").succeeds();
+
+    var _ = Polling.await(this::openTurns, "[]"::equals);
   }
 }

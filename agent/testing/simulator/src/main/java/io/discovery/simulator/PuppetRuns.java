@@ -35,9 +35,21 @@ final class PuppetRuns {
   private long endsAt;
   private int runs;
 
-  /** A version of the code. A bad one kills the service a moment after each start. */
+  /** A version of the code. */
   record Commit(int number, boolean bad) {
     static final Commit FIRST = new Commit(0, false);
+
+    boolean has(Fault fault) {
+      return bad && List.of(Fault.values()).indexOf(fault) == number % Fault.values().length;
+    }
+  }
+
+  /** What a bad commit does. */
+  enum Fault {
+    /** The service dies a moment after each start. */
+    DIES,
+    LOSES_CHECKS,
+    CLOSES_PORT
   }
 
   /** The code that all machines share. */
@@ -45,7 +57,7 @@ final class PuppetRuns {
     Commit head();
 
     /** Called when a machine gets a commit in the turn of that order. */
-    void applied(String node, Commit commit, LocalTurn turn);
+    void applied(String node, Commit commit, LocalTurn turn, boolean wasBad);
   }
 
   PuppetRuns(String name, Repository repository, RandomSource random) {
@@ -64,7 +76,7 @@ final class PuppetRuns {
 
   /** When the service dies that starts now. */
   long diesAt(long now) {
-    return applied.bad() ? now + random.between(0, LONGEST_FAULT_DELAY) : Long.MAX_VALUE;
+    return applied.has(Fault.DIES) ? now + random.between(0, LONGEST_FAULT_DELAY) : Long.MAX_VALUE;
   }
 
   void kill() {
@@ -98,10 +110,11 @@ final class PuppetRuns {
       turns.drain(id, now);
     } else if (turn.phase() == Phase.READY) {
       turns.start(id, now);
+      boolean wasBad = applied.bad();
       applied = catalog;
       unfinished = true;
       endsAt = now + random.between(0, SECOND);
-      repository.applied(name, catalog, turn);
+      repository.applied(name, catalog, turn, wasBad);
       return true;
     } else if (turn.phase() != Phase.RUNNING) {
       order = null;

@@ -12,9 +12,11 @@ import io.discovery.catalog.registry.Weights;
 import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.core.CatalogTurns;
+import io.discovery.rolling.core.Connections;
 import io.discovery.rolling.core.InstanceHealth;
 import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.core.Observations;
 import io.discovery.rolling.core.Order;
 import io.discovery.rolling.core.Turns;
 import io.discovery.simulator.agents.ServerConnection;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * A machine with the real {@link Turns}, and models of its services, its command and its agent's
  * shell. Restarts break services, commands are killed, and the agent and the machine crash.
  */
-final class RollingMachine {
+final class RollingMachine implements Observations {
   private static final long SECOND = 1_000_000_000L;
   private static final long STEP = SECOND / 5;
   static final long GRACE_MILLIS = 500;
@@ -133,7 +135,7 @@ final class RollingMachine {
     Snapshot state = servers.publishedState();
     turns.observe(view(state));
     List<LocalTurn> before = turns.all();
-    turns.advance(now, this::health);
+    turns.advance(now, this);
     if (hasFailedSince(before)) {
       coverage.add(Coverage.Counter.TURNS_FAILED);
     }
@@ -201,9 +203,24 @@ final class RollingMachine {
         && !(service.equals(PuppetRuns.SERVICE) && world.now() >= diesAt);
   }
 
-  private InstanceHealth health(String service) {
+  @Override
+  public Connections connections(String id, long from) {
+    return puppet.applied().has(PuppetRuns.Fault.CLOSES_PORT)
+        ? new Connections(true, List.of(), Map.of("peer", "is refused"), List.of())
+        : new Connections(true, List.of("peer"), Map.of(), List.of());
+  }
+
+  @Override
+  public InstanceHealth health(String service) {
     CheckStatus status = isUp(service) ? CheckStatus.PASSING : CheckStatus.CRITICAL;
-    return new InstanceHealth(world.now(), world.now(), status, status, "down");
+    int checks = puppet.applied().has(PuppetRuns.Fault.LOSES_CHECKS) ? 0 : 1;
+    return new InstanceHealth(
+        world.now(),
+        world.now(),
+        status,
+        status,
+        "down",
+        new InstanceHealth.Traits(checks, "", false));
   }
 
   private void runCommand(long now) {

@@ -52,6 +52,9 @@ final class RollingMachines implements PuppetRuns.Repository {
   /** The turns that the catalog has let through without regard to the budget. */
   private final Set<String> exempted = new HashSet<>();
 
+  /** The turns of Puppet runs. */
+  private final Set<String> changes = new HashSet<>();
+
   private PuppetRuns.Commit head = PuppetRuns.Commit.FIRST;
   private Snapshot before = Snapshot.EMPTY;
   private boolean faulty = true;
@@ -107,14 +110,15 @@ final class RollingMachines implements PuppetRuns.Repository {
   }
 
   @Override
-  public void applied(String node, PuppetRuns.Commit commit, LocalTurn turn) {
+  public void applied(String node, PuppetRuns.Commit commit, LocalTurn turn, boolean wasBad) {
     String id = turn.order().id();
     boolean hadOne = harmed.remove(node);
     boolean hasSlot = holds(before, node, PuppetRuns.SERVICE, it -> it.request().id().equals(id));
     // The agent may not have seen yet that an operator has taken the slot away.
     if (commit.bad() && hasSlot) {
       coverage.add(Coverage.Counter.BAD_COMMITS);
-      if (hadOne || !exempted.contains(id)) {
+      // After a release, a fault that no check shows is the state to compare with.
+      if (hadOne || (!exempted.contains(id) && !wasBad)) {
         harmed.add(node);
       }
       Violation.unless(
@@ -143,6 +147,11 @@ final class RollingMachines implements PuppetRuns.Repository {
   }
 
   void check(Command command, Snapshot after) {
+    if (command instanceof RollingCommands.Declare declare) {
+      declare.requests().stream()
+          .filter(it -> it.run().catalogAgeMillis() > 0)
+          .forEach(it -> changes.add(it.id()));
+    }
     for (RollingMachine machine : machines) {
       for (Turn turn : after.rolling().of(machine.name()).turns()) {
         if (isGranted(command, machine.name(), turn)) {
@@ -188,6 +197,9 @@ final class RollingMachines implements PuppetRuns.Repository {
       exempted.add(turn.request().id());
       return;
     }
+    if (!holder) {
+      checkOrder(after, node, turn, service);
+    }
     Set<String> unavailable = new TreeSet<>();
     for (RollingMachine each : machines) {
       NodeEntry entry = after.registry().node(each.name()).orElse(null);
@@ -212,6 +224,25 @@ final class RollingMachines implements PuppetRuns.Repository {
         () ->
             "%s got a slot of %s: limit %d, unavailable %s"
                 .formatted(node, service, limit, unavailable));
+  }
+
+  /** No change follows a failed one, or runs beside the first one of a rollout. */
+  private void checkOrder(Snapshot after, String node, Turn turn, String service) {
+    boolean proved =
+        after.rolling().nodes().values().stream()
+            .flatMap(it -> it.turns().stream())
+            .anyMatch(it -> it.state() == Turn.State.DONE && changes.contains(it.request().id()));
+    for (RollingMachine each : machines) {
+      Predicate<Turn> stops =
+          it ->
+              changes.contains(it.request().id())
+                  && hadSlots(each.name(), it)
+                  && !exempted.contains(it.request().id())
+                  && (it.state() == Turn.State.FAILED || !proved);
+      Violation.unless(
+          !changes.contains(turn.request().id()) || !holds(after, each.name(), service, stops),
+          () -> "%s got a slot beside the unproved change of %s".formatted(node, each.name()));
+    }
   }
 
   private static boolean holds(Snapshot state, String node, String service, Predicate<Turn> which) {

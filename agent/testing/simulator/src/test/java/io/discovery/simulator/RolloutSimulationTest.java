@@ -20,6 +20,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The machines of {@link RollingSimulationTest} on one catalog without Raft, which is many times
@@ -166,5 +168,62 @@ class RolloutSimulationTest {
             .filter(it -> it.state() != Turn.State.FAILED || it.run().catalogAgeMillis() == 0)
             .toList();
     return new RollingCommands.Declare(c.node(), c.version(), kept);
+  }
+
+  /** Bugs in the order of a rollout, each planted in what an agent declares. */
+  private enum OrderBug {
+    /** A change gets the whole budget at once, as a restart does. */
+    BEGINS_WIDE,
+    /** A failed turn counts as one of an instance that was broken before. */
+    FAILURE_STOPS_NOTHING,
+    /** A turn with a doubt is complete. */
+    CHECKS_ALONE_DECIDE;
+
+    Command plant(Command command) {
+      return command instanceof RollingCommands.Declare c
+          ? new RollingCommands.Declare(
+              c.node(), c.version(), c.requests().stream().map(this::changed).toList())
+          : command;
+    }
+
+    private Turn.Request changed(Turn.Request of) {
+      Turn.Run run = of.run();
+      boolean excused = this == FAILURE_STOPS_NOTHING && of.state() == Turn.State.FAILED;
+      boolean done = this == CHECKS_ALONE_DECIDE && !run.assessment().doubts().isEmpty();
+      return new Turn.Request(
+          of.id(),
+          of.serviceIds(),
+          of.reboot(),
+          done ? Turn.State.DONE : of.state(),
+          of.author(),
+          of.reason(),
+          of.limitMillis(),
+          of.problem(),
+          new Turn.Run(
+              run.served(),
+              this == BEGINS_WIDE ? 0 : run.catalogAgeMillis(),
+              run.digest(),
+              run.resources(),
+              run.unfinished(),
+              excused ? new Turn.Assessment(false, true, List.of()) : run.assessment()));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "BEGINS_WIDE, beside the unproved change",
+    "FAILURE_STOPS_NOTHING, beside the unproved change",
+    "CHECKS_ALONE_DECIDE, is FAILED"
+  })
+  void aBugInTheOrderOfARolloutIsFound(OrderBug bug, String violation) {
+    AssertionError found =
+        assertThrows(
+            AssertionError.class,
+            () -> {
+              for (long seed = 1; seed <= 40; seed++) {
+                simulate(seed, bug::plant);
+              }
+            });
+    assertTrue(String.valueOf(found.getMessage()).contains(violation), found::getMessage);
   }
 }

@@ -51,10 +51,16 @@ public final class Expectations {
 
   /** The instances that the restart budget of a service counts as stopped, declared or not. */
   public static List<Absence> stopped(Snapshot state, String service) {
-    return state
-        .expected()
-        .absencesOf(service)
-        .filter(
+    return counted(state, state.expected().absencesOf(service));
+  }
+
+  /** The same for the instances of a machine. */
+  public static List<Absence> stoppedOn(Snapshot state, String node) {
+    return counted(state, state.expected().absencesOn(node).stream());
+  }
+
+  private static List<Absence> counted(Snapshot state, Stream<Absence> all) {
+    return all.filter(
             each ->
                 each.stopped() && state.clusterTime() - each.sinceMillis() < Absence.STOPPED_MILLIS)
         .toList();

@@ -4,6 +4,7 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.RollingCommands.Decision;
 import io.discovery.catalog.registry.NodeEntry;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,13 +19,18 @@ import org.pcollections.TreePMap;
  * @param allowances by service; the empty name stands for all
  * @param stopped by node; from feature level 13 on, the record of expected instances has them
  * @param repairs by service: when a failed turn of Puppet last ended
+ * @param departures by node
+ * @param acceptances by service
  */
 public record BudgetState(
     PSortedMap<String, Allowance> allowances,
     PSortedMap<String, Stopped> stopped,
-    PSortedMap<String, Long> repairs) {
+    PSortedMap<String, Long> repairs,
+    PSortedMap<String, Departures.Departure> departures,
+    PSortedMap<String, Acceptance> acceptances) {
   static final BudgetState EMPTY =
-      new BudgetState(TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
+      new BudgetState(
+          TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
 
   /** How long the instances of a stopped agent count: enough for a reboot or a small repair, ms. */
   static final long STOPPED_MILLIS = 3_600_000;
@@ -62,22 +68,50 @@ public record BudgetState(
     return found == null || found.untilMillis() <= now ? null : found;
   }
 
+  /** The doubts that fail no turn of a service at that time. */
+  public List<Doubt> accepted(String service, long now) {
+    Acceptance found = acceptances.get(FoldedNames.fold(service));
+    return found == null || found.untilMillis() <= now ? List.of() : found.doubts();
+  }
+
+  /** The doubts that are accepted for any service of a turn, which share their program. */
+  public List<Doubt> acceptedFor(Turn turn, long now) {
+    return turn.instances().values().stream().flatMap(it -> accepted(it, now).stream()).toList();
+  }
+
+  BudgetState withAcceptances(PSortedMap<String, Acceptance> others) {
+    return new BudgetState(allowances, stopped, repairs, departures, others);
+  }
+
+  BudgetState accepting(Acceptance one) {
+    return withAcceptances(acceptances.plus(FoldedNames.fold(one.decision().service()), one));
+  }
+
+  BudgetState withDepartures(PSortedMap<String, Departures.Departure> others) {
+    return new BudgetState(allowances, stopped, repairs, others, acceptances);
+  }
+
   BudgetState plus(Allowance allowance) {
     return withAllowances(
         allowances.plus(FoldedNames.fold(allowance.decision().service()), allowance));
   }
 
   BudgetState withAllowances(PSortedMap<String, Allowance> others) {
-    return new BudgetState(others, stopped, repairs);
+    return new BudgetState(others, stopped, repairs, departures, acceptances);
   }
 
   BudgetState plus(Stopped agent) {
     return new BudgetState(
-        allowances, stopped.plus(FoldedNames.fold(agent.node()), agent), repairs);
+        allowances,
+        stopped.plus(FoldedNames.fold(agent.node()), agent),
+        repairs,
+        departures,
+        acceptances);
   }
 
   BudgetState withoutStopped(String node) {
-    return new BudgetState(allowances, stopped.minus(FoldedNames.fold(node)), repairs);
+    return new BudgetState(
+        allowances, stopped.minus(FoldedNames.fold(node)), repairs, departures, acceptances);
   }
 
   BudgetState repaired(String service, long now) {
@@ -85,7 +119,7 @@ public record BudgetState(
     if (next.size() > MAX_REPAIRS) {
       next = next.minus(Collections.min(next.entrySet(), Map.Entry.comparingByValue()).getKey());
     }
-    return new BudgetState(allowances, stopped, next);
+    return new BudgetState(allowances, stopped, next, departures, acceptances);
   }
 
   /**
@@ -113,6 +147,11 @@ public record BudgetState(
     for (Map.Entry<String, Allowance> each : allowances.entrySet()) {
       if (each.getValue().untilMillis() <= now) {
         next = next.withAllowances(next.allowances().minus(each.getKey()));
+      }
+    }
+    for (Map.Entry<String, Acceptance> each : acceptances.entrySet()) {
+      if (each.getValue().untilMillis() <= now) {
+        next = next.withAcceptances(next.acceptances().minus(each.getKey()));
       }
     }
     return next;

@@ -3,7 +3,6 @@ package io.discovery.catalog.rolling;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceKey;
@@ -14,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How many instances of a service may be unavailable at once, and which ones are. An instance is
  * unavailable while it is critical, out of service, in a turn that holds its slot, or on a machine
- * whose agent was stopped.
+ * whose agent was stopped. A {@link Standby} is available, and {@link Departures} says when an
+ * absent machine no longer counts.
  *
  * <p>An instance that serves nobody is exempt from the budget, so that a repair arrives. One that
  * is critical may still have clients: through the protect threshold, or because it has only failed
@@ -49,6 +50,8 @@ public final class RestartBudget {
 
   private final String service;
   private final boolean guarded;
+  private final boolean ordered;
+  private final RolloutOrder order;
   private final RollingState.@Nullable Pause pause;
   private final boolean allowed;
   private final long repairedMillis;
@@ -65,33 +68,45 @@ public final class RestartBudget {
 
   /** Counts the instances of a service. */
   public RestartBudget(Snapshot state, String service) {
+    this(state, service, state.clusterTime());
+  }
+
+  /** The same at a later time, ms since the epoch. The cluster time advances only with writes. */
+  public RestartBudget(Snapshot state, String service, long nowMillis) {
     this.service = service;
+    long now = Math.max(nowMillis, state.clusterTime());
+    ordered = state.featureLevel() >= FeatureLevel.ROLLOUTS;
+    order = new RolloutOrder(state, service, now);
     guarded = state.featureLevel() >= FeatureLevel.GUARDED_CHANGES;
     pause = state.rolling().pauseOf(service);
     BudgetState budgets = state.rolling().budgets();
-    allowed = budgets.allowanceOf(service, state.clusterTime()) != null;
+    allowed = budgets.allowanceOf(service, now) != null;
     repairedMillis = budgets.repairs().getOrDefault(FoldedNames.fold(service), 0L);
     for (String node : state.rolling().holding()) {
       RollingState.NodeTurns holder = state.rolling().of(node);
       holder.turns().stream()
-          .filter(turn -> turn.state().holds())
+          .filter(turn -> turn.state().holds() && !Acceptance.isOverdue(turn, now))
           .forEach(turn -> hold(holder.node(), turn));
     }
     List<Instance> instances = state.registry().instances(service);
     protects = InstanceSelection.of(instances, /* onlyPassing= */ false).protects();
     Set<String> limits = new HashSet<>();
+    Set<String> gone = Departures.gone(state, service, now);
+    boolean hasPrimary =
+        !holders.isEmpty()
+            || instances.stream().anyMatch(it -> it.status() != CheckStatus.CRITICAL);
     for (Instance each : instances) {
-      count(each);
-      limits.add(each.service().value().meta().getOrDefault(KEY, ""));
-    }
-    for (BudgetState.Stopped each : budgets.stopped().values()) {
-      if (each.left() && !each.isExpired(state.clusterTime())) {
-        keys(each.node(), each.instances())
-            .forEach(key -> unavailable.putIfAbsent(key, each.node() + " was stopped"));
+      InstanceKey key = count(each, ordered && hasPrimary && Standby.is(each));
+      if (gone.contains(key.node()) && critical.contains(key) && !holders.contains(key)) {
+        unavailable.remove(key);
+      } else {
+        limits.add(each.service().value().meta().getOrDefault(KEY, ""));
       }
     }
-    Expectations.stopped(state, service)
-        .forEach(each -> unavailable.putIfAbsent(each.key(), each.node().name() + " was stopped"));
+
+    Departures.stopped(state, service).entrySet().stream()
+        .filter(it -> !gone.contains(it.getKey().node()))
+        .forEach(it -> unavailable.putIfAbsent(it.getKey(), it.getValue() + " was stopped"));
     // Clients of the catalog API may write any text.
     limit =
         limits.stream()
@@ -107,7 +122,7 @@ public final class RestartBudget {
         : Integer.parseInt(text);
   }
 
-  private void count(Instance instance) {
+  private InstanceKey count(Instance instance, boolean standby) {
     String node = instance.node().value().name();
     InstanceKey key = new InstanceKey(FoldedNames.fold(node), instance.service().value().id());
     if (InstanceSelection.isOutOfService(instance)) {
@@ -115,27 +130,40 @@ public final class RestartBudget {
     } else {
       inService.add(key);
     }
-    if (instance.status() == CheckStatus.CRITICAL) {
+    if (standby && inService.contains(key)) {
+      order.addStandby(node);
+    } else if (instance.status() == CheckStatus.CRITICAL) {
       critical.add(key);
       unavailable.putIfAbsent(key, node + " is critical");
     }
     if (!unavailable.containsKey(key)) {
       available.add(key);
     }
+    return key;
   }
 
-  /** Counts the instances of a turn as unavailable. */
-  void hold(String node, Turn turn) {
+  /**
+   * Counts the instances of a turn as unavailable. Those that remain after a removal are proved.
+   */
+  public void hold(String node, Turn turn) {
+    order.addHolder(node, turn);
+    if (turn.isRemoval()) {
+      return;
+    }
     for (InstanceKey key : keys(node, turn.instances())) {
       available.remove(key);
       holders.add(key);
-      unavailable.putIfAbsent(key, node + doing(turn));
+      unavailable.putIfAbsent(key, node + doing(service, turn));
     }
   }
 
-  private static String doing(Turn turn) {
+  static String doing(String service, Turn turn) {
     Turn.Request request = turn.request();
-    boolean ofPuppet = turn.admission().compiledMillis() > 0;
+    boolean ofPuppet = turn.isChange();
+    if (turn.state() == Turn.State.FAILED && !turn.doubts().isEmpty()) {
+      return " has failed its turn (%s; if that is intended, run: %s)"
+          .formatted(request.problem(), Doubt.remedy(service));
+    }
     if (turn.state() == Turn.State.FAILED) {
       return (ofPuppet ? " has failed its turn (" : " has not come back from its restart (")
           + request.problem()
@@ -148,6 +176,10 @@ public final class RestartBudget {
   }
 
   private List<InstanceKey> keys(String node, Map<String, String> names) {
+    return keys(service, node, names);
+  }
+
+  static List<InstanceKey> keys(String service, String node, Map<String, String> names) {
     String folded = FoldedNames.fold(service);
     return names.entrySet().stream()
         .filter(each -> FoldedNames.fold(each.getValue()).equals(folded))
@@ -166,7 +198,14 @@ public final class RestartBudget {
     List<InstanceKey> serving = own.stream().filter(key -> serves(key, turn)).toList();
     return allowed
         || serving.isEmpty()
-        || (pause == null && !isOutdated(node, turn) && fits(own, serving));
+        || (pause == null
+            && !isOutdated(node, turn)
+            && fits(own, serving)
+            && orderObstacle(node, turn).isEmpty());
+  }
+
+  private String orderObstacle(String node, Turn turn) {
+    return ordered ? order.obstacle(node, turn, limit >= instances()) : "";
   }
 
   /** The ids of the instances of a waiting turn that need no slot. */
@@ -199,7 +238,10 @@ public final class RestartBudget {
     List<InstanceKey> own = keys(node, turn.instances());
     List<InstanceKey> serving =
         own.stream().filter(key -> !turn.admission().exempt().contains(key.serviceId())).toList();
-    return !guarded || allowed || serving.isEmpty() || fits(own, serving);
+    return !guarded
+        || allowed
+        || serving.isEmpty()
+        || (fits(own, serving) && !(ordered && order.hasStopped(node, turn, limit >= instances())));
   }
 
   /**
@@ -225,6 +267,13 @@ public final class RestartBudget {
     return available.contains(key) || unavailable.containsKey(key);
   }
 
+  /** Whether another machine has an instance, which a rollout could reach. */
+  public boolean hasOthers(String node) {
+    String own = FoldedNames.fold(node);
+    return Stream.concat(available.stream(), unavailable.keySet().stream())
+        .anyMatch(key -> !key.node().equals(own));
+  }
+
   /** Why the turn may not begin; empty if it may. */
   public String obstacle(String node, Turn turn) {
     if (admits(node, turn)) {
@@ -234,8 +283,9 @@ public final class RestartBudget {
       return "restarts are paused for " + pause.decision();
     }
     List<InstanceKey> own = keys(node, turn.instances());
-    if (isOutdated(node, turn) && fits(own, own)) {
-      return OUTDATED;
+    if (guarded && fits(own, own.stream().filter(key -> serves(key, turn)).toList())) {
+      String held = orderObstacle(node, turn);
+      return held.isEmpty() ? OUTDATED : held;
     }
     int more = unavailable.size() - NAMED;
     return "%s is allowed to have %d of %d instances unavailable, and %s%s"

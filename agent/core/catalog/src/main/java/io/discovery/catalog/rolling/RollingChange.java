@@ -10,6 +10,7 @@ import io.discovery.catalog.RollingCommands.Decision;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.expected.ExpectedChange;
+import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.rolling.RollingState.NodeTurns;
 import io.discovery.catalog.rolling.Turn.State;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,12 +39,14 @@ public final class RollingChange {
   private Snapshot at;
   private final Set<Topic> changed;
   private final boolean guarded;
+  private final boolean ordered;
   private RollingState next;
 
   private RollingChange(Snapshot at, Set<Topic> changed) {
     this.at = at;
     this.changed = new HashSet<>(changed);
     guarded = at.featureLevel() >= FeatureLevel.GUARDED_CHANGES;
+    ordered = at.featureLevel() >= FeatureLevel.ROLLOUTS;
     next = at.rolling();
   }
 
@@ -55,6 +59,7 @@ public final class RollingChange {
           case RollingCommands.Resume c -> change.resume(c.decision());
           case RollingCommands.Release c -> change.release(c);
           case RollingCommands.Allow c -> change.allow(c);
+          case RollingCommands.Accept c -> change.accept(c.decision());
           case RollingCommands.Stop c -> change.stop(c.node());
         });
   }
@@ -65,8 +70,8 @@ public final class RollingChange {
   @SuppressWarnings("ReferenceEquality") // the registry is the same object until it changes
   public static ApplyResult follow(Snapshot before, ApplyResult applied) {
     Snapshot at = applied.next();
-    if ((at.rolling().nodes().isEmpty() && at.rolling().budgets().stopped().isEmpty())
-        || (at.registry() == before.registry() && at.expected() == before.expected())) {
+    if ((at.registry() == before.registry() && at.expected() == before.expected())
+        || !isFollowed(at, applied.changed())) {
       return applied;
     }
     RollingChange change = new RollingChange(at, applied.changed());
@@ -76,14 +81,45 @@ public final class RollingChange {
       } else if (topic instanceof Topic.Everything) {
         at.rolling().nodes().keySet().forEach(change::followNode);
         at.rolling().budgets().stopped().keySet().forEach(change::followNode);
+        at.rolling().budgets().departures().keySet().forEach(change::followNode);
       }
     }
     return change.finish(applied.result());
   }
 
+  private static boolean isFollowed(Snapshot at, Set<Topic> changed) {
+    for (Topic topic : changed) {
+      if (topic instanceof Topic.OfNode(String name)
+          && (at.registry().findNode(name) == null
+              || Departures.hasFailed(at.registry().findNode(name)))) {
+        return true;
+      }
+    }
+    BudgetState budgets = at.rolling().budgets();
+    return !at.rolling().nodes().isEmpty()
+        || !budgets.stopped().isEmpty()
+        || !budgets.departures().isEmpty();
+  }
+
+  private void followDeparture(String node) {
+    if (ordered) {
+      next = next.with(Departures.following(at.with(next), node));
+    }
+  }
+
+  /** Notes the machines that have failed before an upgrade or a restore. */
+  private void followDepartures(String service) {
+    at.registry().service(service).stream()
+        .flatMap(it -> it.instances().stream())
+        .map(InstanceKey::node)
+        .filter(node -> Departures.hasFailed(at.registry().findNode(node)))
+        .forEach(this::followDeparture);
+  }
+
   private void followNode(String node) {
     NodeEntry entry = at.registry().findNode(node);
     next = next.with(next.budgets().following(node, entry, at.clusterTime()));
+    followDeparture(node);
     if (next.nodes().containsKey(node) && entry == null) {
       noteRepairs(next.of(node).turns(), List.of());
       next = next.minus(node, at.index());
@@ -115,12 +151,18 @@ public final class RollingChange {
       if (before == null && request.state() == State.DONE) {
         continue;
       }
-      Turn turn = merged(node, guarded ? request : request.withoutRun(), before);
+      Turn turn = merged(node, ofLevel(request), before).notingLoss(at.clusterTime());
       if (before == null) {
-        new TreeSet<>(turn.instances().values()).forEach(name -> joinRollout(old, name));
+        for (String service : new TreeSet<>(turn.instances().values())) {
+          joinRollout(old, service, ordered && Standby.isOfPrimary(node, turn));
+          followDepartures(service);
+        }
       }
-      if (turn.state() != State.DONE || before == null || before.state() != State.DONE) {
+      if (turn.state() != State.DONE) {
         turns.add(turn);
+      } else if (before != null && before.state() != State.DONE) {
+        turns.add(turn);
+        next = next.with(Acceptances.used(next.budgets(), turn, at.clusterTime()));
       }
     }
     next.of(c.node()).turns().stream()
@@ -129,6 +171,13 @@ public final class RollingChange {
         .forEach(turns::add);
     store(node.node().value().name(), at.index(), turns);
     return Apply.DONE;
+  }
+
+  private Turn.Request ofLevel(Turn.Request request) {
+    if (ordered) {
+      return request;
+    }
+    return guarded ? request.withoutAssessment() : request.withoutRun();
   }
 
   private static boolean isBounded(Turn.Request of) {
@@ -166,6 +215,7 @@ public final class RollingChange {
   private Turn added(NodeEntry node, Turn.Request request) {
     long now = at.clusterTime();
     long due = now;
+    long lost = 0;
     Map<String, String> held = new HashMap<>();
     for (Turn old : guarded ? next.of(node.node().value().name()).turns() : List.<Turn>of()) {
       if (old.state().holds()) {
@@ -176,6 +226,7 @@ public final class RollingChange {
           && old.request().reboot() == request.reboot()
           && !Collections.disjoint(old.request().serviceIds(), request.serviceIds())) {
         due = Math.min(due, old.admission().dueMillis());
+        lost = Math.max(lost, old.admission().lostMillis());
       }
     }
     held.keySet().retainAll(request.serviceIds());
@@ -186,12 +237,16 @@ public final class RollingChange {
         at.index(),
         now,
         guarded
-            ? new Turn.Admission(List.of(), age > 0 ? Math.max(1, now - age) : 0, due)
+            ? new Turn.Admission(List.of(), age > 0 ? Math.max(1, now - age) : 0, due, lost)
             : Turn.Admission.NONE);
   }
 
-  /** The progress starts again when a node has its second turn, or after a long gap. */
-  private void joinRollout(NodeTurns own, String service) {
+  /**
+   * The progress starts again when a node has its second turn, or after a long gap.
+   *
+   * @param last whether the node ends each rollout, so that later turns belong to the next one
+   */
+  private void joinRollout(NodeTurns own, String service, boolean last) {
     Predicate<Turn> done = turn -> turn.state() == State.DONE && turn.concerns(service);
     boolean goesOn =
         own.turns().stream().noneMatch(done)
@@ -205,8 +260,17 @@ public final class RollingChange {
     if (goesOn) {
       return;
     }
+    long end =
+        own.turns().stream()
+            .filter(turn -> last && done.test(turn))
+            .mapToLong(turn -> Math.max(turn.sinceMillis(), at.clusterTime() - ROLLOUT_GAP_MILLIS))
+            .max()
+            .orElse(Long.MAX_VALUE);
     for (NodeTurns each : next.nodes().values()) {
-      List<Turn> kept = each.turns().stream().filter(done.negate()).toList();
+      List<Turn> kept =
+          each.turns().stream()
+              .filter(turn -> !done.test(turn) || turn.sinceMillis() > end)
+              .toList();
       if (kept.size() < each.turns().size()) {
         // No agent waits for a change of turns that are done.
         next = next.plus(new NodeTurns(each.node(), each.version(), each.index(), kept));
@@ -229,10 +293,13 @@ public final class RollingChange {
 
   private Command.Result resume(Decision decision) {
     String key = FoldedNames.fold(decision.service());
-    if (!next.pauses().containsKey(key) && !next.budgets().allowances().containsKey(key)) {
+    if (!next.pauses().containsKey(key)
+        && !next.budgets().allowances().containsKey(key)
+        && !next.budgets().acceptances().containsKey(key)) {
       return Apply.CONFLICT;
     }
     next = next.with(next.pauses().minus(key));
+    setAcceptances(next.budgets().withAcceptances(next.budgets().acceptances().minus(key)));
     setAllowances(next.budgets().allowances().minus(key));
     return Apply.DONE;
   }
@@ -249,6 +316,42 @@ public final class RollingChange {
     return Apply.DONE;
   }
 
+  private Command.Result accept(Decision decision) {
+    BudgetState decided = Acceptances.decided(next, decision, at.clusterTime());
+    if (decided.acceptances().size() > RollingState.MAX_PAUSES) {
+      return new Command.Result.Refused(
+          "cannot accept the change, because changes of too many services are accepted already;"
+              + " withdraw some with \"discovery rolling resume\"");
+    }
+    setAcceptances(decided);
+    return Apply.DONE;
+  }
+
+  private void setAcceptances(BudgetState budgets) {
+    if (!budgets.acceptances().equals(next.budgets().acceptances())) {
+      next = next.with(budgets);
+      next.holding().forEach(this::wake);
+    }
+  }
+
+  /** The servers end a loss themselves, because its machine may be gone. */
+  private void endLosses(String node) {
+    long now = at.clusterTime();
+    NodeTurns own = next.of(node);
+    for (Turn turn : own.turns()) {
+      boolean overdue = Acceptance.isOverdue(turn, now);
+      if (overdue) {
+        setAcceptances(Acceptances.overdue(next, turn, now));
+      }
+      if (overdue
+          || (turn.isLoss() && next.budgets().acceptedFor(turn, now).containsAll(turn.doubts()))) {
+        List<Turn> turns = new ArrayList<>(next.of(node).turns());
+        turns.set(turns.indexOf(turn), turn.in(State.RELEASED, now));
+        put(own.node(), at.index(), turns);
+      }
+    }
+  }
+
   private void setAllowances(PSortedMap<String, BudgetState.Allowance> allowances) {
     if (!allowances.equals(next.budgets().allowances())) {
       next = next.with(next.budgets().withAllowances(allowances));
@@ -262,6 +365,7 @@ public final class RollingChange {
       return Apply.CONFLICT;
     }
     if (at.featureLevel() >= FeatureLevel.EXPECTED) {
+      next.budgets().departures().keySet().forEach(this::followDeparture);
       at = ExpectedChange.stopping(at, name);
       return Apply.DONE;
     }
@@ -270,6 +374,7 @@ public final class RollingChange {
     BudgetState.Stopped stopped =
         new BudgetState.Stopped(node.node().value().name(), instances, at.clusterTime(), false);
     next = next.with(next.budgets().withoutExpired(at.clusterTime()).plus(stopped));
+
     return Apply.DONE;
   }
 
@@ -289,6 +394,7 @@ public final class RollingChange {
         released.result().equals(Apply.DONE)
             || next.budgets().stopped().containsKey(FoldedNames.fold(c.node()));
     next = next.with(next.budgets().withoutStopped(c.node()));
+    followDeparture(FoldedNames.fold(c.node()));
     if (turns.equals(old.turns())) {
       return wasStopped ? Apply.DONE : Apply.CONFLICT;
     }
@@ -298,9 +404,20 @@ public final class RollingChange {
 
   private void store(String node, long version, List<Turn> turns) {
     List<Turn> before = next.of(node).turns();
+    put(node, version, turns.stream().filter(it -> !isVoid(it)).toList());
+    noteRepairs(before, turns);
+  }
+
+  /** A turn that has changed nothing is no part of the progress. */
+  private boolean isVoid(Turn turn) {
+    return ordered
+        && turn.state() == State.DONE
+        && turn.request().run().digest().equals(Turn.Run.UNCHANGED);
+  }
+
+  private void put(String node, long version, List<Turn> turns) {
     next = next.plus(new NodeTurns(node, version, at.index(), turns));
     changed.add(new Topic.TurnsOf(node));
-    noteRepairs(before, turns);
   }
 
   /** Makes the node's agent read its turns again. */
@@ -313,17 +430,15 @@ public final class RollingChange {
   /** Notes the turns of Puppet that lose their slots after a failure, or without any result. */
   private void noteRepairs(List<Turn> before, List<Turn> after) {
     for (Turn old : before) {
-      State now =
-          after.stream()
-              .filter(turn -> turn.request().id().equals(old.request().id()))
-              .map(Turn::state)
-              .findFirst()
-              .orElse(State.RELEASED);
+      Optional<Turn> later =
+          after.stream().filter(turn -> turn.request().id().equals(old.request().id())).findFirst();
+      State now = later.map(Turn::state).orElse(State.RELEASED);
+      boolean accepted = now == State.DONE && !later.orElseThrow().doubts().isEmpty();
       boolean ends =
           old.state() == State.FAILED
               ? now != State.FAILED
               : old.state().holds() && now == State.RELEASED;
-      if (ends && old.admission().compiledMillis() > 0) {
+      if (ends && !accepted && old.isChange()) {
         for (String service : old.instances().values()) {
           next = next.with(next.budgets().repaired(service, at.clusterTime()));
         }
@@ -333,6 +448,7 @@ public final class RollingChange {
   }
 
   private ApplyResult finish(Command.Result result) {
+    next.holding().forEach(this::endLosses);
     if (!next.waiting().isEmpty()) {
       TurnGrants.of(at.with(next)).forEach(each -> grant(each.node(), each.turn()));
     }

@@ -31,6 +31,7 @@ public final class RollingCodec {
           m.setRelease(
               RollingWire.Release.newBuilder().setNode(c.node()).setDecision(encode(c.decision())));
       case RollingCommands.Allow c -> m.setAllow(encode(c.decision(), c.millis()));
+      case RollingCommands.Accept c -> m.setAccept(encode(c.decision()));
       case RollingCommands.Stop c -> m.setStop(c.node());
     }
     return m.build();
@@ -62,7 +63,10 @@ public final class RollingCodec {
               .setCatalogAgeMillis(run.catalogAgeMillis())
               .setDigest(run.digest())
               .addAllResources(run.resources())
-              .setUnfinished(run.unfinished()));
+              .setUnfinished(run.unfinished())
+              .setKeeps(run.assessment().keeps())
+              .setWasDown(run.assessment().wasDown())
+              .addAllDoubts(numbers(run.assessment().doubts())));
     }
     return m.setId(of.id())
         .addAllServiceIds(of.serviceIds())
@@ -90,7 +94,8 @@ public final class RollingCodec {
               .setSince(turn.sinceMillis())
               .addAllExempt(turn.admission().exempt())
               .setCompiled(turn.admission().compiledMillis())
-              .setDue(turn.admission().dueMillis()));
+              .setDue(turn.admission().dueMillis())
+              .setLost(turn.admission().lostMillis()));
     }
     return RollingWire.Stored.newBuilder().setNode(m);
   }
@@ -127,7 +132,40 @@ public final class RollingCodec {
                     RollingWire.Stored.newBuilder()
                         .setRepair(
                             RollingWire.Repair.newBuilder().setService(service).setTime(time))));
+    of.departures()
+        .forEach(
+            (node, each) ->
+                all.add(
+                    RollingWire.Stored.newBuilder()
+                        .setDeparture(
+                            RollingWire.Departure.newBuilder()
+                                .setNode(node)
+                                .setSince(each.sinceMillis())
+                                .putAllSizes(each.sizes()))));
+    for (Acceptance each : of.acceptances().values()) {
+      all.add(
+          RollingWire.Stored.newBuilder()
+              .setAcceptance(
+                  RollingWire.Acceptance.newBuilder()
+                      .setDecision(encode(each.decision()))
+                      .addAllDoubts(numbers(each.doubts()))
+                      .setUntil(each.untilMillis())));
+    }
     return all.stream();
+  }
+
+  @SuppressWarnings("EnumOrdinal") // the order is part of the format
+  private static List<Integer> numbers(List<Doubt> doubts) {
+    return doubts.stream().map(Doubt::ordinal).toList();
+  }
+
+  private static List<Doubt> doubts(List<Integer> numbers) {
+    List<Doubt> all = List.of(Doubt.values());
+    if (numbers.stream().anyMatch(it -> it < 0 || it >= all.size())) {
+      throw new IllegalArgumentException(
+          "a turn has a result that only a newer version of discovery supports");
+    }
+    return numbers.stream().map(all::get).toList();
   }
 
   public static Command decode(RollingWire.Change m) {
@@ -144,6 +182,7 @@ public final class RollingCodec {
               m.getRelease().getNode(), decode(m.getRelease().getDecision()));
       case ALLOW ->
           new RollingCommands.Allow(decode(m.getAllow().getDecision()), m.getAllow().getMillis());
+      case ACCEPT -> new RollingCommands.Accept(decode(m.getAccept()));
       case STOP -> new RollingCommands.Stop(m.getStop());
       case KIND_NOT_SET ->
           throw new IllegalArgumentException(
@@ -175,7 +214,11 @@ public final class RollingCodec {
             m.getRun().getCatalogAgeMillis(),
             m.getRun().getDigest(),
             m.getRun().getResourcesList(),
-            m.getRun().getUnfinished()));
+            m.getRun().getUnfinished(),
+            new Turn.Assessment(
+                m.getRun().getKeeps(),
+                m.getRun().getWasDown(),
+                doubts(m.getRun().getDoubtsList()))));
   }
 
   private static Turn decode(RollingWire.Turn m) {
@@ -184,12 +227,24 @@ public final class RollingCodec {
         new TreeMap<>(m.getInstancesMap()),
         m.getQueued(),
         m.getSince(),
-        new Turn.Admission(m.getExemptList(), m.getCompiled(), m.getDue()));
+        new Turn.Admission(m.getExemptList(), m.getCompiled(), m.getDue(), m.getLost()));
   }
 
   private static BudgetState.Stopped decode(RollingWire.Stopped m) {
     return new BudgetState.Stopped(
         m.getNode(), new TreeMap<>(m.getInstancesMap()), m.getSince(), m.getLeft());
+  }
+
+  private static Acceptance decode(RollingWire.Acceptance m) {
+    return new Acceptance(decode(m.getDecision()), doubts(m.getDoubtsList()), m.getUntil());
+  }
+
+  private static BudgetState departed(BudgetState to, RollingWire.Departure m) {
+    return to.withDepartures(
+        to.departures()
+            .plus(
+                m.getNode(),
+                new Departures.Departure(m.getSince(), new TreeMap<>(m.getSizesMap()))));
   }
 
   public static Stream<SnapshotRecord> records(RollingState state) {
@@ -207,7 +262,9 @@ public final class RollingCodec {
         + state.pauses().size()
         + budgets.allowances().size()
         + budgets.stopped().size()
-        + budgets.repairs().size();
+        + budgets.repairs().size()
+        + budgets.departures().size()
+        + budgets.acceptances().size();
   }
 
   public static RollingState plus(RollingState state, RollingWire.Stored m) {
@@ -230,6 +287,8 @@ public final class RollingCodec {
                       new BudgetState.Allowance(
                           decode(m.getAllowance().getDecision()), m.getAllowance().getMillis())));
       case STOPPED -> state.with(state.budgets().plus(decode(m.getStopped())));
+      case DEPARTURE -> state.with(departed(state.budgets(), m.getDeparture()));
+      case ACCEPTANCE -> state.with(state.budgets().accepting(decode(m.getAcceptance())));
       case REPAIR ->
           state.with(state.budgets().repaired(m.getRepair().getService(), m.getRepair().getTime()));
       case KIND_NOT_SET ->

@@ -88,6 +88,18 @@ public record Turn(
       this(id, serviceIds, reboot, state, author, reason, limitMillis, problem, Run.NONE);
     }
 
+    Request withoutAssessment() {
+      Run plain =
+          new Run(
+              run.served(),
+              run.catalogAgeMillis(),
+              run.digest(),
+              run.resources(),
+              run.unfinished());
+      return new Request(
+          id, serviceIds, reboot, state, author, reason, limitMillis, problem, plain);
+    }
+
     Request withoutRun() {
       return new Request(id, serviceIds, reboot, state, author, reason, limitMillis, problem);
     }
@@ -111,7 +123,14 @@ public record Turn(
       long catalogAgeMillis,
       String digest,
       List<String> resources,
-      boolean unfinished) {
+      boolean unfinished,
+      Assessment assessment) {
+    /** The digest of a turn that has ended without a proof, which no change has. */
+    public static final String UNPROVED = "unproved";
+
+    /** The digest of a turn that has changed nothing. */
+    public static final String UNCHANGED = "unchanged";
+
     public static final Run NONE = new Run(List.of(), 0, "", List.of(), false);
 
     /** Most resources that a turn names. */
@@ -121,6 +140,31 @@ public record Turn(
       served = List.copyOf(served);
       resources = List.copyOf(resources);
     }
+
+    /** A run as version 0.4.0 describes it. */
+    public Run(
+        List<String> served,
+        long catalogAgeMillis,
+        String digest,
+        List<String> resources,
+        boolean unfinished) {
+      this(served, catalogAgeMillis, digest, resources, unfinished, Assessment.NONE);
+    }
+  }
+
+  /**
+   * What a turn means for the other machines.
+   *
+   * @param keeps whether its run is known to remove no instance
+   * @param wasDown whether its instances were broken before, and not by a turn
+   * @param doubts why it has failed although its checks pass; if it is done, the accepted ones
+   */
+  public record Assessment(boolean keeps, boolean wasDown, List<Doubt> doubts) {
+    public static final Assessment NONE = new Assessment(false, false, List.of());
+
+    public Assessment {
+      doubts = doubts.stream().distinct().sorted().toList();
+    }
   }
 
   /**
@@ -129,9 +173,11 @@ public record Turn(
    * @param exempt ids of the instances that got their slots without regard to the budget
    * @param compiledMillis when Puppet's catalog was compiled
    * @param dueMillis when the first of the turns was declared that this one repeats
+   * @param lostMillis when the first of them failed by a loss
    */
-  public record Admission(List<String> exempt, long compiledMillis, long dueMillis) {
-    static final Admission NONE = new Admission(List.of(), 0, 0);
+  public record Admission(
+      List<String> exempt, long compiledMillis, long dueMillis, long lostMillis) {
+    static final Admission NONE = new Admission(List.of(), 0, 0, 0);
 
     public Admission {
       exempt = List.copyOf(exempt);
@@ -140,6 +186,40 @@ public record Turn(
 
   public State state() {
     return request.state();
+  }
+
+  /** Whether it is for the changes of a Puppet run. */
+  public boolean isChange() {
+    return admission.compiledMillis() > 0;
+  }
+
+  /** Whether its instances have proved healthy after a restart or a change. */
+  public boolean isProof() {
+    String digest = request.run().digest();
+    return state() == State.DONE && !digest.equals(Run.UNPROVED) && !digest.equals(Run.UNCHANGED);
+  }
+
+  public List<Doubt> doubts() {
+    return request.run().assessment().doubts();
+  }
+
+  /** Whether it has failed only because instances or checks are no longer declared. */
+  public boolean isLoss() {
+    return state() == State.FAILED && Doubt.areLosses(doubts());
+  }
+
+  /** Whether it has lost only instances. It then holds only turns that may do the same. */
+  public boolean isRemoval() {
+    return isLoss() && !doubts().contains(Doubt.FEWER_CHECKS);
+  }
+
+  /** Whether this turn has no slots yet, and could repeat the loss of another one. */
+  public boolean isHeldBy(Turn loss) {
+    return state().isOpen() && !state().holds() && mayRepeat(loss);
+  }
+
+  boolean mayRepeat(Turn loss) {
+    return isChange() && !(loss.isRemoval() && request.run().assessment().keeps());
   }
 
   /** Whether the turn needs a slot of that service. */
@@ -153,7 +233,18 @@ public record Turn(
   }
 
   Turn exempting(List<String> ids) {
-    Admission next = new Admission(ids, admission.compiledMillis(), admission.dueMillis());
+    Admission next =
+        new Admission(
+            ids, admission.compiledMillis(), admission.dueMillis(), admission.lostMillis());
+    return new Turn(request, instances, queued, sinceMillis, next);
+  }
+
+  Turn notingLoss(long now) {
+    if (!isLoss() || admission.lostMillis() > 0) {
+      return this;
+    }
+    Admission next =
+        new Admission(admission.exempt(), admission.compiledMillis(), admission.dueMillis(), now);
     return new Turn(request, instances, queued, sinceMillis, next);
   }
 }

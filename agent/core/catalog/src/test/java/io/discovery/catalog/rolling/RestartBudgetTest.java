@@ -9,6 +9,7 @@ import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.History;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.RollingCommands.Decision;
 import io.discovery.catalog.Snapshot;
@@ -242,6 +243,108 @@ class RestartBudgetTest {
     declare("a", State.WAITING, "web");
     assertEquals(Apply.CONFLICT, apply(new RollingCommands.Declare("a", 0, List.of())).result());
     assertEquals(List.of("a"), holders());
+  }
+
+  private void fail(String node) {
+    apply(
+        new Command.Register(
+            History.node(node, "192.0.2.1"),
+            false,
+            List.of(),
+            List.of(History.check(Check.SERF_HEALTH, "", CheckStatus.CRITICAL))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PENDING, a", "HELD, b"})
+  void aDeadMachineCountsFor15Minutes_unlessItDiedInItsTurn(State ofDead, String holder) {
+    pool("web", "1", "a", "b");
+    declare("b", ofDead, "web");
+    fail("b");
+    now += Departures.AWAITED_MILLIS - 1;
+    declare("a", State.WAITING, "web");
+    assertFalse(holders().contains("a"));
+    now++;
+    declare("a", State.WAITING, "web");
+    assertEquals(List.of(holder), holders());
+  }
+
+  @Test
+  void eachNewInstanceReplacesOneAbsentMachine_butOneThatReturnsReplacesNone() {
+    pool("web", "1", "a", "b", "c", "d");
+    for (String node : List.of("b", "c")) {
+      apply(new RollingCommands.Stop(node));
+      apply(new Command.DeregisterNode(node));
+    }
+    fail("d");
+    pool("web", "1", "b");
+    assertEquals(2, budget().unavailable());
+    pool("web", "1", "e");
+    assertEquals(1, budget().unavailable());
+    pool("web", "1", "f");
+    assertEquals(0, budget().unavailable());
+    now++;
+    fail("f");
+    assertEquals(1, budget().unavailable());
+  }
+
+  @Test
+  void aMachineThatDiedBeforeTheUpgradeCountsFromTheFirstRequest() {
+    state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.GUARDED_CHANGES);
+    pool("web", "1", "a", "b");
+    fail("b");
+    assertEquals(RollingState.EMPTY, state.rolling());
+    state = Apply.configured(state, state.index() + 1, FeatureLevel.ROLLOUTS);
+    declare("a", State.PENDING, "web");
+    assertEquals(0, new RestartBudget(state, "web", now + Departures.AWAITED_MILLIS).unavailable());
+  }
+
+  @Test
+  void aStandbyNeedsTheMark_aPrimary_andALivingMachine() {
+    Map<String, String> marked = Map.of(Standby.KEY, "true");
+    pool("web", "1", "a");
+    register("b", "web", "1", CheckStatus.CRITICAL);
+    assertEquals(1, budget().unavailable());
+    register("b", "web", marked, CheckStatus.CRITICAL);
+    assertEquals(0, budget().unavailable());
+    register("a", "web", marked, CheckStatus.CRITICAL);
+    assertEquals(2, budget().unavailable());
+    pool("web", "1", "a");
+    fail("b");
+    assertEquals(1, budget().unavailable());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"13, 2, 1", "13, 100%, 2", "12, 2, 2"})
+  void aFailedRebootStopsOthersUnlessTheServiceHasNoLimit(int level, String limit, int held) {
+    state = Apply.configured(Snapshot.EMPTY, 1, level);
+    pool("web", limit, "a", "b", "c");
+    declare("a", State.FAILED);
+    declare("b", State.WAITING);
+    assertEquals(held, holders().size());
+  }
+
+  @Test
+  void theServersEndAnAcceptedLossWithoutItsAgent() {
+    pool("web", "1", "a", "b");
+    Turn.Run run =
+        new Turn.Run(
+            List.of(),
+            5,
+            "",
+            List.of(),
+            false,
+            new Turn.Assessment(true, true, List.of(Doubt.FEWER_CHECKS)));
+    apply(
+        new RollingCommands.Declare(
+            "a",
+            0,
+            List.of(
+                new Turn.Request("1", List.of("web"), false, State.FAILED, "", "", 1, "", run))));
+    apply(new RollingCommands.Accept(new Decision("WEB", "kim", "")));
+    assertEquals(List.of(), holders());
+    assertEquals(List.of(Doubt.FEWER_CHECKS), state.rolling().budgets().accepted("web", now));
+    apply(new RollingCommands.Resume(new Decision("web", "kim", "")));
+    assertEquals(Map.of(), state.rolling().budgets().acceptances());
   }
 
   private Turn turn(String node) {

@@ -265,8 +265,8 @@ class RollingChangeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"59999, 0, 1", "60000, 0, 0", "0, 3599999, 1"})
-  void aStoppedAgentCountsForAnHourIfItLeavesWithinAMinute(long leaving, long away, int count) {
+  @CsvSource({"59999, 0, 1", "60000, 0, 0", "0, 899999, 1", "0, 900000, 0"})
+  void aStoppedAgentCountsFor15MinutesIfItLeavesWithinAMinute(long leaving, long away, int count) {
     apply(new RollingCommands.Stop("a"));
     delay = leaving;
     apply(new Command.DeregisterNode("a"));

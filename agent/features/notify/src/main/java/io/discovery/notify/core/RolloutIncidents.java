@@ -5,6 +5,7 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.notify.core.Decisions.Report;
@@ -77,14 +78,18 @@ final class RolloutIncidents {
 
   /** The turns that have failed unnoticed, or else those that have waited too long. */
   private List<Open> stuck(List<Open> open) {
-    List<Open> failed = open.stream().filter(this::hasFailedUnnoticed).toList();
+    List<Open> failed = open.stream().filter(it -> hasFailedUnnoticed(it, open)).toList();
     return failed.isEmpty() ? open.stream().filter(this::isOverdue).toList() : failed;
   }
 
   /** A critical instance has an incident of its own, and a passing one is proving healthy again. */
-  private boolean hasFailedUnnoticed(Open of) {
+  private boolean hasFailedUnnoticed(Open of, List<Open> all) {
     if (of.turn().state() != Turn.State.FAILED || out.now - since(of) < out.timing.hold()) {
       return false;
+    }
+    // One machine may be given another role.
+    if (of.turn().isRemoval()) {
+      return all.stream().anyMatch(it -> it.turn().isHeldBy(of.turn()));
     }
     CheckStatus status =
         out.state.registry().instances(of.service()).stream()
@@ -94,7 +99,8 @@ final class RolloutIncidents {
             .max(CheckStatus::compareTo)
             .orElse(CheckStatus.CRITICAL);
     return status == CheckStatus.WARNING
-        || (status == CheckStatus.PASSING && of.turn().request().run().unfinished());
+        || (status == CheckStatus.PASSING
+            && (of.turn().request().run().unfinished() || !of.turn().doubts().isEmpty()));
   }
 
   private boolean isOverdue(Open of) {
@@ -114,7 +120,14 @@ final class RolloutIncidents {
     String nodes = Phrases.list(nodes(stuck), NAMED);
     if (first.turn().state().holds()) {
       List<String> notes = new ArrayList<>(List.of("Cause: " + first.turn().request().problem()));
-      stuck.stream().limit(NAMED).forEach(it -> notes.add(RestartNotes.of(it.node(), it.turn())));
+      if (first.turn().isLoss()) {
+        notes.add("The other machines hold this change for a day, unless it is reverted.");
+      } else {
+        stuck.stream().limit(NAMED).forEach(it -> notes.add(RestartNotes.of(it.node(), it.turn())));
+      }
+      if (!first.turn().doubts().isEmpty()) {
+        notes.add("If the change is intended, run: " + Doubt.remedy(first.service()));
+      }
       String summary = "%s: the turn of %s has failed".formatted(first.service(), nodes);
       return new Report(summary, false, List.of(first.service()), List.of(), notes);
     }

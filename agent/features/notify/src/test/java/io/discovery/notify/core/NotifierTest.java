@@ -14,6 +14,7 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -68,6 +69,16 @@ class NotifierTest {
     assertEquals(NOTHING, site.pass(HOUR));
     site.change("a", Turn.State.DONE, false);
     assertTrue(site.pass(1).getFirst().startsWith("[OK] puppetmaster: the rollout goes on"));
+  }
+
+  @Test
+  void aLostRoleIsOneMessageOnceItHoldsAnotherMachine() {
+    site.change(
+        "a", Turn.State.FAILED, false, new Turn.Assessment(false, false, List.of(Doubt.REMOVED)));
+    assertEquals(NOTHING, site.pass(HOUR));
+    site.change("b", Turn.State.PENDING, false);
+    assertEquals(1, site.pass(3 * HOUR).size());
+    assertTrue(site.messages.getFirst().toString().contains("accept -service puppetmaster"));
   }
 
   @Test

@@ -74,7 +74,12 @@ final class Site {
 
   /** Declares the turn of a Puppet run, each with a new id as the agent does. */
   void change(String node, Turn.State wanted, boolean unfinished) {
-    Turn.Run run = new Turn.Run(List.of(), 1, "", List.of("File[/etc/a.conf]"), unfinished);
+    change(node, wanted, unfinished, Turn.Assessment.NONE);
+  }
+
+  void change(String node, Turn.State wanted, boolean unfinished, Turn.Assessment assessment) {
+    Turn.Run run =
+        new Turn.Run(List.of(), 1, "", List.of("File[/etc/a.conf]"), unfinished, assessment);
     Turn.Request request =
         new Turn.Request(
             "" + now,

@@ -6,6 +6,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.rolling.Turn;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +38,14 @@ public record CatalogTurns(
   /**
    * An open turn.
    *
-   * @param alone ids of the instances that their service has no other of
+   * @param alone ids of the instances whose clients no other instance can take
    * @param drained whether its other instances are out of service
    * @param refusal why the turn should be postponed; empty if nothing says so. It names no other
    *     node, which the reader may not be allowed to know.
    * @param allowed whether an operator accepts an outage of all its services
    * @param proved digests of the changes that other machines have proved in this rollout
+   * @param binding the doubts that fail the turn
+   * @param assessment as the catalog has it; null before {@link FeatureLevel#ROLLOUTS}
    */
   public record Seen(
       String id,
@@ -50,10 +54,19 @@ public record CatalogTurns(
       boolean drained,
       String refusal,
       boolean allowed,
-      List<String> proved) {
+      List<String> proved,
+      List<Doubt> binding,
+      Turn.@Nullable Assessment assessment) {
     public Seen {
       proved = List.copyOf(proved);
       alone = List.copyOf(alone);
+      binding = List.copyOf(binding);
+    }
+
+    boolean shows(Turn.@Nullable Request request) {
+      return request != null
+          && state == request.state()
+          && (assessment == null || assessment.equals(request.run().assessment()));
     }
   }
 
@@ -61,7 +74,7 @@ public record CatalogTurns(
   public static List<Topic> topics(Snapshot state, String node) {
     List<Topic> topics = new ArrayList<>(List.of(new Topic.TurnsOf(node), new Topic.OfNode(node)));
     state.rolling().of(node).turns().stream()
-        .filter(turn -> turn.state() == Turn.State.HELD)
+        .filter(turn -> turn.state().holds())
         .flatMap(turn -> turn.instances().values().stream())
         .distinct()
         .forEach(service -> topics.add(new Topic.OfService(service)));
@@ -85,8 +98,7 @@ public record CatalogTurns(
   private static Seen seen(Snapshot state, String node, Turn turn) {
     List<String> alone = new ArrayList<>();
     boolean drained = true;
-    for (String id :
-        turn.state() == Turn.State.HELD ? turn.request().serviceIds() : List.<String>of()) {
+    for (String id : turn.state().holds() ? turn.request().serviceIds() : List.<String>of()) {
       String service = turn.instances().get(id);
       List<Instance> all = service == null ? List.of() : state.registry().instances(service);
       List<Instance> own =
@@ -94,7 +106,7 @@ public record CatalogTurns(
               .filter(each -> FoldedNames.fold(each.node().value().name()).equals(node))
               .filter(each -> each.service().value().id().equals(id))
               .toList();
-      if (all.size() == 1 && own.size() == 1) {
+      if (!own.isEmpty() && !hasSubstitute(state, all, node, turn)) {
         alone.add(id);
       } else {
         drained &= own.stream().allMatch(InstanceSelection::isOutOfService);
@@ -103,6 +115,7 @@ public record CatalogTurns(
     List<RestartBudget> budgets =
         new TreeSet<>(turn.instances().values())
             .stream().map(service -> new RestartBudget(state, service)).toList();
+    boolean ordered = state.featureLevel() >= FeatureLevel.ROLLOUTS;
     return new Seen(
         turn.request().id(),
         turn.state(),
@@ -110,7 +123,36 @@ public record CatalogTurns(
         drained,
         refusal(budgets, node, turn),
         !budgets.isEmpty() && budgets.stream().allMatch(RestartBudget::isAllowed),
-        turn.state() == Turn.State.HELD ? proved(state, node, turn) : List.of());
+        turn.state() == Turn.State.HELD ? proved(state, node, turn) : List.of(),
+        ordered && budgets.stream().anyMatch(it -> it.hasOthers(node))
+            ? binding(state, turn)
+            : List.of(),
+        ordered ? turn.request().run().assessment() : null);
+  }
+
+  private static List<Doubt> binding(Snapshot state, Turn turn) {
+    List<Doubt> accepted = state.rolling().budgets().acceptedFor(turn, state.clusterTime());
+    return Stream.of(Doubt.values()).filter(it -> !accepted.contains(it)).toList();
+  }
+
+  /** Whether an instance stays in the answers. Of turns at the same time, the latest one does. */
+  private static boolean hasSubstitute(Snapshot state, List<Instance> all, String node, Turn turn) {
+    InstanceSelection selection = InstanceSelection.of(all, /* onlyPassing= */ false);
+    return all.stream()
+        .filter(selection::selects)
+        .anyMatch(it -> !mayDrainFirst(state, it, node, turn));
+  }
+
+  private static boolean mayDrainFirst(Snapshot state, Instance instance, String node, Turn turn) {
+    String on = instance.node().value().name();
+    String id = instance.service().value().id();
+    return (FoldedNames.fold(on).equals(node) && turn.request().serviceIds().contains(id))
+        || state.rolling().of(on).turns().stream()
+            .anyMatch(
+                it ->
+                    it.state() == Turn.State.HELD
+                        && it.queued() <= turn.queued()
+                        && it.instances().containsKey(id));
   }
 
   private static String refusal(List<RestartBudget> budgets, String node, Turn turn) {
@@ -128,7 +170,7 @@ public record CatalogTurns(
     return state.rolling().nodes().entrySet().stream()
         .filter(each -> !each.getKey().equals(node))
         .flatMap(each -> each.getValue().turns().stream())
-        .filter(other -> other.state() == Turn.State.DONE)
+        .filter(Turn::isProof)
         .filter(other -> turn.instances().values().stream().anyMatch(other::concerns))
         .map(other -> other.request().run().digest())
         .distinct()
@@ -149,7 +191,9 @@ public record CatalogTurns(
                         it.drained() && !ids.contains(it.id()),
                         it.refusal(),
                         it.allowed(),
-                        it.proved()))
+                        it.proved(),
+                        it.binding(),
+                        it.assessment()))
             .toList();
     return new CatalogTurns(index, supported, guarded, version, changed);
   }

@@ -15,7 +15,27 @@ import io.discovery.catalog.registry.CheckStatus;
  * @param problem the check that makes {@code latest} so, and its output
  */
 public record InstanceHealth(
-    long measuredAt, long probedAt, CheckStatus status, CheckStatus latest, String problem) {
+    long measuredAt,
+    long probedAt,
+    CheckStatus status,
+    CheckStatus latest,
+    String problem,
+    Traits traits) {
   /** The id under which the checks of the machine are read. */
   public static final String NODE = "";
+
+  /**
+   * What the statuses are worth.
+   *
+   * @param checks their number
+   * @param redirect the other host to which a check was redirected; empty if none was
+   * @param standby whether the instance is only critical because it is not the primary
+   */
+  public record Traits(int checks, String redirect, boolean standby) {}
+
+  /** The health according to one ordinary check. */
+  public InstanceHealth(
+      long measuredAt, long probedAt, CheckStatus status, CheckStatus latest, String problem) {
+    this(measuredAt, probedAt, status, latest, problem, new Traits(1, "", false));
+  }
 }

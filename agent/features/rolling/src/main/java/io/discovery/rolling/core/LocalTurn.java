@@ -1,15 +1,17 @@
 package io.discovery.rolling.core;
 
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.rolling.Turn;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One turn of this machine, as it is stored across restarts of the agent.
  *
- * @param alone ids of the instances that their service has no other of. They are not drained,
+ * @param alone ids of the instances whose clients no other instance can take. They are not drained,
  *     because that would only prolong the outage.
  * @param forced whether it went on without a grant
  * @param problem why it has failed, or was postponed or aborted
@@ -21,15 +23,16 @@ public record LocalTurn(
     List<String> alone,
     boolean forced,
     String problem,
-    Progress progress) {
-  /** The digest of a turn that has ended without a proof, which no change has. */
-  private static final String UNPROVED = "unproved";
+    Progress progress,
+    Evidence evidence) {
 
   public LocalTurn {
     alone = List.copyOf(alone);
     // The file of version 0.3.0 has none.
     progress =
         Objects.requireNonNullElse(progress, new Progress(true, false, false, RunResult.NONE));
+    // Nor has that of version 0.4.0.
+    evidence = Objects.requireNonNullElse(evidence, Evidence.NONE);
   }
 
   /** The steps of a turn. */
@@ -89,9 +92,60 @@ public record LocalTurn(
    */
   public record Progress(boolean drain, boolean begun, boolean repair, RunResult result) {}
 
-  static LocalTurn waiting(Order order, boolean repair) {
-    Progress progress = new Progress(!order.isChange(), false, repair, RunResult.NONE);
-    return new LocalTurn(order, Phase.WAITING, Outcome.UNKNOWN, List.of(), false, "", progress);
+  /**
+   * What a turn is judged by, apart from the checks of its instances.
+   *
+   * @param baseline null until the turn is ready for the first time
+   * @param wasDown see {@link Turn.Assessment}
+   */
+  public record Evidence(@Nullable Baseline baseline, boolean wasDown, List<Doubt> doubts) {
+    static final Evidence NONE = new Evidence(null, false, List.of());
+
+    public Evidence {
+      doubts = List.copyOf(doubts);
+    }
+  }
+
+  /** A repair is compared with the machine as it was before the unproved turn. */
+  static LocalTurn waiting(Order order, @Nullable LocalTurn unproved) {
+    boolean repair = unproved != null && !unproved.isRemoval();
+    List<String> lost =
+        unproved == null || !order.isChange() ? List.of() : unproved.progress.result().lost();
+    Progress progress =
+        new Progress(!order.isChange(), false, repair, RunResult.NONE.with("", lost, false));
+    Evidence evidence =
+        unproved != null && repair && (unproved.order.isChange() || unproved.evidence.wasDown())
+            ? unproved.evidence
+            : Evidence.NONE;
+    return new LocalTurn(
+            order, Phase.WAITING, Outcome.UNKNOWN, List.of(), false, "", progress, evidence)
+        .doubting(List.of());
+  }
+
+  /** Whether it has failed only because instances are no longer declared. */
+  public boolean isRemoval() {
+    return phase == Phase.FAILED && evidence.doubts().equals(List.of(Doubt.REMOVED));
+  }
+
+  LocalTurn judgedBy(Baseline baseline, boolean wasDown) {
+    return withEvidence(new Evidence(baseline, wasDown, evidence.doubts()));
+  }
+
+  LocalTurn doubting(List<Doubt> doubts) {
+    return withEvidence(new Evidence(evidence.baseline(), evidence.wasDown(), doubts));
+  }
+
+  private LocalTurn withEvidence(Evidence next) {
+    return new LocalTurn(order, phase, outcome, alone, forced, problem, progress, next);
+  }
+
+  /** The turn without a drain of these instances. After the grace period, no drain begins. */
+  LocalTurn sparing(List<String> ids) {
+    List<String> all =
+        phase == Phase.DRAINING
+            ? ids
+            : Stream.concat(alone.stream(), ids.stream()).distinct().toList();
+    return new LocalTurn(order, phase, outcome, all, forced, problem, progress, evidence);
   }
 
   /** Whether the instances are kept out of the answers. */
@@ -101,7 +155,11 @@ public record LocalTurn(
 
   /** Whether only another Puppet run can complete the turn, whatever the checks say. */
   public boolean isUnfinished() {
-    return order.isChange() && outcome != Outcome.SUCCEEDED && phase.holds() && !phase.hasCommand();
+    return order.isChange()
+        && outcome != Outcome.SUCCEEDED
+        && !progress.result().unchanged()
+        && phase.holds()
+        && !phase.hasCommand();
   }
 
   LocalTurn in(Phase next) {
@@ -109,7 +167,7 @@ public record LocalTurn(
   }
 
   LocalTurn in(Phase next, String why) {
-    return new LocalTurn(order, next, outcome, alone, forced, line(why), progress);
+    return new LocalTurn(order, next, outcome, alone, forced, line(why), progress, evidence);
   }
 
   /** The text on one line that the catalog accepts. */
@@ -121,7 +179,8 @@ public record LocalTurn(
   }
 
   LocalTurn granted(List<String> withoutOthers, boolean byForce) {
-    return new LocalTurn(order, Phase.DRAINING, outcome, withoutOthers, byForce, "", progress);
+    return new LocalTurn(
+        order, Phase.DRAINING, outcome, withoutOthers, byForce, "", progress, evidence);
   }
 
   LocalTurn draining(boolean drain) {
@@ -144,20 +203,19 @@ public record LocalTurn(
   }
 
   LocalTurn checking(Outcome ended) {
-    return new LocalTurn(order, Phase.CHECKING, ended, alone, forced, "", progress);
+    return new LocalTurn(order, Phase.CHECKING, ended, alone, forced, "", progress, evidence);
   }
 
   LocalTurn reported(List<String> awaited, RunResult result) {
     Progress next = new Progress(progress.drain(), true, progress.repair(), result);
-    return new LocalTurn(order.awaiting(awaited), phase, outcome, alone, forced, problem, next);
+    return new LocalTurn(
+        order.awaiting(awaited), phase, outcome, alone, forced, problem, next, evidence);
   }
 
   /** The turn when an operator accepts it as it is. */
   LocalTurn accepted() {
-    RunResult old = progress.result();
-    RunResult result =
-        new RunResult(old.services(), old.stopped(), old.resources(), UNPROVED, "", old.held());
-    return reported(order.awaited(), result).complete();
+    RunResult result = progress.result().with(Turn.Run.UNPROVED, List.of(), false);
+    return reported(order.awaited(), result).doubting(List.of()).complete();
   }
 
   /** The turn after its proof. What its run has held back is still due. */
@@ -166,7 +224,7 @@ public record LocalTurn(
   }
 
   private LocalTurn with(Progress next) {
-    return new LocalTurn(order, phase, outcome, alone, forced, problem, next);
+    return new LocalTurn(order, phase, outcome, alone, forced, problem, next, evidence);
   }
 
   /**
@@ -201,6 +259,12 @@ public record LocalTurn(
                 run == null ? 0 : Math.max(1, run.catalogAgeMillis() + ageMillis),
                 progress.result().digest(),
                 phase == Phase.DONE ? List.of() : progress.result().resources(),
-                isUnfinished()));
+                isUnfinished(),
+                assessment()));
+  }
+
+  Turn.Assessment assessment() {
+    Order.PuppetRun run = order.run();
+    return new Turn.Assessment(run != null && run.keeps(), evidence.wasDown(), evidence.doubts());
   }
 }

@@ -97,10 +97,16 @@ public record Order(
    *
    * @param served ids of the instances that were healthy when the run began
    * @param catalogAgeMillis how long before the order its catalog was compiled
+   * @param keeps whether it is known to remove no instance
    */
-  public record PuppetRun(List<String> served, long catalogAgeMillis) {
+  public record PuppetRun(List<String> served, long catalogAgeMillis, boolean keeps) {
     public PuppetRun {
       served = List.copyOf(served);
+    }
+
+    /** A run that may remove instances. */
+    public PuppetRun(List<String> served, long catalogAgeMillis) {
+      this(served, catalogAgeMillis, false);
     }
   }
 
@@ -142,7 +148,8 @@ public record Order(
 
   /** This order, with instances that are exempt from the budget although they may be healthy. */
   Order asRepair() {
-    PuppetRun exempt = run == null ? null : new PuppetRun(List.of(), run.catalogAgeMillis());
+    PuppetRun exempt =
+        run == null ? null : new PuppetRun(List.of(), run.catalogAgeMillis(), run.keeps());
     return with(serviceIds, awaited, requestedAt, proof, exempt);
   }
 

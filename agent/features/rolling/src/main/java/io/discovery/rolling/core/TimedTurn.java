@@ -1,9 +1,16 @@
 package io.discovery.rolling.core;
 
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.core.LocalTurn.Outcome;
 import io.discovery.rolling.core.LocalTurn.Phase;
-import java.util.function.Function;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +30,9 @@ final class TimedTurn {
 
   /** The same for a turn of Puppet, if a later run has removed them. */
   private static final long AFTER_REMOVAL = 10 * SECOND;
+
+  /** How long the first change waits for other machines to say whether they can connect. */
+  private static final long FIRST_CONNECTIONS = 6 * SECOND;
 
   private final long createdAt;
   private LocalTurn turn;
@@ -44,8 +54,18 @@ final class TimedTurn {
   /** Whether they have been so in this phase. */
   private boolean wasHealthy;
 
+  /** The doubts that fail the turn, as a server has said last. */
+  private List<Doubt> binding = List.of(Doubt.values());
+
+  /** Whether the lost instances were seen to be gone, so that they can return. */
+  private boolean wasRemoved;
+
+  /** Null until the instances have proved healthy. */
+  private @Nullable Comparison comparison;
+
   TimedTurn(LocalTurn turn, long now) {
     this.turn = turn;
+    wasRemoved = turn.phase() == Phase.FAILED;
     createdAt = now;
     since = now;
     heardAt = now;
@@ -61,7 +81,7 @@ final class TimedTurn {
     if (next.phase() != turn.phase()) {
       since = now;
       drainedAt = NEVER;
-      healthySince = NEVER;
+      healthySince = next.phase() == Phase.FAILED ? healthySince : NEVER;
       wasHealthy = false;
       wasDeclared = false;
       checkedFrom = next.phase() == Phase.CHECKING ? now : checkedFrom;
@@ -81,9 +101,24 @@ final class TimedTurn {
     return turn.phase().isOver() && now - since >= KEPT;
   }
 
-  /** Whether the checks should run more often than their interval says. */
-  boolean needsResults() {
-    return turn.phase() == Phase.CHECKING || healthySince != NEVER;
+  /** The instances whose checks should run more often than their interval says. */
+  Stream<String> watched() {
+    if (turn.phase() == Phase.CHECKING) {
+      return Stream.concat(
+          turn.order().awaited().stream(),
+          comparison == null ? Stream.empty() : comparison.watched().stream());
+    }
+    return healthySince != NEVER && comparison == null
+        ? turn.order().awaited().stream()
+        : Stream.empty();
+  }
+
+  /** Leaves these instances to their own turns. */
+  void disregard(List<String> ids) {
+    Baseline baseline = turn.evidence().baseline();
+    if (baseline != null && !Collections.disjoint(baseline.others(), ids)) {
+      turn = turn.judgedBy(baseline.without(ids), turn.evidence().wasDown());
+    }
   }
 
   /**
@@ -91,24 +126,31 @@ final class TimedTurn {
    *
    * @param view null while no server answers
    */
-  void advance(
-      long now, @Nullable CatalogTurns view, Function<String, @Nullable InstanceHealth> health) {
+  void advance(long now, @Nullable CatalogTurns view, Observations machine) {
     if (!turn.phase().isOver()) {
-      set(next(now, view, health), now);
+      set(next(now, view, machine), now);
     }
   }
 
-  private LocalTurn next(
-      long now, @Nullable CatalogTurns view, Function<String, @Nullable InstanceHealth> health) {
+  private LocalTurn next(long now, @Nullable CatalogTurns view, Observations machine) {
     Order order = turn.order();
     CatalogTurns.Seen seen = view == null ? null : view.find(order.id());
     if (seen != null && seen.state() == Turn.State.RELEASED) {
-      return turn.in(Phase.ABORTED, "an operator has released the turn");
+      return turn.in(
+          Phase.ABORTED,
+          Doubt.areLosses(turn.evidence().doubts()) ? "" : "an operator has released the turn");
+    }
+    if (seen != null && seen.state().holds() && turn.phase().holds()) {
+      binding = seen.binding();
+      turn = turn.sparing(seen.alone());
+    } else if (view != null && !view.guarded()) {
+      binding = List.of();
     }
     boolean lasts = turn.phase() == Phase.PENDING || turn.phase() == Phase.FAILED;
     if (!lasts
         || order.reboot()
-        || order.serviceIds().stream().anyMatch(id -> health.apply(id) != null)) {
+        || turn.isRemoval()
+        || order.serviceIds().stream().anyMatch(id -> machine.health(id) != null)) {
       declaredAt = now;
       wasDeclared = true;
     } else if (now - declaredAt
@@ -122,8 +164,8 @@ final class TimedTurn {
     }
     return switch (turn.phase()) {
       case WAITING -> waited(seen);
-      case DRAINING, READY -> prepared(view != null, seen, now);
-      case CHECKING, FAILED -> checked(seen, now, Verdict.of(order, checkedFrom, health));
+      case DRAINING, READY -> withBaseline(prepared(view != null, seen, now), machine, now);
+      case CHECKING, FAILED -> checked(seen, now, machine);
       case PENDING, RUNNING, DONE, ABORTED -> turn;
     };
   }
@@ -168,14 +210,55 @@ final class TimedTurn {
     return graceEnd() <= now ? turn.in(Phase.READY) : turn;
   }
 
+  /** Keeps the turn from becoming ready until it has its baseline. */
+  private LocalTurn withBaseline(LocalTurn next, Observations machine, long now) {
+    if (next.phase() != Phase.READY
+        || next.evidence().baseline() != null
+        || next.progress().begun()) {
+      return next;
+    }
+    Order order = next.order();
+    Map<String, Connections> attempts = new HashMap<>();
+    if (order.isChange() && !next.forced() && !binding.isEmpty()) {
+      for (String id : order.serviceIds()) {
+        attempts.put(
+            id, Objects.requireNonNullElse(machine.connections(id, since), Connections.UNKNOWN));
+      }
+    }
+    long asked = graceEnd() == NEVER ? since : graceEnd();
+    if (now - asked < FIRST_CONNECTIONS
+        && !attempts.values().stream().allMatch(Connections::isConclusive)) {
+      return turn;
+    }
+    return next.judgedBy(Baseline.of(order, machine, attempts), wasDown(machine));
+  }
+
+  private boolean wasDown(Observations machine) {
+    Order order = turn.order();
+    Order.PuppetRun run = order.run();
+    return !turn.progress().repair()
+        && (run == null || run.served().isEmpty())
+        && order.serviceIds().stream().allMatch(id -> order.proof().was(id) == CheckStatus.CRITICAL)
+        && order.serviceIds().stream()
+            .map(machine::health)
+            .noneMatch(it -> it != null && it.traits().standby());
+  }
+
   private long graceEnd() {
     return drainedAt == NEVER ? NEVER : drainedAt + turn.order().graceMillis() * MILLI;
   }
 
-  private LocalTurn checked(CatalogTurns.@Nullable Seen seen, long now, Verdict verdict) {
+  private LocalTurn checked(CatalogTurns.@Nullable Seen seen, long now, Observations machine) {
+    comparison = null;
     if (seen != null && seen.allowed()) {
       return turn.accepted();
     }
+    Verdict verdict =
+        Verdict.of(
+            turn.order(),
+            checkedFrom,
+            machine,
+            seen == null ? turn.order().serviceIds() : seen.alone());
     long proof = proofMillis(seen) * MILLI;
     boolean late = now - since >= turn.order().timeoutMillis() * MILLI + (wasHealthy ? proof : 0);
     if (turn.isUnfinished()) {
@@ -189,12 +272,18 @@ final class TimedTurn {
       boolean hopeless =
           (wasHealthy && verdict.worse())
               || (verdict.critical() && turn.outcome() == Outcome.FAILED);
-      return turn.phase() == Phase.CHECKING && (late || hopeless)
-          ? turn.in(Phase.FAILED, verdict.problem())
-          : turn;
+      // An acceptance must not end the turn of an instance that has broken since.
+      boolean fails =
+          turn.phase() == Phase.CHECKING
+              ? late || hopeless
+              : verdict.worse() && !turn.evidence().doubts().isEmpty() && !turn.isRemoval();
+      return fails ? turn.doubting(List.of()).in(Phase.FAILED, verdict.problem()) : turn;
     }
     if (turn.outcome() == Outcome.UNKNOWN) {
       return turn.in(Phase.PENDING);
+    }
+    if (turn.progress().result().unchanged()) {
+      return turn.complete();
     }
     if (turn.outcome() == Outcome.FAILED && turn.phase() == Phase.CHECKING) {
       return turn.in(Phase.ABORTED, "the command has failed, but the checks pass");
@@ -203,8 +292,37 @@ final class TimedTurn {
     wasHealthy = true;
     long end = healthySince + proof;
     return proof == 0 || (now >= end && verdict.probedAt() >= end)
-        ? turn.complete()
+        ? compared(machine, end, late)
         : turn.draining(false);
+  }
+
+  /** Ends the proof. What may recover by itself gets as much time as the checks. */
+  private LocalTurn compared(Observations machine, long from, boolean late) {
+    if (!turn.order().isChange()) {
+      return turn.complete();
+    }
+    List<String> lost = turn.progress().result().lost();
+    List<String> absent = lost.stream().filter(id -> machine.health(id) == null).toList();
+    wasRemoved |= !absent.isEmpty();
+    Comparison found = new Comparison(turn, wasRemoved ? absent : lost, machine, from);
+    comparison = found;
+    boolean over = late || turn.phase() == Phase.FAILED;
+    // A turn is not to blame for what happens in the day after its loss.
+    List<Doubt> known = turn.evidence().doubts();
+    List<Doubt> open =
+        found.doubts().stream()
+            .filter(it -> binding.contains(it) && (known.isEmpty() || known.contains(it)))
+            .toList();
+    boolean mayRecover = !open.isEmpty() && !Doubt.areLosses(open) && !over;
+    if (mayRecover || (!binding.isEmpty() && !found.isComplete(over))) {
+      return turn.draining(false);
+    }
+    if (open.isEmpty()) {
+      return turn.doubting(found.doubts()).complete();
+    }
+    return open.equals(known) && turn.phase() == Phase.FAILED
+        ? turn
+        : turn.doubting(open).in(Phase.FAILED, found.problem(open));
   }
 
   private String unfinished(Verdict verdict) {

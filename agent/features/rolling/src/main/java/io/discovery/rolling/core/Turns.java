@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +82,7 @@ public final class Turns {
       }
     }
     Order next = order;
-    boolean repair = false;
+    LocalTurn unproved = null;
     for (LocalTurn found : all()) {
       if (found.phase().isOver() || !found.order().overlaps(order)) {
         continue;
@@ -92,8 +91,13 @@ public final class Turns {
       change(found.order().id(), now, Phase::hasCommand, Turns::withoutRun);
       LocalTurn other = Objects.requireNonNull(entries.get(found.order().id())).turn();
       next = order.covers(other.order()) ? next.replacing(other.order()) : next;
-      if (other.phase().holds()) {
-        repair = true;
+      if (other.isRemoval()) {
+        unproved = unproved == null ? other : unproved;
+      } else if (other.phase().holds()) {
+        unproved =
+            unproved == null || unproved.isRemoval() || !unproved.order().isChange()
+                ? other
+                : unproved;
         next = next.after(other.order());
         boolean failed = other.phase() == Phase.FAILED || other.isUnfinished();
         next = failed && other.outcome() != Outcome.POSTPONED ? next.asRepair() : next;
@@ -107,7 +111,7 @@ public final class Turns {
       return "this machine has %d open turns; end them with \"discovery rolling release NODE\""
           .formatted(entries.size());
     }
-    entries.put(order.id(), new TimedTurn(LocalTurn.waiting(next, repair), now));
+    entries.put(order.id(), new TimedTurn(LocalTurn.waiting(next, unproved), now));
     return "";
   }
 
@@ -215,7 +219,10 @@ public final class Turns {
   }
 
   private static LocalTurn reported(LocalTurn turn, Outcome outcome, RunResult result) {
-    if (outcome == Outcome.POSTPONED && result.resources().isEmpty() && !turn.progress().repair()) {
+    List<String> lostBefore = turn.progress().result().lost();
+    boolean isFirst = !turn.progress().repair() && lostBefore.isEmpty();
+    boolean unchanged = result.unchanged() && outcome == Outcome.FAILED && isFirst;
+    if (outcome == Outcome.POSTPONED && result.resources().isEmpty() && isFirst) {
       return turn.in(Phase.PENDING);
     }
     // An instance that was down, and is meant to be, is no worse than before.
@@ -225,9 +232,16 @@ public final class Turns {
             .filter(order.serviceIds()::contains)
             .filter(
                 id ->
-                    !result.stopped().contains(id) || order.proof().was(id) != CheckStatus.CRITICAL)
+                    !(unchanged || result.stopped().contains(id))
+                        || order.proof().was(id) != CheckStatus.CRITICAL)
             .toList();
-    return turn.reported(awaited, result).checking(outcome);
+    List<String> lost =
+        order.serviceIds().stream()
+            .filter(id -> result.lost().contains(id) || lostBefore.contains(id))
+            .filter(id -> !result.services().contains(id))
+            .toList();
+    String digest = unchanged ? Turn.Run.UNCHANGED : result.digest();
+    return turn.reported(awaited, result.with(digest, lost, unchanged)).checking(outcome);
   }
 
   private void change(String id, long now, Predicate<Phase> from, UnaryOperator<LocalTurn> step) {
@@ -244,15 +258,16 @@ public final class Turns {
     }
   }
 
-  /**
-   * Takes every step that is due.
-   *
-   * @param health of an instance by its id, or of {@link InstanceHealth#NODE}; null if it is not
-   *     declared
-   */
-  public void advance(long now, Function<String, @Nullable InstanceHealth> health) {
+  /** Takes every step that is due. */
+  public void advance(long now, Observations machine) {
+    List<String> inTurns =
+        all().stream()
+            .filter(it -> it.phase().holds())
+            .flatMap(it -> it.order().serviceIds().stream())
+            .toList();
+    entries.values().forEach(entry -> entry.disregard(inTurns));
     advancedAt = now;
-    entries.values().forEach(entry -> entry.advance(now, view, health));
+    entries.values().forEach(entry -> entry.advance(now, view, machine));
     if (view != null && (!view.supported() || declaration() == null)) {
       entries.values().removeIf(entry -> entry.isForgotten(now));
     }
@@ -265,11 +280,7 @@ public final class Turns {
 
   /** The instances whose checks should run now, whatever their interval. */
   public List<String> watched() {
-    return entries.values().stream()
-        .filter(TimedTurn::needsResults)
-        .flatMap(entry -> entry.turn().order().awaited().stream())
-        .distinct()
-        .toList();
+    return entries.values().stream().flatMap(TimedTurn::watched).distinct().toList();
   }
 
   /** The instances to keep out of the answers, each with its turn. */
@@ -302,13 +313,13 @@ public final class Turns {
             .map(entry -> entry.request(advancedAt))
             .filter(Objects::nonNull)
             .toList();
-    Map<String, Turn.State> wanted = new HashMap<>();
+    Map<String, Turn.Request> wanted = new HashMap<>();
     requests.stream()
         .filter(request -> request.state() != Turn.State.DONE)
-        .forEach(request -> wanted.put(request.id(), request.state()));
+        .forEach(request -> wanted.put(request.id(), request));
     boolean same =
         wanted.size() == known.turns().size()
-            && known.turns().stream().allMatch(seen -> seen.state() == wanted.get(seen.id()));
+            && known.turns().stream().allMatch(seen -> seen.shows(wanted.get(seen.id())));
     // Only a newer version proves that no earlier declaration will still be applied.
     return same && !inherited && known.version() > declaredFor
         ? null

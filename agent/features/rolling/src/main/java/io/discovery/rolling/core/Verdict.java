@@ -1,8 +1,7 @@
 package io.discovery.rolling.core;
 
 import io.discovery.catalog.registry.CheckStatus;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
  * Whether the instances of a turn are healthy: on new results, and no worse than before it.
@@ -17,22 +16,27 @@ record Verdict(String problem, boolean worse, boolean critical, long probedAt) {
    * Judges the instances that the order awaits.
    *
    * @param from results up to this time do not count
+   * @param alone ids of the instances whose service has no other that serves clients
    */
-  static Verdict of(Order order, long from, Function<String, @Nullable InstanceHealth> health) {
+  static Verdict of(Order order, long from, Observations machine, List<String> alone) {
     Verdict verdict = new Verdict("", false, false, Long.MAX_VALUE);
-    InstanceHealth node = order.awaited().isEmpty() ? null : health.apply(InstanceHealth.NODE);
+    InstanceHealth node = order.awaited().isEmpty() ? null : machine.health(InstanceHealth.NODE);
     if (node != null) {
       verdict = verdict.and(node, order.proof().tolerated(InstanceHealth.NODE));
     }
     for (String id : order.awaited()) {
-      InstanceHealth found = health.apply(id);
+      InstanceHealth found = machine.health(id);
       if (found == null) {
         verdict = verdict.lacking(id + " is not registered");
       } else {
+        // A primary may come back as a standby, if another instance has taken over.
+        boolean standby =
+            found.traits().standby()
+                && (order.proof().was(id) == CheckStatus.CRITICAL || !alone.contains(id));
         verdict =
             found.measuredAt() <= from
                 ? verdict.lacking("a check of " + id + " has no new result")
-                : verdict.and(found, order.proof().tolerated(id));
+                : verdict.and(found, standby ? CheckStatus.CRITICAL : order.proof().tolerated(id));
         verdict = verdict.probed(found.probedAt());
       }
     }

@@ -11,6 +11,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
+import io.discovery.catalog.rolling.Standby;
 import io.discovery.rolling.core.LocalTurn.Outcome;
 import io.discovery.rolling.core.LocalTurn.Phase;
 import java.util.ArrayList;
@@ -36,6 +37,10 @@ final class Pool {
   final Machine c = new Machine("c");
 
   Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
+
+  /** The meta of all instances. */
+  final Map<String, String> meta = new TreeMap<>();
+
   private long seconds = 100_000;
 
   Pool() {
@@ -56,12 +61,18 @@ final class Pool {
     }
   }
 
+  /** Lets a long time pass, in which nothing happens. */
+  void skip(int time) {
+    seconds += time - 1;
+    pass(1);
+  }
+
   private long now() {
     return seconds * SECOND;
   }
 
   /** One machine. Its methods act on its latest turn. */
-  final class Machine {
+  final class Machine implements Observations {
     Turns turns;
 
     /** The status of each instance, whose service has the name {@link #service} or else its id. */
@@ -72,6 +83,9 @@ final class Pool {
     boolean answered = true;
     boolean renews = true;
     boolean measures = true;
+    int checkCount = 1;
+    String redirect = "";
+    Connections connections = new Connections(true, List.of("peer"), Map.of(), List.of());
 
     private final String name;
     private final Set<String> registered = new HashSet<>();
@@ -94,18 +108,40 @@ final class Pool {
       }
       register();
       turns.observe(answered ? CatalogTurns.of(state, name) : null);
-      turns.advance(now(), this::health);
+      turns.advance(now(), this);
       Command declaration = turns.declare();
       if (declaration != null) {
         apply(declaration);
       }
     }
 
-    private @Nullable InstanceHealth health(String id) {
+    @Override
+    public Connections connections(String id, long from) {
+      return connections;
+    }
+
+    @Override
+    public List<String> stable() {
+      return instances.keySet().stream()
+          .filter(id -> instances.get(id) == CheckStatus.PASSING)
+          .toList();
+    }
+
+    @Override
+    public @Nullable InstanceHealth health(String id) {
       CheckStatus status = id.equals(InstanceHealth.NODE) ? node : instances.get(id);
       return status == null
           ? null
-          : new InstanceHealth(measuredAt, measuredAt, status, status, "it is " + status);
+          : new InstanceHealth(
+              measuredAt,
+              measuredAt,
+              status,
+              status,
+              "it is " + status,
+              new InstanceHealth.Traits(
+                  checkCount,
+                  redirect,
+                  status == CheckStatus.CRITICAL && meta.containsKey(Standby.KEY)));
     }
 
     private void register() {
@@ -123,7 +159,7 @@ final class Pool {
                     "",
                     80,
                     new TreeMap<>(),
-                    new TreeMap<>(),
+                    new TreeMap<>(meta),
                     new Weights(weight, weight),
                     false));
             checks.add(new Check(id, id, status, "", "", id, pool, List.of(), "tcp", 0));
