@@ -33,6 +33,10 @@ class discovery::config {
   }
 
   discovery_template_successors { "${dir}/puppet.d": }
+  discovery_guard { "${dir}/puppet.d":
+    command => $discovery::command,
+    options => discovery::agent_address($discovery::config).then |$address| { ["-http-addr=${address}"] },
+  }
   discovery_secret_files { $dir: }
   if $discovery::validate {
     discovery_validation { $discovery::command: }

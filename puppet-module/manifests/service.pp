@@ -63,11 +63,12 @@
 # @param manages
 #   The `service` resources, other resources and classes that provide this instance. Puppet changes them only in
 #   this machine's turn of a rolling change. The same applies to the modules that declare those `service`
-#   resources, to the class that contains this declaration, to whatever notifies any of these, and to the
-#   instance's definition and checks. The tag `discovery_unguarded` exempts a resource.
+#   resources, to the class that contains this declaration and its subclasses, to whatever notifies any of these,
+#   to the firewall's rules for the port, and to the instance's definition and checks. The tag
+#   `discovery_unguarded` exempts a resource.
 # @param rolling
 #   Options for the turn in which Puppet changes this instance: its time limits, whether it proceeds without a
-#   leader, and whether it guards the whole run. See `Discovery::Rolling`.
+#   leader, how it validates the configuration, and whether it guards the whole run. See `Discovery::Rolling`.
 # @param contact
 #   Up to eight mail addresses and channels that are notified when the service fails, in addition to the
 #   contacts in the servers' parameter `notifications`.
@@ -149,7 +150,8 @@ define discovery::service (
     unless $agent {
       warning("discovery: Discovery::Service['${title}'] cannot determine the agent's address: set http_addr in the parameter 'rolling'")
     }
-    $options = ($rolling - 'whole_run' + { 'http_addr' => $agent }).filter |$_key, $value| { $value }.map |$key, $value| {
+    $for_command = $rolling - ['whole_run', 'validate', 'restart_first'] + { 'http_addr' => $agent }
+    $options = $for_command.filter |$_key, $value| { $value }.map |$key, $value| {
       $option = $key.regsubst('_', '-', 'G')
       $value ? { true => "-${option}", default => "-${option}=${value}" }
     }
@@ -160,8 +162,11 @@ define discovery::service (
       options    => $options,
     }
     discovery_rolling_scope { $title:
-      manages   => [$manages].flatten,
-      whole_run => $rolling['whole_run'],
+      manages          => [$manages].flatten,
+      whole_run        => $rolling['whole_run'],
+      validate_command => if $rolling['validate'] { $rolling['validate'] },
+      skip_validation  => if $rolling['validate'] == false { true },
+      restart_first    => $rolling['restart_first'],
     }
   }
 }

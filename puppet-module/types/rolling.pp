@@ -6,6 +6,9 @@
 # * `min_healthy`: how long the instance must then stay healthy; default 60s for the first machine of a rollout, 10s for the others
 # * `without_leader`: whether changes also happen if the agent is down or the cluster has no leader
 # * `whole_run`: whether all resources of the catalog are guarded
+# * `validate`: a program with its arguments, which must accept the configuration at the end of a turn; or false. Built in for
+#   nginx, Apache, HAProxy and PostgreSQL
+# * `restart_first`: whether the first machine of a rollout restarts services that Puppet only reloads
 # * `http_addr`: the agent's address, if Puppet cannot derive it from the agent's configuration
 type Discovery::Rolling = Struct[
   {
@@ -15,6 +18,8 @@ type Discovery::Rolling = Struct[
     Optional['min_healthy']    => Pattern[/\A(?:[0-9]{1,5}(?:ms|s|m|h))+\z/],
     Optional['without_leader'] => Boolean,
     Optional['whole_run']      => Boolean,
+    Optional['validate']       => Variant[Boolean[false], Array[String[1], 1]],
+    Optional['restart_first']  => Boolean,
     Optional['http_addr']      => String[1],
   }
 ]

@@ -37,6 +37,20 @@ Puppet::Type.newtype(:discovery_rolling_restart) do
     rolling_scope[:whole_run]
   end
 
+  # The command that validates the configuration; empty for none, nil for the built-in one.
+  def validation
+    given = rolling_scope.original_parameters
+    given[:skip_validation] ? [] : given[:validate_command]&.then { |argv| Array(argv) }
+  end
+
+  def restart_first?
+    rolling_scope.original_parameters[:restart_first]
+  end
+
+  def needs_guard?
+    true
+  end
+
   private
 
   def rolling_scope

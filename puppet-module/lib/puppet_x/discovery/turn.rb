@@ -14,6 +14,7 @@ module PuppetX
     class Turn
       GO = 'discovery: the turn has come'
       HOLD = 'discovery: hold: '
+      PROVED = 'discovery: proved:'
       POSTPONED = 75
       TOO_OLD = 2
 
@@ -24,12 +25,16 @@ module PuppetX
       # The reason of a hold that waiting does not end.
       class Failure < String; end
 
+      # @return [Array] the digests of the changes that other machines have proved
+      attr_reader :proved
+
       # @param known_ids the ids that the agent has now
       # @param progress [#call] gets each line that the command prints, except the reason of a failure or delay
       def initialize(command, known_ids, progress)
         @command = command
         @known_ids = known_ids
         @progress = progress
+        @proved = []
       end
 
       # Waits until a change may happen.
@@ -97,7 +102,8 @@ module PuppetX
       end
 
       def start(*arguments)
-        @input, @output, @errors, @process = Open3.popen3(@command.path, 'rolling', *arguments)
+        # An older command ignores a variable, but would refuse an option.
+        @input, @output, @errors, @process = Open3.popen3({ 'DISCOVERY_TURN_PROTOCOL' => '2' }, @command.path, 'rolling', *arguments)
         @await_end = nil
       end
 
@@ -112,7 +118,7 @@ module PuppetX
         until @output.closed? || (line = @output.gets(chomp: true)&.scrub).nil?
           return line if line == GO || line.start_with?(HOLD)
 
-          @progress.call(line)
+          line.start_with?(PROVED) ? @proved = line.delete_prefix(PROVED).split : @progress.call(line)
         end
       end
 

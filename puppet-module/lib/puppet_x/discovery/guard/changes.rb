@@ -11,27 +11,8 @@ module PuppetX
       #
       # @api private
       class Changes
-        # Titles of other types, such as Exec, may contain secrets.
-        NAMED_TYPES = %i[file package service].freeze
-
         # As many as the servers keep.
         MOST_NAMES = 32
-
-        # The resource as notifications may name it.
-        def self.name_of(resource)
-          return resource.ref if NAMED_TYPES.include?(resource.type)
-
-          "#{resource.type.capitalize} in #{resource.pathbuilder.grep(/\A[A-Z][\w:]*\z/).last || 'the node'}"
-        end
-
-        # What the catalog says about the resource, apart from its relationships.
-        def self.text_of(resource)
-          values = resource.parameters.reject { |_, param| param.metaparam? }.map do |name, param|
-            value = param.respond_to?(:actual_content) && param.actual_content
-            [name, value || (param.is_a?(Puppet::Property) ? param.should : param.value)].join('=').b
-          end
-          [resource.ref.b, *values.sort].join("\n")
-        end
 
         def initialize
           @texts = {}
@@ -40,10 +21,10 @@ module PuppetX
 
         # @param param the property that changes; nil for a refresh
         def add(resource, param)
-          @names |= [Changes.name_of(resource)] if @names.size < MOST_NAMES
+          @names |= [resource.label] if @names.size < MOST_NAMES
           # The digest leaves the machine, so a secret must not be part of it.
-          secret = resource.parameters.values.any?(&:sensitive)
-          text = secret ? SecureRandom.hex : "#{Changes.text_of(resource)}\n#{param&.should_to_s(param.should).to_s.b}"
+          secret = resource.puppet.parameters.values.any?(&:sensitive)
+          text = secret ? SecureRandom.hex : "#{resource.text}\n#{param&.should_to_s(param.should).to_s.b}"
           @texts[[resource.ref, param&.name]] = Digest::SHA256.hexdigest(text.gsub(own_names, '*'))
         end
 

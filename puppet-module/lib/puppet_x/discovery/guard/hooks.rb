@@ -16,8 +16,8 @@ module PuppetX
         # The methods with their numbers of arguments, as Puppet 7 and 8 and OpenVox 9 have them.
         NEEDED = {
           Puppet::Transaction => { eval_resource: -2, skip?: 1 },
-          Puppet::Transaction::ResourceHarness => { sync: 4, noop: 4 },
-          Puppet::Transaction::EventManager => { process_callback: 3, queue_events: 2, queue_events_for_resource: 4 }
+          Puppet::Transaction::ResourceHarness => { evaluate: 1, sync: 4, noop: 4 },
+          Puppet::Transaction::EventManager => { process_callback: 3, queue_events_for_resource: 4 }
         }.freeze
 
         def self.install(transaction, guard)
@@ -39,16 +39,15 @@ module PuppetX
         # Gives a run its guard.
         module Transaction
           def evaluate(&block)
-            instances = catalog.resources.select { |resource| resource.type == :discovery_rolling_restart }
-            return super if instances.empty?
+            return super unless catalog.resources.any? { |resource| resource.respond_to?(:needs_guard?) && resource.needs_guard? }
 
-            guard = Guard.new(self, instances)
-            begin
-              Hooks.install(self, guard)
-              super.tap { guard.finish }
-            ensure
-              guard.close
-            end
+            file = StateFile.new(Puppet[:statedir])
+            guard = Guard.new(self, file)
+            Hooks.install(self, guard)
+            super.tap { guard.finish }
+          ensure
+            guard&.close
+            file&.close
           end
         end
 
@@ -68,26 +67,30 @@ module PuppetX
 
         # Puppet calls `sync` only for a property that is out of sync, just before it changes it.
         module Harness
+          def evaluate(resource)
+            catch(:discovery_waited) { super } || evaluate(resource)
+          end
+
           private
 
           def sync(event, param, current_value, audit_message)
-            return super if @discovery_guard.change?(param)
+            return super if discovery_change?(event, param)
 
             noop(event, param, current_value, audit_message)
             # Puppet 8 describes a change that it has not made in the past tense.
             event.message = event.message.sub('(noop)', "(not applied: held until this machine's turn)")
           end
+
+          def discovery_change?(event, param)
+            catch(:discovery_waited) { return @discovery_guard.change?(param) }
+            # Puppet logs the event on the way out, although nothing has happened.
+            event.define_singleton_method(:send_log) { nil }
+            throw :discovery_waited
+          end
         end
 
         # Asks before a refresh. A resource that is held is in noop by then, and Puppet only reports its refresh.
         module Events
-          def queue_events(resource, events)
-            targets = @discovery_guard.only_targets_of(resource)
-            return super unless targets
-
-            targets.each { |target| queue_events_for_resource(resource, target, :refresh, events) }
-          end
-
           private
 
           def process_callback(resource, callback, events)

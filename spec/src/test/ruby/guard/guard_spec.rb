@@ -2,72 +2,10 @@
 
 # Situations that the generated cases of GuardTest do not reach, on the same machine with real Puppet runs.
 
-require 'set'
-require 'tmpdir'
-require_relative '../../../../facter/test_configuration'
-require_relative '../../resources/io/discovery/spec/guard/machine'
+require_relative 'guarded_machine'
 
 RSpec.describe 'the guard of rolling changes' do
-  before(:context) do
-    @home = Dir.mktmpdir('guard')
-    Dir.mkdir("#{@home}/modules")
-    File.symlink(File.expand_path('../../../../../puppet-module', __dir__), "#{@home}/modules/discovery")
-    Machine.prepare(@home, "#{@home}/modules")
-  end
-
-  after(:context) { FileUtils.remove_entry(@home) }
-
-  let(:machine) { Machine.new(Dir.mktmpdir('machine', @home)) }
-  let(:turn) { %w[change drain] }
-  let(:no_turn) { [] }
-
-  # While the file `down` exists, the command fails unless it may go on without the agent.
-  before do
-    File.write(machine.path('command'), <<~'SH', perm: 0o755)
-      #!/bin/sh
-      home=${0%/*}
-      echo "$@" >"$home/arguments"
-      case $* in
-        *-without-leader*) ;;
-        *) [ ! -e "$home/down" ] || { echo 'the agent does not answer' >&2; exit 1; } ;;
-      esac
-      exec "$home/discovery" "$@"
-    SH
-  end
-
-  # Applies the program `app` with this configuration, and returns the journal of the run.
-  def run(version, grants, *classes, service: '', **options)
-    machine.apply(Machine.compile(<<~PUPPET), grants, **options)
-      class app {
-        file { '#{machine.path('etc/app')}': content => '#{version}', notify => Service['app'], tag => 'configuration' }
-        service { 'app': ensure => running, provider => recorded, #{service} }
-      }
-      class discovery::config { file { '#{machine.path('puppet.d')}': ensure => directory, recurse => true, purge => true } }
-      include app, discovery::config
-      #{classes.join("\n")}
-    PUPPET
-  end
-
-  # What discovery::service declares.
-  def instance(id = 'web', manages: "Service['app']", declared_in: 'profile::web', whole_run: false)
-    definition = machine.path("puppet.d/service_#{id}.json")
-    <<~PUPPET
-      define discovery::instance() {
-        file { '#{definition}': content => '#{id}' }
-        discovery_rolling_restart { '#{id}':
-          service_id => '#{id}', definition => '#{definition}', command => '#{machine.path('command')}', options => [],
-        }
-        discovery_rolling_scope { '#{id}': manages => [#{manages}], whole_run => #{whole_run} }
-      }
-      class #{declared_in} { discovery::instance { '#{id}': } }
-      include #{declared_in}
-    PUPPET
-  end
-
-  # The configuration on the disk, and the one that the program has read.
-  def versions
-    [machine.read('etc/app'), machine.read('run/app')&.then { |text| JSON.parse(text).dig('etc/app', 0) }]
-  end
+  include_context 'with a guarded machine'
 
   context 'while the agent is down' do
     def agent(version)
@@ -122,15 +60,20 @@ RSpec.describe 'the guard of rolling changes' do
 
     before { run(1, no_turn, instance, good) }
 
-    it 'fails a turn without a drain, until a run succeeds' do
-      2.times { expect(run(1, %w[change], instance, bad)).to include(/"Outcome":"failed".*page\] has failed/) }
-      expect(run(1, turn, instance, good)).to include(/"Outcome":"succeeded"/)
-      expect(run(1, turn, instance, good)).to be_empty
+    it 'takes no turn' do
+      expect(run(1, turn, instance, bad)).to all(start_with('error'))
     end
 
-    it 'withdraws its request after the revert, if it got no turn' do
-      expect(run(1, no_turn, instance, bad)).to include 'refused'
-      expect(run(1, no_turn, instance, good)).to eq %w[started withdraw]
+    it 'fails the turn of another change, until a run succeeds' do
+      expect(run(2, turn, instance, bad)).to include(/"Outcome":"failed".*page\] has failed.*"Unchanged":false/)
+      expect(run(2, turn, instance, good)).to include(/"Outcome":"succeeded"/)
+      expect(run(2, turn, instance, good)).to be_empty
+    end
+
+    it 'tells the agent that a failed command has changed nothing' do
+      fetch = "class app::code { exec { '/bin/false': notify => Service['app'] } } include app::code"
+      2.times { expect(run(1, turn, instance, fetch)).to include(/"Outcome":"failed".*"Unchanged":true/) }
+      expect(run(1, turn, instance)).not_to include 'restart app'
     end
   end
 
@@ -245,8 +188,8 @@ RSpec.describe 'the guard of rolling changes' do
       end
     end
 
-    it 'needs no turn if it has nothing in common with the other' do
-      expect(run(2, no_turn, instance('www', declared_in: 'profile::www', manages: "Class['app']"))).not_to include 'started'
+    it 'is no replacement if it has nothing in common with the other' do
+      expect(run(2, turn, instance('www', declared_in: 'profile::www', manages: "Class['app']"))).to include(/"Lost":\["web"\]/)
       expect([versions, definitions]).to eq [%w[2 2], ['service_www.json']]
     end
 

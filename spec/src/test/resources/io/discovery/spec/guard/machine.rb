@@ -76,7 +76,7 @@ class Machine
 
     # Otherwise each run would spend most of its time on loading these.
     def preload
-      %i[file exec notify whit stage schedule component filebucket user group discovery_rolling_scope].each do |name|
+      %i[file exec notify whit stage schedule component filebucket user group discovery_rolling_scope discovery_guard].each do |name|
         Puppet::Type.type(name)
       end
       Puppet::Type.type(:discovery_rolling_restart).new(name: 'loads the guard')
@@ -91,7 +91,7 @@ class Machine
         has_feature :refreshable
         define_method(:status) { File.exist?(Machine.current.path("run/#{resource[:name]}")) ? :running : :stopped }
         define_method(:start) { Machine.current.start(resource[:name]) }
-        define_method(:stop) { File.delete(Machine.current.path("run/#{resource[:name]}")) }
+        define_method(:stop) { Machine.current.stop(resource[:name]) }
         define_method(:restart) { start.tap { Machine.current.note("restart #{resource[:name]}") } }
       end
     end
@@ -168,6 +168,11 @@ class Machine
     write("run/#{name}", configuration)
   end
 
+  def stop(name)
+    File.delete(path("run/#{name}"))
+    note("stop #{name}")
+  end
+
   def configuration
     JSON.generate(files('etc'))
   end
@@ -220,6 +225,7 @@ class Machine
     { statedir: path('state'), statefile: path('state/state.yaml'), transactionstorefile: path('state/store.yaml'), tags: tags }
       .each { |name, value| Puppet[name] = value }
     catalog.to_ral.tap(&:finalize).apply
+    write('warnings', logs.select { |log| log.level == :warning }.map(&:message).join("\n"))
     logs.select { |log| log.level == :err }.each { |log| note("error #{log.source}: #{log.message.tr("\n", ' ')}") }
   rescue StandardError => e
     note("error #{e.message} #{e.backtrace.first(3)}")

@@ -3,41 +3,23 @@
 require 'digest'
 require 'fileutils'
 require 'json'
+require_relative 'core/state'
 
 module PuppetX
   module Discovery
     class Guard
-      # What the guard must know of earlier runs, in a file in Puppet's `statedir`. Only one run at a time has it.
+      # Keeps the {State} in Puppet's `statedir`. Only one run at a time has it.
       #
       # @api private
-      class State
-        TABLES = %w[instances refreshes held failed routine purgeable].freeze
-        LISTS = %w[open unproved].freeze
-
-        # @return [Hash] the definition file and the managed resources of each instance, by its id
-        attr_reader :instances
-
-        # @return [Hash] the ids of the instances concerned, by the reference of a resource. Puppet sends a refresh only
-        #   once, so `refreshes` has those that are still due.
-        attr_reader :refreshes, :held, :failed
-
-        # @return [Hash] the digest of each exec that runs in every run
-        attr_reader :routine
-
-        # @return [Hash] the ids of the instances that guard a resource which a purge would remove, by its reference
-        attr_reader :purgeable
-
-        # @return [Array] the ids of the instances whose turn no run has completed, and of those whose last turn has failed
-        attr_reader :open, :unproved
+      class StateFile
+        attr_reader :state
 
         def initialize(directory)
           @directory = directory
           @path = File.join(directory, 'discovery_guard.json')
           @markers = []
           @busy = !lock
-          stored = read
-          @instances, @refreshes, @held, @failed, @routine, @purgeable = TABLES.map { |key| stored[key] || {} }
-          @open, @unproved = LISTS.map { |key| stored[key] || [] }
+          @state = State.new(read)
           @written = text
         end
 
@@ -59,18 +41,15 @@ module PuppetX
           time
         end
 
-        # Takes over the restart that version 0.3.0 has postponed.
-        def import_marker(service, ids)
-          marker = File.join(@directory, "discovery-restart-#{Digest::SHA256.hexdigest(service.ref)[0, 16]}")
-          return unless File.exist?(marker)
+        # Takes over the restarts that version 0.3.0 has postponed.
+        def import_markers(instance)
+          instance.manages.each do |ref|
+            marker = File.join(@directory, "discovery-restart-#{Digest::SHA256.hexdigest(ref)[0, 16]}")
+            next unless File.exist?(marker)
 
-          @markers << marker
-          refreshes[service.ref] = held[service.ref] = ids
-        end
-
-        # The references in one of the tables that concern these ids.
-        def of(table, ids)
-          table.reject { |_, concerned| (concerned & ids).empty? }.keys
+            @markers << marker
+            state.refreshes[ref] = state.held[ref] = [instance.id]
+          end
         end
 
         def save
@@ -109,7 +88,7 @@ module PuppetX
         end
 
         def text
-          JSON.pretty_generate((TABLES + LISTS).to_h { |key| [key, public_send(key)] })
+          JSON.pretty_generate(state.to_stored)
         end
       end
     end

@@ -1,0 +1,137 @@
+# frozen_string_literal: true
+
+require_relative 'scope'
+
+module PuppetX
+  module Discovery
+    class Guard
+      # Decides how the turns of a run end, and what the next run must know.
+      #
+      # @api private
+      class Conclusion
+        # @param waited the units that had held changes when the run began
+        # @param settled has as keys the resources that are as the catalog wants them
+        def initialize(run, waited, settled)
+          @catalog = run.catalog
+          @state = run.state
+          @scope = run.scope
+          @units = run.units
+          @waited = waited
+          @settled = settled
+          forget_removed
+          remember_guarded
+        end
+
+        # A run that has nothing left to do has repaired an open turn, which the agent must learn.
+        def resume?(unit)
+          unit.among?(@state.open) && !unit.grant && !unit.refusal && unit.needs_turn? && !failure(unit)
+        end
+
+        # Whether the changes that were held are no longer wanted.
+        def withdraw?(unit)
+          @waited.include?(unit) && !unit.grant && !held?(unit) && !unit.among?(@state.open) && unit.needs_turn?
+        end
+
+        # Why the turn cannot count as complete, if it cannot.
+        def failure(unit)
+          failed = resources(@state.failed, unit).first
+          return "#{failed.label} has failed" if failed
+
+          due = resources(@state.refreshes, unit).find { |resource| @scope.owners(resource).include?(unit) }
+          "#{due.label} has not been refreshed yet" if due
+        end
+
+        # The end of a turn, for the agent.
+        #
+        # @param fault what is wrong with the configuration, if anything
+        # @param registered the ids of the instances that have a definition now
+        def report(unit, fault, registered)
+          why = fault || failure(unit)
+          outcome = fault ? 'failed' : outcome(unit, why)
+          services = unit.instances.select { |one| one.declared || registered.include?(one.id) }.map(&:id).uniq
+          result = { 'Services' => services, 'Lost' => unit.lost.map(&:id) - registered, 'Stopped' => stopped?(unit) ? services : [],
+                     'Failure' => why || (outcome == 'postponed' ? 'the repair is held' : ''), 'Held' => held?(unit),
+                     'Unchanged' => outcome == 'failed' && !unit.among?(@state.changed) }
+          complete(unit) unless why
+          { 'Outcome' => outcome, 'Result' => result }
+        end
+
+        # Takes the agent's verdict on a turn.
+        def proved(unit, healthy)
+          @state.mark(@state.unproved, unit, !healthy)
+          @state.created.reject! { |_, ids| unit.among?(ids) } if healthy
+        end
+
+        # The files that a failed turn has created and that the catalog no longer knows, so that no revert removes them.
+        def leftovers(unit)
+          @state.of(@state.created, unit).reject { |path| @catalog["File[#{path}]"] }
+        end
+
+        # An instance without a declaration is guarded until all that its last commit changes is applied.
+        #
+        # @param registered the ids of the instances that have a definition now
+        def remember_instances(registered)
+          kept = @units.flat_map do |unit|
+            unfinished = held?(unit) || unit.among?(@state.open | @unsettled)
+            unit.instances.select { |one| registered.include?(one.id) && (one.declared || unfinished || !settled_definition?(one)) }
+          end
+          @state.instances.replace(kept.to_h { |one| [one.id, one.to_stored] })
+        end
+
+        private
+
+        def settled_definition?(instance)
+          file = @catalog["File[#{instance.definition}]"]
+          file.nil? || @settled.key?(file)
+        end
+
+        def outcome(unit, why)
+          return 'failed' if @state.of(@state.failed, unit).any? || (why && @units.none?(&:reason))
+
+          why || (!unit.attempted && held?(unit)) ? 'postponed' : 'succeeded'
+        end
+
+        def complete(unit)
+          [@state.open, @state.changed].each { |list| @state.mark(list, unit, false) }
+          @state.valid.replace(@state.valid - unit.manages)
+        end
+
+        def held?(unit)
+          @state.of(@state.held, unit).any?
+        end
+
+        def stopped?(unit)
+          services = unit.manages.map { |ref| @catalog[ref] }.select { |one| one&.type == :service }
+          services.any? && services.all?(&:stopped?)
+        end
+
+        def resources(table, unit)
+          @state.of(table, unit).map { |ref| @catalog[ref] }.compact
+        end
+
+        def forget_removed
+          ids = @units.flat_map(&:ids)
+          # A refresh outlives a lost role, whose program still runs.
+          @state.refreshes.select! { |ref, _| @catalog[ref] || @units.any? { |unit| unit.lost.any? && unit.manages.include?(ref) } }
+          [@state.held, @state.failed, @state.routine].each { |table| table.select! { |ref, _| @catalog[ref] } }
+          @state.created.reject! { |_, concerned| (concerned & ids).empty? }
+          [@state.open, @state.changed, @state.unproved].each { |list| list.replace(list & ids) }
+          @state.valid.replace(@state.valid & @units.flat_map(&:manages))
+        end
+
+        # A resource that was held, skipped or has failed may still have a change to come, and so stays guarded.
+        def remember_guarded
+          open = @catalog.resources.reject { |resource| @settled.key?(resource) || resource.declared_noop? }
+          kept = @state.guarded.slice(*open.map(&:key))
+          @unsettled = kept.values.flatten.uniq
+          scope = Scope.new(@catalog, @units)
+          @catalog.declared.each do |resource|
+            ids = scope.owners(resource).flat_map(&:ids)
+            kept[resource.key] = kept.fetch(resource.key, []) | ids if ids.any?
+          end
+          @state.guarded.replace(kept.sort.to_h)
+        end
+      end
+    end
+  end
+end

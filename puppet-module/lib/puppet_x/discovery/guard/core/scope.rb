@@ -1,0 +1,90 @@
+# frozen_string_literal: true
+
+require_relative 'exemptions'
+require_relative 'places'
+
+module PuppetX
+  module Discovery
+    class Guard
+      # Decides which units guard a resource.
+      #
+      # @api private
+      class Scope
+        # Puppet must be able to repair the agent without a turn, which needs the agent.
+        AGENT = /\AClass\[Discovery::(?:Install|Repository|Config|Daemon|Removal|Certificates_removal)\]\z/.freeze
+
+        # @param earlier {State#guarded}: a commit cannot take its own changes out of the guard
+        def initialize(catalog, units, earlier = {})
+          @catalog = catalog
+          @units = units
+          @earlier = earlier
+          @places = Places.new(catalog, units)
+          @exemptions = Exemptions.new(catalog)
+          @whole = units.select { |unit| unit.instances.any?(&:whole_run) }
+          @owners = {}.compare_by_identity
+        end
+
+        def owners(resource)
+          @owners[resource] ||= if exempt?(resource)
+                                  []
+                                elsif agent?(resource) || definition?(resource)
+                                  of_definition(resource) | listing(resource)
+                                else
+                                  @whole | of_catalog(resource) | of_access(resource) | of_last_run(resource)
+                                end
+        end
+
+        def exempt?(resource)
+          @exemptions.include?(resource)
+        end
+
+        def agent?(resource)
+          resource.containers.any?(AGENT)
+        end
+
+        # Whether the resource is the file of an instance or of a check, which belongs to that instance alone.
+        def definition?(resource)
+          @directories ||= @units.flat_map(&:definitions).map { |path| path[%r{\A.*/}] }.uniq
+          resource.path && @directories.any? { |directory| resource.path.start_with?("#{directory}service_", "#{directory}check_") }
+        end
+
+        private
+
+        def of_catalog(resource)
+          affected = (resource.targets + resource.fragments).flat_map { |other| owners(other) }
+          listed = listing(resource)
+          return listed | affected if listed.any?
+
+          # In a place that several units share, what the resource notifies tells whose it is.
+          placed = @places.owners(resource.containers)
+          (placed & affected).empty? ? placed | affected : affected.uniq
+        end
+
+        def listing(resource)
+          @listed ||= @units.to_h { |unit| [unit, unit.instances.select(&:declared).flat_map(&:manages).map { |ref| @catalog[ref] }] }
+          @units.select { |unit| @listed[unit].any? { |one| one.equal?(resource) || one.generates?(resource) } }
+        end
+
+        # What decides whether clients reach an instance: the firewall, and whatever follows it to a new port.
+        def of_access(resource)
+          @units.select do |unit|
+            resource.filtered_ports.any? { |range| unit.ports.any?(range) } || unit.new_ports.any? { |port| resource.mentions?(port) }
+          end
+        end
+
+        def of_last_run(resource)
+          ids = @earlier[resource.key]
+          ids ? @units.select { |unit| unit.among?(ids) } : []
+        end
+
+        def of_definition(resource)
+          return [] unless definition?(resource)
+
+          services = resource.checked_services
+          # A check without a service applies to all.
+          @units.select { |unit| unit.definitions.include?(resource.path) || services.include?(nil) || unit.among?(services) }
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,59 @@
+# frozen_string_literal: true
+
+module PuppetX
+  module Discovery
+    class Guard
+      # What the guard must know of earlier runs.
+      #
+      # @api private
+      class State
+        TABLES = %w[instances guarded refreshes held failed routine created].freeze
+        LISTS = %w[open changed unproved valid].freeze
+
+        # @return [Hash] {Instance#to_stored} of each instance, by its id
+        attr_reader :instances
+
+        # @return [Hash] the ids of the instances that guarded a resource in the last run, by its key
+        attr_reader :guarded
+
+        # @return [Hash] the ids of the instances concerned, by the reference of a resource. Puppet sends a refresh only
+        #   once, so `refreshes` has those that are still due.
+        attr_reader :refreshes, :held, :failed
+
+        # @return [Hash] the digest of each exec that runs in every run
+        attr_reader :routine
+
+        # @return [Hash] the ids of the instances whose unproved turn has created a file, by its path
+        attr_reader :created
+
+        # @return [Array] the ids of the instances whose turn no run has completed; those of them whose turn has changed
+        #   something; those whose last turn has failed
+        attr_reader :open, :changed, :unproved
+
+        # @return [Array] the services whose configuration was valid before their open turn
+        attr_reader :valid
+
+        def initialize(stored = {})
+          # Version 0.4.0 has stored less.
+          stored = { 'guarded' => stored['purgeable'], 'changed' => stored['open'].dup }.merge(stored)
+          @instances, @guarded, @refreshes, @held, @failed, @routine, @created = TABLES.map { |key| stored[key] || {} }
+          @open, @changed, @unproved, @valid = LISTS.map { |key| stored[key] || [] }
+        end
+
+        def to_stored
+          (TABLES + LISTS).to_h { |key| [key, public_send(key)] }
+        end
+
+        # The keys in one of the tables that concern a unit.
+        def of(table, unit)
+          table.select { |_, ids| unit.among?(ids) }.keys
+        end
+
+        # Adds a unit to one of the lists, or removes it.
+        def mark(list, unit, member)
+          list.replace(member ? list | unit.ids : list - unit.ids)
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,67 @@
+# frozen_string_literal: true
+
+require_relative 'core/instance'
+require_relative 'resource'
+
+module PuppetX
+  module Discovery
+    class Guard
+      # Reads the instances of a run from its catalog, from the state of the last run and from their definition files.
+      #
+      # @api private
+      class Instances
+        def initialize(catalog)
+          @catalog = catalog
+        end
+
+        # @param stored {State#instances}
+        def read(stored)
+          declared = of_type(:discovery_rolling_restart).map { |resource| from_catalog(resource) }
+          gone = stored.reject { |id, _| declared.any? { |instance| instance.id == id } }
+          declared + gone.map { |id, old| from_state(id, old) }
+        end
+
+        # The resource under which Puppet reports on a unit.
+        def resource_of(unit)
+          restarts = of_type(:discovery_rolling_restart)
+          restarts.find { |resource| unit.ids.include?(resource[:service_id]) } || agent
+        end
+
+        private
+
+        def of_type(type)
+          @catalog.declared.select { |resource| resource.type == type }.map(&:puppet)
+        end
+
+        # A resource that tells how to reach the agent. The catalogs of version 0.4.0 have no `discovery_guard`.
+        def agent
+          (of_type(:discovery_guard) + of_type(:discovery_rolling_restart)).first
+        end
+
+        def from_catalog(resource)
+          instance(resource[:service_id], resource[:definition], resource[:command],
+                   declared: true, manages: resource.managed.map(&:ref), containers: @catalog.view(resource).containers,
+                   place: resource.pathbuilder[0..-3].join('/'), whole_run: resource.whole_run?, options: Array(resource[:options]),
+                   validate: resource.validation, restart_first: resource.restart_first?)
+        end
+
+        def from_state(id, old)
+          instance(id, old['definition'], agent[:command],
+                   manages: old['manages'], place: old['class'], options: old['options'] || Array(agent[:options]))
+        end
+
+        def instance(id, definition, command, **more)
+          file = @catalog["File[#{definition}]"]
+          old, new = file ? file.documents : [Resource.document { File.read(definition) }]
+          Instance.new(id: id, definition: definition, registered: File.exist?(definition), command: (command if File.executable?(command)),
+                       ensure: file && (file.puppet.deleting? ? :absent : :present), old_port: port(old), port: port(new), **more)
+        end
+
+        def port(document)
+          service = document && document['service']
+          service['port'] if service.is_a?(Hash) && service['port'].is_a?(Integer)
+        end
+      end
+    end
+  end
+end
