@@ -129,7 +129,12 @@ define discovery::service (
       'announce'            => $chosen_announce,
       'token'               => $token,
     }.filter |$_key, $value| { $value =~ NotUndef }
-    $service = discovery::service_definition($parameters + $given, "Discovery::Service['${title}']")
+    # Agents of all versions accept it as metadata.
+    $role = $rolling['primary_only'] ? {
+      true    => { 'meta' => ($parameters + $given).get('meta', {}) + { 'primary_only' => 'true' } }, # lint:ignore:quoted_booleans
+      default => {},
+    }
+    $service = discovery::service_definition($parameters + $given + $role, "Discovery::Service['${title}']")
     $content = $service_config_hash ? {
       Sensitive => discovery::content(Sensitive({ 'service' => $service })),
       default   => discovery::content({ 'service' => $service }),
@@ -150,7 +155,7 @@ define discovery::service (
     unless $agent {
       warning("discovery: Discovery::Service['${title}'] cannot determine the agent's address: set http_addr in the parameter 'rolling'")
     }
-    $for_command = $rolling - ['whole_run', 'validate', 'restart_first'] + { 'http_addr' => $agent }
+    $for_command = $rolling - ['whole_run', 'validate', 'restart_first', 'primary_only'] + { 'http_addr' => $agent }
     $options = $for_command.filter |$_key, $value| { $value }.map |$key, $value| {
       $option = $key.regsubst('_', '-', 'G')
       $value ? { true => "-${option}", default => "-${option}=${value}" }

@@ -9,6 +9,7 @@
 # * `validate`: a program with its arguments, which must accept the configuration at the end of a turn; or false. Built in for
 #   nginx, Apache, HAProxy and PostgreSQL
 # * `restart_first`: whether the first machine of a rollout restarts services that Puppet only reloads
+# * `primary_only`: whether the instance's checks pass only on the primary, so that a standby is no outage
 # * `http_addr`: the agent's address, if Puppet cannot derive it from the agent's configuration
 type Discovery::Rolling = Struct[
   {
@@ -20,6 +21,7 @@ type Discovery::Rolling = Struct[
     Optional['whole_run']      => Boolean,
     Optional['validate']       => Variant[Boolean[false], Array[String[1], 1]],
     Optional['restart_first']  => Boolean,
+    Optional['primary_only']   => Boolean,
     Optional['http_addr']      => String[1],
   }
 ]

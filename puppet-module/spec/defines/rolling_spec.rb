@@ -24,6 +24,14 @@ describe 'discovery::service' do
     end
   end
 
+  with_params(manages: code("Service['nginx']"), rolling: { validate: %w[sshd -t], restart_first: true, primary_only: true }) do
+    it 'gives the command no option that an older agent would refuse' do
+      expect(subject).to contain_discovery_rolling_restart('web').with_options(['-http-addr=127.0.0.1:8500'])
+      expect(subject).to contain_discovery_rolling_scope('web').with(validate_command: %w[sshd -t], restart_first: true)
+      expect(content(definition_file('service_web'))).to include('"primary_only": "true"')
+    end
+  end
+
   context 'with an agent that listens only on a Unix socket' do
     let(:pre_condition) { "class { 'discovery': addresses => { 'http' => 'unix:///run/discovery/http.sock' } }" }
 

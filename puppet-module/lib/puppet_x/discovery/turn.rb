@@ -20,7 +20,9 @@ module PuppetX
 
       # @!attribute ages
       #   the options that only `rolling change` has
-      Command = Struct.new(:path, :ids, :options, :ages)
+      # @!attribute keeps
+      #   whether the run loses none of the instances
+      Command = Struct.new(:path, :ids, :options, :ages, :keeps)
 
       # The reason of a hold that waiting does not end.
       class Failure < String; end
@@ -103,7 +105,8 @@ module PuppetX
 
       def start(*arguments)
         # An older command ignores a variable, but would refuse an option.
-        @input, @output, @errors, @process = Open3.popen3({ 'DISCOVERY_TURN_PROTOCOL' => '2' }, @command.path, 'rolling', *arguments)
+        variables = { 'DISCOVERY_TURN_PROTOCOL' => '2', 'DISCOVERY_TURN_KEEPS' => ('1' if @command.keeps) }
+        @input, @output, @errors, @process = Open3.popen3(variables, @command.path, 'rolling', *arguments)
         @await_end = nil
       end
 

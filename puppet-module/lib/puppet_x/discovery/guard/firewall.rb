@@ -14,6 +14,9 @@ module PuppetX
 
         # The attributes that limit a rule to some ports of the destination.
         PORT_ATTRIBUTES = %i[dport port ports to_ports_app service toports].freeze
+
+        # The same in a line of nftables, ferm or iptables.
+        LINE_PORTS = /dports?\s+(\{[^}]*\}|\([^)]*\)|\S+)/.freeze
         ALL = (0..65_535).freeze
 
         class << self
@@ -21,9 +24,10 @@ module PuppetX
             RULE_TYPES.match?(resource.type) || resource.containers.any?(MODULES)
           end
 
-          # The ranges of ports whose traffic the resource may decide on. A file of rules is loaded as a whole.
+          # The ranges of ports whose traffic the resource may decide on.
           def ports(resource)
-            return resource.path && part?(resource) ? [ALL] : [] unless RULE_TYPES.match?(resource.type)
+            return ports_of_lines(resource.changed_lines) if resource.rule_file?
+            return [] unless RULE_TYPES.match?(resource.type)
 
             named = PORT_ATTRIBUTES.flat_map { |name| words(resource.puppet.original_parameters[name]) }
             return named.map { |word| range(word) } if named.any?
@@ -49,6 +53,12 @@ module PuppetX
           end
 
           private
+
+          def ports_of_lines(lines)
+            return [ALL] unless lines
+
+            lines.flatten.flat_map { |line| line[LINE_PORTS, 1]&.scan(/[^\s,{}()]+/)&.map { |word| range(word) } || [ALL] }
+          end
 
           def words(value)
             [value].flatten.compact.flat_map { |one| one.is_a?(Hash) ? words(one['port'] || '*') : one.to_s.split(',') }

@@ -123,8 +123,23 @@ module PuppetX
           Firewall.part?(self)
         end
 
+        def rule_file?
+          path && firewall?
+        end
+
         def filtered_ports
-          @filtered_ports ||= Firewall.ports(self)
+          Firewall.ports(self)
+        end
+
+        # The lines that the catalog removes from a file, and those that it adds, without comments. Nil if they are
+        # unknown, or if something else changes, such as their order.
+        def changed_lines
+          old, new = [File.exist?(path) ? File.binread(path) : '', wanted_content].map do |text|
+            text.b.lines.map(&:strip).grep_v(/\A(#|\z)/)
+          end
+          [old - new, new - old] if old == new || old.sort != new.sort
+        rescue StandardError
+          nil
         end
 
         # The content of a file as JSON, on the disk and in the catalog; nil for what is missing or not an object.
@@ -189,6 +204,13 @@ module PuppetX
         end
 
         private
+
+        def wanted_content
+          return '' if puppet.deleting?
+          return @catalog.concat(path).should_content if @catalog.concat(path)
+
+          puppet.parameter(:content)&.actual_content || File.binread(puppet[:source].first.sub(%r{\Afile:/*}, '/'))
+        end
 
         def graph
           @catalog.transaction.relationship_graph

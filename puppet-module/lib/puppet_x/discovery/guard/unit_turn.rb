@@ -84,7 +84,7 @@ module PuppetX
           # A program that does not run, or whose turn has failed, needs no slot. An outage of discovery must not delay its repair.
           options |= ['-without-leader'] if @unit.repair? || (@services.any? && @services.all?(&:down?))
           reason = "configuration version #{@transaction.catalog.version}".gsub(/[[:cntrl:]]/, ' ')[0, 200]
-          Turn::Command.new(first.command, @unit.ids, options + ['-author=Puppet', "-reason=#{reason}"], ages)
+          Turn::Command.new(first.command, @unit.ids, options + ['-author=Puppet', "-reason=#{reason}"], ages, @unit.lost.empty?)
         end
 
         def ages

@@ -8,7 +8,7 @@ require_relative '../../../../../puppet-module/lib/puppet_x/discovery/guard/core
 class PlainResource
   LISTS = %i[containers targets dependents fragments tags own_tags filtered_ports checked_services].freeze
   FLAGS = %i[relay? ends_stage? refresh_only? firewall? purged? noop? declared_noop? stopped? crashed? runs_again? generates?
-             mentions?].freeze
+             mentions? rule_file?].freeze
 
   attr_reader :ref
   alias key ref

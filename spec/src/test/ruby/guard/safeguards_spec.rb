@@ -90,7 +90,7 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
 
   context 'with a firewall' do
     def ports(type, **attributes)
-      rule = double(type: type, puppet: double(original_parameters: attributes), purged?: false)
+      rule = double(type: type, puppet: double(original_parameters: attributes), purged?: false, rule_file?: false)
       PuppetX::Discovery::Guard::Firewall.ports(rule)
     end
 
@@ -99,6 +99,14 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
       expect(ports(:firewalld_rich_rule, port: { 'port' => '1-2' })).to eq [1..2]
       expect(ports(:ufw_rule, to_ports_app: '80,443')).to eq [80..80, 443..443]
       expect([ports(:firewall, dport: '! 22'), ports(:firewallchain), ports(:ufw_rule, to_ports_app: 'A B')]).to all(eq([0..65_535]))
+    end
+
+    it 'holds a file of rules only for the lines that may concern the instance' do
+      rules = ->(text) { "class nftables { file { '#{machine.path('www/rules')}': content => '#{text}' } } include nftables" }
+      ['tcp dport 22 accept', 'tcp dport { 22, 2222 } accept', 'tcp dport 22-99 drop'].each do |line|
+        run(1, no_turn, instance, rules.call("tcp dport 80 accept\n#{line}"))
+      end
+      expect(machine.read('www/rules')).to include '2222'
     end
 
     it "holds a module's file of rules, and whatever follows the instance to a new port" do

@@ -29,8 +29,10 @@ module PuppetX
                                   []
                                 elsif agent?(resource) || definition?(resource)
                                   of_definition(resource) | listing(resource)
+                                elsif resource.rule_file?
+                                  @whole | of_rule_file(resource)
                                 else
-                                  @whole | of_catalog(resource) | of_access(resource) | of_last_run(resource)
+                                  @whole | of_catalog(resource, resource.fragments) | of_access(resource) | of_last_run(resource)
                                 end
         end
 
@@ -50,14 +52,23 @@ module PuppetX
 
         private
 
-        def of_catalog(resource)
-          affected = (resource.targets + resource.fragments).flat_map { |other| owners(other) }
+        def of_catalog(resource, fragments)
+          affected = (resource.targets + fragments).flat_map { |other| owners(other) }
           listed = listing(resource)
           return listed | affected if listed.any?
 
           # In a place that several units share, what the resource notifies tells whose it is.
           placed = @places.owners(resource.containers)
           (placed & affected).empty? ? placed | affected : affected.uniq
+        end
+
+        # All services share a file of the firewall, so only the lines that change count.
+        def of_rule_file(resource)
+          removed, added = resource.changed_lines
+          fragments = resource.fragments
+          fragments = fragments.select { |one| added.any? { |line| one.text.include?(line) } } if [*removed, *added].any?
+          found = of_catalog(resource, fragments) | of_access(resource)
+          found.empty? && added.to_a.empty? ? of_last_run(resource) : found
         end
 
         def listing(resource)
