@@ -89,16 +89,32 @@ final class Machine implements AutoCloseable {
     }
     container.start();
     Machine machine = new Machine(container, name);
+    machine.write("/etc/facter/facter.conf", Facter.configuration());
+    machine.awaitBoot();
+    return machine;
+  }
+
+  private void awaitBoot() {
     // For each copied file the engine mounts the cgroups again, and those mounts would stay in the
     // machine. With thousands of them, systemd needs half a minute to start a sandboxed unit.
-    machine.run("mount", "--make-private", "/").requireSuccess();
-    machine.write("/etc/facter/facter.conf", Facter.configuration());
+    run("mount", "--make-private", "/").requireSuccess();
     Eventually.await(
         name + " has booted",
         BOOT_TIMEOUT,
-        () -> machine.run("systemctl", "is-system-running", "--wait").out().strip(),
+        () -> run("systemctl", "is-system-running", "--wait").out().strip(),
         "running"::equals);
-    return machine;
+  }
+
+  /** Has systemd stop all units, as the power button does. */
+  void powerOff() {
+    signal("RTMIN+4");
+    Eventually.awaitTrue(name + " is off", () -> !container.isRunning());
+  }
+
+  /** Boots the machine again, with its disk. */
+  void powerOn() {
+    container.getDockerClient().startContainerCmd(container.getContainerId()).exec();
+    awaitBoot();
   }
 
   /** The label that distinguishes the containers of this run. */

@@ -72,7 +72,7 @@ class AlertmanagerTest {
       assertEquals(first.get("labels"), alertmanager.alerts().getFirst().get("labels"));
       awaitStatus(agent, 0, "db: 1 of 2 down");
 
-      // An acknowledged incident changes its severity without a message.
+      // An acknowledgement does not cover the loss of the last instance.
       agent.command("ack", "db", "-reason", "known").run().requireSuccess();
       db.set("db2", "critical", "");
       awaitFiring(alertmanager, "urgent");

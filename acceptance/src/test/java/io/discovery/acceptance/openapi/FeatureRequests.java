@@ -77,6 +77,12 @@ record FeatureRequests(CheckedClient api, Path home) {
     api.put("agent/check/fail/alive");
     api.await("PUT", "notify/ack/web?reason=known", "true");
     api.await("notify/status?name=web", "\"Contact\":");
+    api.expect(200, "DELETE", "notify/ack/web", "");
+    api.put("notify/silence/service/web?reason=work&for=1h");
+    api.put("notify/silence/node/nodea?reason=work");
+    api.get("notify/status");
+    api.expect(200, "DELETE", "notify/silence/service/web", "");
+    api.expect(200, "DELETE", "notify/silence/node/nodea", "");
     api.put("notify/test?contact=pager");
     api.await("overview", "alive");
     api.put("agent/check/pass/alive");

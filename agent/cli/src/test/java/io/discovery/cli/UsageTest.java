@@ -45,6 +45,7 @@ class UsageTest {
         "reservations",
         "retire",
         "rolling",
+        "silence",
         "snapshot",
         "template",
         "watch"

@@ -134,6 +134,7 @@ final class TrainingRequests {
         {"Name": "api", "Port": 9000, "Tags": ["a"], "Check": {"TTL": "60s"}}
         """);
     agent.http("PUT", "/v1/agent/check/pass/service:api?note=well", "");
+    agent.http("PUT", "/v1/notify/silence/service/api?reason=training", "");
     agent.http("PUT", "/v1/agent/check/fail/service:api?note=ill", "");
     agent.http("PUT", "/v1/agent/check/pass/service:api?note=well", "");
   }

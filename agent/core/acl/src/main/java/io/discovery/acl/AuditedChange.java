@@ -71,6 +71,11 @@ public record AuditedChange(String action, String object, long oldIndex) {
               .flatMap(each -> of(each, before).stream())
               .toList();
       case AlertCommands.Acknowledge c -> one("incident.acknowledge", c.name(), Optional.empty());
+      case AlertCommands.Withdraw c -> one("incident.withdraw", c.name(), Optional.empty());
+      case AlertCommands.AddSilence c ->
+          one("silence.write", c.silence().target().path(), Optional.empty());
+      case AlertCommands.EndSilences c ->
+          one("silence.delete", c.target().path(), Optional.empty());
       case Command.Alert _ -> List.of();
       case QueryCommands.Create c -> query("query.write", c.query().name(), c.query().id(), before);
       case QueryCommands.Update c -> query("query.write", c.query().name(), c.query().id(), before);

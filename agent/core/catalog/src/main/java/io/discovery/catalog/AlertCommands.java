@@ -3,12 +3,25 @@ package io.discovery.catalog;
 import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.alerts.Silence;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The commands of {@link Command.Alert}. */
 public final class AlertCommands {
   private AlertCommands() {}
+
+  /** See {@link FeatureLevel#since}. */
+  static int since(Command.Alert command) {
+    boolean isNewer =
+        switch (command) {
+          case Decide c -> c.open().stream().anyMatch(each -> each.last().extent() != null);
+          case Acknowledge c -> c.acknowledgement().untilMillis() != 0;
+          case Delivery _ -> false;
+          case Withdraw _, AddSilence _, EndSilences _ -> true;
+        };
+    return isNewer ? FeatureLevel.SILENCES : FeatureLevel.ALERTS;
+  }
 
   /**
    * Changes incidents and adds their messages to the outbox, in one step. So no change of the
@@ -32,6 +45,19 @@ public final class AlertCommands {
   /** Acknowledges the incidents of a service or machine; a conflict if it has none. */
   public record Acknowledge(String name, Incident.Acknowledgement acknowledgement)
       implements Command.Alert {}
+
+  /** Withdraws the acknowledgements of a service or machine; a conflict if it has none. */
+  public record Withdraw(String name) implements Command.Alert {}
+
+  /**
+   * Adds or replaces a silence; a conflict if there are too many.
+   *
+   * @param nowMillis silences that have ended by this time are dropped
+   */
+  public record AddSilence(Silence silence, long nowMillis) implements Command.Alert {}
+
+  /** Removes the silences of a target; a conflict if it has none. */
+  public record EndSilences(Silence.Target target) implements Command.Alert {}
 
   /**
    * Records an attempt to deliver a message.

@@ -226,7 +226,12 @@ public sealed interface Command {
 
   /** A change of {@link AlertState}. Only servers may submit it. */
   sealed interface Alert extends Command
-      permits AlertCommands.Decide, AlertCommands.Acknowledge, AlertCommands.Delivery {}
+      permits AlertCommands.Decide,
+          AlertCommands.Acknowledge,
+          AlertCommands.Withdraw,
+          AlertCommands.AddSilence,
+          AlertCommands.EndSilences,
+          AlertCommands.Delivery {}
 
   /** A change of {@link QueryState}. Only servers may submit it. */
   sealed interface Query extends Command

@@ -110,7 +110,7 @@ public final class FeatureLevel {
       case Command.Acl c -> AclChange.since(c);
       case Command.GossipKeysSet _ -> ACCESS_CONTROL;
       case Command.Git _ -> GIT;
-      case Command.Alert _ -> ALERTS;
+      case Command.Alert c -> AlertCommands.since(c);
       case Command.Query _ -> QUERIES;
       case RollingCommands.Allow _, RollingCommands.Stop _ -> GUARDED_CHANGES;
       case RollingCommands.Accept _ -> ROLLOUTS;

@@ -11,15 +11,14 @@ import picocli.CommandLine.Parameters;
 /** {@code ack}. */
 @Command(
     name = "ack",
-    description =
-        "Acknowledges a failure: no further notification is sent until the failure is over.")
+    description = "Acknowledges a failure: no notification is sent until it is over or gets worse.")
 public final class AckCommand extends ApiVerb {
 
   @Option(
       names = "-reason",
-      required = true,
       paramLabel = "<text>",
-      description = "What is being done about the failure; \"discovery why\" shows this text.")
+      description =
+          "What is being done about the failure; \"discovery why\" shows this text. Required.")
   private String reason = "";
 
   @Option(
@@ -27,6 +26,15 @@ public final class AckCommand extends ApiVerb {
       paramLabel = "<name>",
       description = "Who acknowledges the failure. Default: the user who runs the command.")
   private String author = Arguments.user();
+
+  @Option(
+      names = "-for",
+      paramLabel = "<time>",
+      description = "Sends a reminder if the failure still lasts after this time, such as 4h.")
+  private String time = "";
+
+  @Option(names = "-withdraw", description = "Withdraws the acknowledgement.")
+  private boolean withdraw;
 
   @Parameters(paramLabel = "NAME", description = "The service or machine.")
   private String name = "";
@@ -39,7 +47,24 @@ public final class AckCommand extends ApiVerb {
 
   @Override
   protected void run() {
-    client().put(ApiClient.path("/v1/notify/ack/{}?reason={}&author={}", name, reason, author));
-    println(name + " is acknowledged until it recovers.");
+    if (withdraw) {
+      if (!reason.isEmpty() || !time.isEmpty()) {
+        throw usageError("-reason and -for cannot be combined with -withdraw.");
+      }
+      client().delete(ApiClient.path("/v1/notify/ack/{}", name));
+      println(name + " is no longer acknowledged.");
+      return;
+    }
+    if (reason.isBlank()) {
+      throw usageError("-reason is required: say what is being done about the failure.");
+    }
+    client()
+        .put(
+            ApiClient.path(
+                "/v1/notify/ack/{}?reason={}&author={}&for={}", name, reason, author, time));
+    println(
+        name
+            + " is acknowledged until it recovers or gets worse"
+            + (time.isEmpty() ? "." : ", for at most " + time + "."));
   }
 }

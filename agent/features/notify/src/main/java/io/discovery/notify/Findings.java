@@ -51,6 +51,7 @@ final class Findings {
     Map<Item, CompletableFuture<List<String>>> asked = new HashMap<>();
     notification.items().stream()
         .limit(MessageText.MAX_ITEMS)
+        .filter(item -> !item.isAbsentMachine())
         .forEach(item -> asked.put(item, lines(item)));
     Map<Item, List<String>> found = new HashMap<>();
     asked.forEach((item, lines) -> found.put(item, lines.join()));
@@ -63,7 +64,7 @@ final class Findings {
           List.of(
               "cause   its agent cannot be reached by the other agents",
               "remedy  check the machine, its network and \"systemctl status discovery\"; if the"
-                  + " machine was removed permanently, run: discovery force-leave -prune NODE"));
+                  + " machine was removed permanently, run: discovery retire NODE"));
     }
     String node = "?node=" + PercentEncoding.encode(item.node());
     CompletableFuture<Optional<ExplanationJson>> why =

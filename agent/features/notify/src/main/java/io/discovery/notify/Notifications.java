@@ -8,6 +8,7 @@ import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.alerts.Contacts;
 import io.discovery.checks.CheckRunners;
+import io.discovery.notify.core.PresentState;
 import io.discovery.runtime.Threads;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -104,6 +105,12 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
   /** Whether this server has the key {@code notify}. */
   public boolean isConfigured() {
     return settings != null;
+  }
+
+  /** The present state of open incidents by their ids, as far as this server knows it. */
+  Map<String, PresentState> presentStates() {
+    Running now = running;
+    return now == null ? Map.of() : now.loop().presentStates();
   }
 
   /**

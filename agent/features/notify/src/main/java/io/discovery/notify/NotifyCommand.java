@@ -6,6 +6,7 @@ import io.discovery.command.TerminalText;
 import io.discovery.notify.NotifyJson.Acknowledged;
 import io.discovery.notify.NotifyJson.FailureJson;
 import io.discovery.notify.NotifyJson.IncidentJson;
+import io.discovery.notify.NotifyJson.SilenceJson;
 import io.discovery.notify.NotifyJson.StatusJson;
 import io.discovery.notify.NotifyJson.TestJson;
 import java.io.PrintWriter;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "notify",
     description = {
-      "Lists the open incidents, and the contacts that cannot be notified.",
+      "Lists the open incidents, the silences, and the contacts that cannot be notified.",
       "Exits with 1 if a contact cannot be notified, or if notifications are off."
     })
 public final class NotifyCommand extends ApiVerb {
@@ -61,22 +62,24 @@ public final class NotifyCommand extends ApiVerb {
     failIf(!configured || !status.failures().isEmpty());
   }
 
-  /** Prints the incidents and failed deliveries of a status. */
+  /** Prints the incidents, silences and failed deliveries of a status. */
   public static void print(StatusJson status, PrintWriter out) {
     for (IncidentJson each : status.incidents()) {
-      String contacts = String.join(", ", each.contacts());
-      line(out, "incident", each.summary() + "; since " + each.since());
       line(
           out,
-          "message",
-          contacts.isEmpty()
-              ? "not sent, because the incident has no contacts"
-              : each.notified() + " for " + contacts);
+          "incident",
+          each.summary() + "; since " + each.since() + (each.silenced() ? "; silenced" : ""));
+      line(out, "message", lastMessage(each));
       Acknowledged given = each.acknowledged();
       if (given != null) {
-        line(out, "ack", "by %s at %s: %s".formatted(given.author(), given.time(), given.reason()));
+        String until = given.until().isEmpty() ? "" : " until " + given.until();
+        line(
+            out,
+            "ack",
+            "by %s at %s%s: %s".formatted(given.author(), given.time(), until, given.reason()));
       }
     }
+    status.silences().forEach(each -> line(out, "silence", describe(each)));
     for (FailureJson each : status.failures()) {
       line(
           out,
@@ -84,6 +87,33 @@ public final class NotifyCommand extends ApiVerb {
           "notifications do not reach %s (failing since %s): %s"
               .formatted(each.contact(), each.since(), each.text()));
     }
+  }
+
+  private static String lastMessage(IncidentJson of) {
+    if (of.contacts().isEmpty()) {
+      return "not sent, because the incident has no contacts";
+    }
+    List<String> reached =
+        of.contacts().stream().filter(each -> !of.undelivered().contains(each)).toList();
+    return of.notified()
+        + (reached.isEmpty() ? "" : " for " + String.join(", ", reached))
+        + (of.undelivered().isEmpty()
+            ? ""
+            : "; NOT delivered to " + String.join(", ", of.undelivered()))
+        + (of.message().isEmpty() || of.message().equals(of.summary())
+            ? ""
+            : "; it said: " + of.message());
+  }
+
+  static String describe(SilenceJson of) {
+    return "%s %s%s until %s, by %s: %s"
+        .formatted(
+            of.kind(),
+            of.name(),
+            of.active() ? "" : " from " + of.from(),
+            of.until(),
+            of.author(),
+            of.reason());
   }
 
   private static void line(PrintWriter out, String label, String text) {

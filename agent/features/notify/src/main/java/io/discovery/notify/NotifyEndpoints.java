@@ -4,29 +4,34 @@ import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Permission;
-import io.discovery.api.http.Query;
-import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.catalog.AlertCommands;
-import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.alerts.Contacts;
 import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.alerts.Silence;
+import io.discovery.catalog.alerts.Silences;
+import io.discovery.catalog.expected.Absence;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.notify.NotifyJson.Acknowledged;
 import io.discovery.notify.NotifyJson.FailureJson;
 import io.discovery.notify.NotifyJson.IncidentJson;
+import io.discovery.notify.NotifyJson.SilenceJson;
 import io.discovery.notify.NotifyJson.StatusJson;
 import io.discovery.notify.NotifyJson.TestJson;
-import io.discovery.notify.core.MessageText;
 import io.discovery.notify.core.Phrases;
+import io.discovery.notify.core.PresentState;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /v1/notify}: incidents, their acknowledgement, and test messages.
+ * {@code /v1/notify}: incidents and test messages.
  *
  * @param notifications null on a client agent
  */
@@ -41,16 +46,20 @@ record NotifyEndpoints(AgentParts agent, @Nullable Notifications notifications)
             "status",
             Permission.SERVICE_READ,
             this::status,
-            "Open incidents and failed notifications.")
-        .put("ack/", Permission.OPERATOR_WRITE, this::acknowledge, "Acknowledges an incident.")
+            "Open incidents, silences and failed notifications.")
         .put("test", Permission.OPERATOR_WRITE, this::test, "Sends a test notification.");
+    new SilenceEndpoints(agent).addTo(routes);
   }
 
   /** From this server's own state, so that it also answers without a leader. */
   private void status(HttpExchange exchange) {
     exchange.requireWholeRegistry();
     String name = exchange.query().text("name");
-    AlertState alerts = agent.state().alerts();
+    Snapshot state = agent.state();
+    AlertState alerts = state.alerts();
+    long now = System.currentTimeMillis();
+    Silences silences = new Silences(alerts, now);
+    Set<Silence.Target> named = targets(state, name);
     exchange.json(
         new StatusJson(
             agent.node(),
@@ -58,20 +67,51 @@ record NotifyEndpoints(AgentParts agent, @Nullable Notifications notifications)
             alerts.outbox().size(),
             alerts.incidents().values().stream()
                 .filter(each -> name.isEmpty() || each.concerns(name))
-                .map(NotifyEndpoints::json)
+                .map(each -> json(each, alerts, silences, now))
                 .toList(),
             alerts.failures().values().stream()
                 .map(it -> new FailureJson(it.contact(), it.text(), Phrases.time(it.sinceMillis())))
+                .toList(),
+            alerts.silences().stream()
+                .filter(
+                    it -> now < it.untilMillis() && (name.isEmpty() || named.contains(it.target())))
+                .map(it -> json(it, now))
                 .toList()));
   }
 
-  private static IncidentJson json(Incident of) {
+  /** The machine of this name, and the service with its machines. */
+  private static Set<Silence.Target> targets(Snapshot state, String name) {
+    Set<Silence.Target> targets = new HashSet<>();
+    targets.add(new Silence.Target(Silence.Kind.SERVICE, name));
+    targets.add(new Silence.Target(Silence.Kind.NODE, name));
+    Stream.concat(
+            state.registry().instances(name).stream().map(each -> each.node().value()),
+            Expectations.absent(state, name).stream().map(Absence::node))
+        .forEach(node -> targets.add(new Silence.Target(Silence.Kind.NODE, node.name())));
+    return targets;
+  }
+
+  private static SilenceJson json(Silence of, long now) {
+    return new SilenceJson(
+        of.target().kind().label(),
+        of.target().name(),
+        of.author(),
+        of.reason(),
+        Phrases.time(of.fromMillis()),
+        Phrases.time(of.untilMillis()),
+        of.isActive(now));
+  }
+
+  private IncidentJson json(Incident of, AlertState alerts, Silences silences, long now) {
+    PresentState last = new PresentState(of.last().summary(), of.last().urgent());
+    PresentState present =
+        notifications == null ? last : notifications.presentStates().getOrDefault(of.id(), last);
     Incident.Acknowledgement given = of.acknowledgement();
     return new IncidentJson(
         of.id(),
         of.kind().name().toLowerCase(Locale.ROOT),
-        of.last().summary(),
-        of.last().urgent(),
+        present.summary(),
+        present.urgent(),
         Phrases.time(of.sinceMillis()),
         Phrases.time(of.last().timeMillis()),
         of.services(),
@@ -79,39 +119,16 @@ record NotifyEndpoints(AgentParts agent, @Nullable Notifications notifications)
             ? List.of()
             : of.members(),
         of.contacts(),
-        given == null
+        given == null || !of.isAcknowledged(now)
             ? null
-            : new Acknowledged(given.author(), given.reason(), Phrases.time(given.timeMillis())));
-  }
-
-  private void acknowledge(HttpExchange exchange) {
-    String name = exchange.tail("Missing name of the service or machine");
-    Query query = exchange.query();
-    if (query.text("reason").isBlank()) {
-      throw HttpProblem.bad(
-          "Missing reason: use the parameter \"reason\" to say what is being done about the"
-              + " failure");
-    }
-    String author =
-        query.text("author").isBlank()
-            ? exchange.request().caller().toString()
-            : query.text("author");
-    Incident.Acknowledgement given =
-        new Incident.Acknowledgement(
-            MessageText.line(author),
-            MessageText.line(query.text("reason")),
-            System.currentTimeMillis());
-    exchange.after(
-        exchange.submit(agent.catalog(), new AlertCommands.Acknowledge(name, given)),
-        applied -> {
-          if (!(applied.result() instanceof Command.Result.Done)) {
-            throw HttpProblem.notFound(
-                ("\"%s\" has no open incident; \"discovery notify\" lists the open incidents; to"
-                        + " prevent notifications during planned work, use \"discovery maint\"")
-                    .formatted(name));
-          }
-          exchange.answer(ResponseContent.TRUE);
-        });
+            : new Acknowledged(
+                given.author(),
+                given.reason(),
+                Phrases.time(given.timeMillis()),
+                given.untilMillis() == 0 ? "" : Phrases.time(given.untilMillis())),
+        last.summary(),
+        alerts.undelivered(of),
+        silences.cover(of));
   }
 
   private void test(HttpExchange exchange) {

@@ -18,7 +18,8 @@ public final class NotifyFeature implements Feature {
 
   @Override
   public Map<String, Class<?>> verbs() {
-    return Map.of("ack", AckCommand.class, "notify", NotifyCommand.class);
+    return Map.of(
+        "ack", AckCommand.class, "notify", NotifyCommand.class, "silence", SilenceCommand.class);
   }
 
   @Override

@@ -11,9 +11,17 @@ public interface NotifyJson {
       boolean configured,
       int waiting,
       List<IncidentJson> incidents,
-      List<FailureJson> failures) {}
+      List<FailureJson> failures,
+      List<SilenceJson> silences) {}
 
-  /** An open incident. */
+  /**
+   * An open incident.
+   *
+   * @param summary its present state
+   * @param notified when its last message was written
+   * @param message the summary in that message
+   * @param undelivered the contacts that this message has not reached
+   */
   record IncidentJson(
       String id,
       String kind,
@@ -24,10 +32,23 @@ public interface NotifyJson {
       List<String> services,
       List<String> machines,
       List<String> contacts,
-      @Nullable Acknowledged acknowledged) {}
+      @Nullable Acknowledged acknowledged,
+      String message,
+      List<String> undelivered,
+      boolean silenced) {}
 
-  /** Who has acknowledged an incident. */
-  record Acknowledged(String author, String reason, String time) {}
+  /** Who has acknowledged an incident; {@code until} is empty if that does not expire. */
+  record Acknowledged(String author, String reason, String time, String until) {}
+
+  /** A present or future silence; its kind is "service" or "node". */
+  record SilenceJson(
+      String kind,
+      String name,
+      String author,
+      String reason,
+      String from,
+      String until,
+      boolean active) {}
 
   /** A contact to which messages cannot be delivered. */
   record FailureJson(String contact, String text, String since) {}

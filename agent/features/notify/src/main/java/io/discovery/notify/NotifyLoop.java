@@ -17,6 +17,7 @@ import io.discovery.notify.core.LatestMessages;
 import io.discovery.notify.core.LeaderWatch;
 import io.discovery.notify.core.Notification;
 import io.discovery.notify.core.Notifier;
+import io.discovery.notify.core.PresentState;
 import io.discovery.notify.core.RemovedContacts;
 import io.discovery.notify.core.Timing;
 import io.discovery.notify.core.UnreportedWatch;
@@ -76,6 +77,7 @@ final class NotifyLoop {
   /** Contacts that a test message has reached since the last step. */
   private final Set<String> tested = ConcurrentHashMap.newKeySet();
 
+  private volatile Map<String, PresentState> presentStates = Map.of();
   private Notifier notifier = new Notifier();
   private volatile NotifySettings settings;
 
@@ -107,6 +109,11 @@ final class NotifyLoop {
 
   void use(NotifySettings changed) {
     settings = changed;
+  }
+
+  /** See {@link Notifier#presentStates}. Any thread. */
+  Map<String, PresentState> presentStates() {
+    return presentStates;
   }
 
   Deliveries deliveries() {
@@ -174,6 +181,7 @@ final class NotifyLoop {
     boolean leads = server.leadership().leads(published);
     Decisions decisions =
         notifier.step(now, published.snapshot(), leads, present.timing(), present.contacts());
+    presentStates = notifier.presentStates();
     watchLeader(now, present, published);
     collectResults(now);
     boolean repeats =

@@ -27,6 +27,11 @@ public final class AlertCodec {
               Alerts.Acknowledge.newBuilder()
                   .setName(c.name())
                   .setAcknowledgement(encode(c.acknowledgement())));
+      case AlertCommands.Withdraw c -> change.setWithdraw(c.name());
+      case AlertCommands.AddSilence c ->
+          change.setAddSilence(
+              Alerts.AddSilence.newBuilder().setSilence(encode(c.silence())).setNow(c.nowMillis()));
+      case AlertCommands.EndSilences c -> change.setEndSilences(encode(c.target()));
       case AlertCommands.Delivery c -> {
         Alerts.Delivery.Builder m =
             Alerts.Delivery.newBuilder()
@@ -51,6 +56,11 @@ public final class AlertCodec {
       case ACKNOWLEDGE ->
           new AlertCommands.Acknowledge(
               m.getAcknowledge().getName(), decode(m.getAcknowledge().getAcknowledgement()));
+      case WITHDRAW -> new AlertCommands.Withdraw(m.getWithdraw());
+      case ADD_SILENCE ->
+          new AlertCommands.AddSilence(
+              decode(m.getAddSilence().getSilence()), m.getAddSilence().getNow());
+      case END_SILENCES -> new AlertCommands.EndSilences(decode(m.getEndSilences()));
       case DELIVERY -> {
         Alerts.Delivery d = m.getDelivery();
         yield new AlertCommands.Delivery(
@@ -69,7 +79,8 @@ public final class AlertCodec {
     return (state.version() == 0 ? 0L : 1L)
         + state.incidents().size()
         + state.outbox().size()
-        + state.failures().size();
+        + state.failures().size()
+        + state.silences().size();
   }
 
   public static Stream<SnapshotRecord> records(AlertState state) {
@@ -84,7 +95,9 @@ public final class AlertCodec {
             state.outbox().stream()
                 .map(each -> Alerts.Stored.newBuilder().setMessage(encode(each))),
             state.failures().values().stream()
-                .map(each -> Alerts.Stored.newBuilder().setFailure(encode(each))))
+                .map(each -> Alerts.Stored.newBuilder().setFailure(encode(each))),
+            state.silences().stream()
+                .map(each -> Alerts.Stored.newBuilder().setSilence(encode(each))))
         .flatMap(part -> part)
         .map(each -> SnapshotRecord.newBuilder().setAlert(each).build());
   }
@@ -92,27 +105,40 @@ public final class AlertCodec {
   /** Adds a record of a snapshot. */
   public static AlertState plus(AlertState s, Alerts.Stored m) {
     return switch (m.getContentCase()) {
-      case VERSION -> new AlertState(m.getVersion(), s.incidents(), s.outbox(), s.failures());
+      case VERSION ->
+          new AlertState(m.getVersion(), s.incidents(), s.outbox(), s.failures(), s.silences());
       case INCIDENT ->
           new AlertState(
               s.version(),
               s.incidents().plus(m.getIncident().getId(), decode(m.getIncident())),
               s.outbox(),
-              s.failures());
+              s.failures(),
+              s.silences());
       case MESSAGE -> {
         if (s.outbox().size() == AlertState.MAX_OUTBOX) {
           throw new IllegalArgumentException("snapshot has too many notifications");
         }
         List<AlertMessage> outbox = new ArrayList<>(s.outbox());
         outbox.add(decode(m.getMessage()));
-        yield new AlertState(s.version(), s.incidents(), List.copyOf(outbox), s.failures());
+        yield new AlertState(
+            s.version(), s.incidents(), List.copyOf(outbox), s.failures(), s.silences());
       }
       case FAILURE ->
           new AlertState(
               s.version(),
               s.incidents(),
               s.outbox(),
-              s.failures().plus(m.getFailure().getContact(), decode(m.getFailure())));
+              s.failures().plus(m.getFailure().getContact(), decode(m.getFailure())),
+              s.silences());
+      case SILENCE -> {
+        if (s.silences().size() == AlertState.MAX_SILENCES) {
+          throw new IllegalArgumentException("snapshot has too many silences");
+        }
+        List<Silence> silences = new ArrayList<>(s.silences());
+        silences.add(decode(m.getSilence()));
+        yield new AlertState(
+            s.version(), s.incidents(), s.outbox(), s.failures(), List.copyOf(silences));
+      }
       case CONTENT_NOT_SET ->
           throw new IllegalArgumentException(
               "the snapshot contains data from a newer version of discovery");
@@ -131,7 +157,16 @@ public final class AlertCodec {
             .setSummary(i.last().summary())
             .setUrgent(i.last().urgent())
             .setNotified(i.last().timeMillis())
-            .setMessages(i.last().count());
+            .setMessages(i.last().count())
+            .addAllLost(i.last().lost());
+    Incident.Extent extent = i.last().extent();
+    if (extent != null) {
+      m.setExtent(
+          Alerts.Extent.newBuilder()
+              .setSize(extent.size())
+              .addAllUnanswered(extent.unanswered())
+              .setOutdated(extent.outdated()));
+    }
     Incident.Acknowledgement acknowledgement = i.acknowledgement();
     return acknowledgement == null ? m : m.setAcknowledgement(encode(acknowledgement));
   }
@@ -144,19 +179,52 @@ public final class AlertCodec {
         m.getServicesList(),
         m.getContactsList(),
         m.getSince(),
-        new Incident.LastMessage(m.getSummary(), m.getUrgent(), m.getNotified(), m.getMessages()),
+        new Incident.LastMessage(
+            m.getSummary(),
+            m.getUrgent(),
+            m.getNotified(),
+            m.getMessages(),
+            m.hasExtent() ? decode(m.getExtent()) : null,
+            m.getLostList()),
         m.hasAcknowledgement() ? decode(m.getAcknowledgement()) : null);
+  }
+
+  private static Incident.Extent decode(Alerts.Extent m) {
+    return new Incident.Extent(m.getSize(), m.getUnansweredList(), m.getOutdated());
+  }
+
+  private static Alerts.Silence.Builder encode(Silence s) {
+    return Alerts.Silence.newBuilder()
+        .setTarget(encode(s.target()))
+        .setAuthor(s.author())
+        .setReason(s.reason())
+        .setFrom(s.fromMillis())
+        .setUntil(s.untilMillis());
+  }
+
+  private static Silence decode(Alerts.Silence m) {
+    return new Silence(
+        decode(m.getTarget()), m.getAuthor(), m.getReason(), m.getFrom(), m.getUntil());
+  }
+
+  private static Alerts.SilenceTarget.Builder encode(Silence.Target t) {
+    return Alerts.SilenceTarget.newBuilder().setKind(t.kind().name()).setName(t.name());
+  }
+
+  private static Silence.Target decode(Alerts.SilenceTarget m) {
+    return new Silence.Target(Silence.Kind.valueOf(m.getKind()), m.getName());
   }
 
   private static Alerts.Acknowledgement.Builder encode(Incident.Acknowledgement a) {
     return Alerts.Acknowledgement.newBuilder()
         .setAuthor(a.author())
         .setReason(a.reason())
-        .setTime(a.timeMillis());
+        .setTime(a.timeMillis())
+        .setUntil(a.untilMillis());
   }
 
   private static Incident.Acknowledgement decode(Alerts.Acknowledgement m) {
-    return new Incident.Acknowledgement(m.getAuthor(), m.getReason(), m.getTime());
+    return new Incident.Acknowledgement(m.getAuthor(), m.getReason(), m.getTime(), m.getUntil());
   }
 
   private static Alerts.Message.Builder encode(AlertMessage a) {

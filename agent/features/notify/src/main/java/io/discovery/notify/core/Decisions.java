@@ -1,15 +1,23 @@
 package io.discovery.notify.core;
 
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.Contacts;
 import io.discovery.catalog.alerts.Incident;
-import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.alerts.Silences;
+import io.discovery.catalog.expected.Expectations;
+import io.discovery.catalog.expected.Removal;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The changes of incidents, and their messages, that one step of {@link Notifier} decides on. */
@@ -23,37 +31,63 @@ public final class Decisions {
   static final int MAX_MEMBERS = 2000;
 
   /** Most services that an incident names. */
-  private static final int MAX_SERVICES = 500;
+  static final int MAX_SERVICES = 500;
 
   /** Most contacts of an incident beyond the global ones. Any machine can add some. */
   private static final int MAX_SERVICE_CONTACTS = 32;
 
+  private static final int NAMED = 3;
+
   final long now;
   final Snapshot state;
   final Timing timing;
+  final Silences silences;
+  private final Signals signals;
   private final List<String> globalContacts;
+  private final Map<Incident.Kind, List<Incident>> incidents = new EnumMap<>(Incident.Kind.class);
   private final List<Incident> open = new ArrayList<>();
   private final List<String> closed = new ArrayList<>();
   private final List<Notification> notifications = new ArrayList<>();
+  private final Map<String, PresentState> presentStates = new HashMap<>();
 
-  Decisions(long now, Snapshot state, Timing timing, List<String> globalContacts) {
+  /** Folded names of the services of which the contacts know that nobody answers. */
+  private final Set<String> reportedOutages = new HashSet<>();
+
+  Decisions(long now, Snapshot state, Signals signals, Timing timing, List<String> globalContacts) {
     this.now = now;
     this.state = state;
     this.timing = timing;
     this.globalContacts = globalContacts;
+    this.signals = signals;
+    silences = new Silences(state.alerts(), now);
+    for (Incident each : state.alerts().incidents().values()) {
+      incidents.computeIfAbsent(each.kind(), _ -> new ArrayList<>()).add(each);
+      noteOutages(each);
+    }
   }
 
   /**
    * The present state of a failure, in words.
    *
    * @param services names of the affected services
+   * @param size number of failed instances or machines
    */
   record Report(
       String summary,
       boolean urgent,
       List<String> services,
       List<Item> items,
-      List<String> notes) {}
+      List<String> notes,
+      int size) {
+    Report(
+        String summary,
+        boolean urgent,
+        List<String> services,
+        List<Item> items,
+        List<String> notes) {
+      this(summary, urgent, services, items, notes, items.size());
+    }
+  }
 
   /** New and changed incidents. */
   public List<Incident> open() {
@@ -78,76 +112,207 @@ public final class Decisions {
   }
 
   List<Incident> incidents(Incident.Kind kind) {
-    return state.alerts().incidents().values().stream()
-        .filter(each -> each.kind() == kind)
-        .toList();
+    return incidents.getOrDefault(kind, List.of());
   }
 
-  /** Opens an incident. Index and time make its id unique, also among clusters. */
+  Map<String, PresentState> presentStates() {
+    return Map.copyOf(presentStates);
+  }
+
+  /** Notes the present state of an incident for those who ask. */
+  void show(Incident incident, Report report) {
+    show(incident, report.summary(), report.urgent());
+  }
+
+  void show(Incident incident, String summary, boolean urgent) {
+    presentStates.put(incident.id(), new PresentState(summary, urgent));
+  }
+
+  /**
+   * Opens an incident, unless it is silenced. Index and time make its id unique, also among
+   * clusters.
+   */
   void begin(Incident.Kind kind, List<String> members, long since, Report report) {
     String id = now + "." + state.index() + "." + open.size();
     Incident.LastMessage none = new Incident.LastMessage("", false, now, 0);
-    report(
-        new Incident(id, kind, members, List.of(), List.of(), since, none, null),
-        Event.PROBLEM,
-        report);
+    Incident incident =
+        new Incident(id, kind, members, report.services(), List.of(), since, none, null);
+    if (!silences.cover(incident)) {
+      send(incident, Event.PROBLEM, report);
+    }
   }
 
-  /** Sends a further message, unless the incident is acknowledged. */
+  /** Sends a further message, unless the incident is acknowledged or silenced. */
   void report(Incident incident, Event event, Report report) {
+    if (incident.isAcknowledged(now) || silences.cover(incident.machines(), report.services())) {
+      change(incident);
+    } else {
+      send(incident, event, report);
+    }
+  }
+
+  /** Reports that the failure has grown, which ends its acknowledgement. */
+  void worsen(Incident incident, Report report) {
+    if (silences.cover(incident.machines(), report.services())) {
+      change(incident);
+    } else {
+      send(incident, Event.UPDATE, report);
+    }
+  }
+
+  private void send(Incident incident, Event event, Report report) {
     if (isFull()) {
       return;
     }
+    List<String> notes = new ArrayList<>(report.notes());
+    Incident.Acknowledgement given = incident.acknowledgement();
+    if (given != null) {
+      String end =
+          incident.isAcknowledged(now) ? "ended, because the failure has grown" : "expired";
+      notes.addFirst(
+          "The acknowledgement by %s (%s) has %s.".formatted(given.author(), given.reason(), end));
+    }
     Incident next = after(incident, report);
     open.add(next);
-    if (incident.acknowledgement() == null) {
-      notifications.add(new Notification(next, event, report.items(), report.notes()));
-    }
+    noteOutages(next);
+    notifications.add(new Notification(next, event, report.items(), notes));
   }
 
-  /** Changes an incident without a message. */
+  /** Changes an incident without a message, if it differs from the stored one. */
   void change(Incident incident) {
-    if (!isFull()) {
+    if (!isFull() && !incident.equals(state.alerts().incidents().get(incident.id()))) {
       open.add(incident);
     }
   }
 
+  /** Reports a recovery, also during a silence: it resolves the alerts of the receivers. */
   void end(Incident incident, String summary, List<String> notes) {
-    if (!isFull()) {
+    close(
+        incident,
+        Event.RECOVERY,
+        new Report(summary, false, incident.services(), List.of(), notes));
+  }
+
+  /** Ends an incident without a recovery, because the record of its absent machines has expired. */
+  void abandon(Incident incident, Collection<String> machines) {
+    String summary =
+        "%s did not return within %s; no further message follows"
+            .formatted(
+                Phrases.list(machines, NAMED), Phrases.duration(now - incident.sinceMillis()));
+    String note = "No longer expected there: " + Phrases.list(incident.services(), NAMED) + ".";
+    if (!silences.cover(incident)) {
+      close(
+          incident.withMembers(List.of()),
+          Event.UPDATE,
+          new Report(
+              summary, incident.last().urgent(), incident.services(), List.of(), List.of(note)));
+    } else if (!isFull()) {
       closed.add(incident.id());
-      Incident last =
-          after(incident, new Report(summary, false, incident.services(), List.of(), notes));
-      notifications.add(new Notification(last, Event.RECOVERY, List.of(), notes));
     }
   }
 
+  private void close(Incident incident, Event event, Report report) {
+    if (!isFull()) {
+      closed.add(incident.id());
+      notifications.add(
+          new Notification(after(incident, report), event, List.of(), report.notes()));
+    }
+  }
+
+  /** Whether an absent instance, or with an empty id its machine, was forgotten and not retired. */
+  boolean hasExpired(String node, String serviceId) {
+    Removal removal = Expectations.removal(state, node, serviceId);
+    return removal != null && removal.reason() == Removal.Reason.EXPIRED;
+  }
+
+  /** Also true once an acknowledgement has expired. */
   boolean isReminderDue(Incident incident) {
-    return timing.remind() > 0
-        && incident.acknowledgement() == null
-        && now - incident.last().timeMillis() >= timing.remind();
+    return incident.acknowledgement() == null
+        ? timing.remind() > 0 && now - incident.last().timeMillis() >= timing.remind()
+        : !incident.isAcknowledged(now);
+  }
+
+  /** Whether nobody answers for the service, and that is not silenced. */
+  boolean isOutage(String service) {
+    return signals.view().isUnanswered(service) && !silences.hasService(service);
+  }
+
+  /** Whether such an outage has lasted this long, ms, and no message has named it. */
+  boolean isUnreportedOutage(String service, long lasted) {
+    return isOutage(service)
+        && now - signals.outage(service).changedAt() >= lasted
+        && !reportedOutages.contains(FoldedNames.fold(service));
+  }
+
+  /** Whether a further message of the incident would name such an outage. */
+  boolean hasUnreportedOutage(Incident incident, Report report, long lasted) {
+    // Outages beyond the limit are not stored, and would be reported in every step.
+    return report.urgent()
+        && incident.reported().unanswered().size() < MAX_SERVICES
+        && report.services().stream().anyMatch(each -> isUnreportedOutage(each, lasted));
+  }
+
+  /** Whether the last message was urgent, and the services have been answered since. */
+  boolean isNoLongerUrgent(Incident incident, Report report) {
+    return incident.last().urgent() && !report.urgent() && lastingOutages(incident).isEmpty();
+  }
+
+  /**
+   * Returns the incident without the outages that have ended, so that the next one is reported.
+   *
+   * @param hasGrown whether it has members that its last message did not have
+   */
+  Incident refreshed(Incident incident, boolean hasGrown) {
+    Incident.Extent before = incident.reported();
+    return with(
+        incident,
+        new Incident.Extent(
+            before.size(), lastingOutages(incident), before.outdated() || hasGrown));
+  }
+
+  private List<String> lastingOutages(Incident incident) {
+    return incident.reported().unanswered().stream()
+        .filter(each -> !signals.outage(each).isClear(now, timing))
+        .toList();
+  }
+
+  private void noteOutages(Incident incident) {
+    incident.reported().unanswered().forEach(each -> reportedOutages.add(FoldedNames.fold(each)));
+  }
+
+  /** Older servers would drop the extent. */
+  private Incident with(Incident incident, Incident.Extent extent) {
+    return state.featureLevel() < FeatureLevel.SILENCES
+        ? incident
+        : incident.withLast(incident.last().with(extent));
   }
 
   private Incident after(Incident incident, Report report) {
     List<String> services = report.services().stream().limit(MAX_SERVICES).toList();
-    return new Incident(
-        incident.id(),
-        incident.kind(),
-        incident.members(),
-        services,
-        contacts(incident.contacts(), services),
-        incident.sinceMillis(),
-        new Incident.LastMessage(
-            report.summary(), report.urgent(), now, incident.last().count() + 1),
-        incident.acknowledgement());
+    List<String> unanswered =
+        report.services().stream()
+            .filter(each -> report.urgent() && isOutage(each))
+            .limit(MAX_SERVICES)
+            .toList();
+    Incident next =
+        new Incident(
+            incident.id(),
+            incident.kind(),
+            incident.members(),
+            services,
+            contacts(incident.contacts(), services),
+            incident.sinceMillis(),
+            new Incident.LastMessage(
+                report.summary(), report.urgent(), now, incident.last().count() + 1),
+            null);
+    return with(next, new Incident.Extent(report.size(), unanswered, false));
   }
 
   private List<String> contacts(List<String> before, Collection<String> services) {
     Set<String> contacts = new LinkedHashSet<>(globalContacts);
     contacts.addAll(before);
     for (String service : services) {
-      for (Instance each : state.registry().instances(service)) {
-        contacts.addAll(Contacts.of(each.service().value()));
-      }
+      signals.view().instances(service).forEach(each -> contacts.addAll(Contacts.of(each)));
     }
     return contacts.stream().limit((long) globalContacts.size() + MAX_SERVICE_CONTACTS).toList();
   }

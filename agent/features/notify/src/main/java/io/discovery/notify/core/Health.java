@@ -6,7 +6,6 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,15 +21,14 @@ final class Health {
   private Health() {}
 
   /**
-   * The critical checks that are no decision of an operator or of the agent.
-   *
-   * @param serviceId empty for the checks of the machine itself
+   * The critical checks that are no decision of an operator or of the agent. The key is the id of
+   * their service, or empty for the machine itself.
    */
-  static List<Check> critical(NodeEntry node, String serviceId) {
+  static Map<String, List<Check>> critical(NodeEntry node) {
     return node.checks().values().stream()
         .map(Versioned::value)
-        .filter(check -> check.serviceId().equals(serviceId) && isFailure(check))
-        .toList();
+        .filter(Health::isFailure)
+        .collect(Collectors.groupingBy(Check::serviceId));
   }
 
   private static boolean isFailure(Check check) {
@@ -40,7 +38,7 @@ final class Health {
   }
 
   static boolean fails(NodeEntry node) {
-    return !critical(node, "").isEmpty() && !isInMaintenance(node);
+    return critical(node).containsKey("") && !isInMaintenance(node);
   }
 
   static boolean isUnreachable(NodeEntry node) {
@@ -94,24 +92,5 @@ final class Health {
       }
     }
     return ids;
-  }
-
-  /**
-   * The instances of a service by their state; those that are out of service do not count.
-   *
-   * @param down instances with a critical check, also one of their machine
-   */
-  record Count(int down, int answering) {}
-
-  static Count count(Registry registry, String service) {
-    int down = 0;
-    int answering = 0;
-    for (Instance each : registry.instances(service)) {
-      if (!InstanceSelection.isOutOfService(each)) {
-        down += each.status() == CheckStatus.CRITICAL ? 1 : 0;
-        answering += each.status() == CheckStatus.CRITICAL ? 0 : 1;
-      }
-    }
-    return new Count(down, answering);
   }
 }

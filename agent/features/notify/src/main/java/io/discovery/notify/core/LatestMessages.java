@@ -44,7 +44,7 @@ public final class LatestMessages {
 
   /**
    * Returns a message for each of these incidents, and the recent recoveries. It has no details if
-   * another leader has written it, or if an acknowledged incident has changed without a message.
+   * another leader has written it.
    */
   public List<AlertMessage> of(Collection<Incident> open, MessageText text, String datacenter) {
     List<AlertMessage> all = new ArrayList<>();

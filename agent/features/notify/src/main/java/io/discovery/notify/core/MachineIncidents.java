@@ -1,12 +1,12 @@
 package io.discovery.notify.core;
 
+import static io.discovery.notify.core.MachineReport.NAMED;
+import static io.discovery.notify.core.MachineReport.SERVICES_LISTED;
+
 import io.discovery.catalog.alerts.Incident;
-import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.registry.Registry;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
-import io.discovery.notify.core.Notification.Item;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,24 +18,18 @@ import java.util.TreeSet;
 
 /** One incident for the machines that fail together, with the services that they take along. */
 final class MachineIncidents {
-  private static final int NAMED = 3;
-  private static final int SERVICES_LISTED = 50;
-
-  /**
-   * From this many unreachable machines on, if they are a quarter of all, the network is likely.
-   */
-  private static final int MANY = 3;
-
   private final Decisions out;
   private final Signals signals;
-  private final Registry registry;
+  private final CatalogView view;
+  private final MachineReport reports;
   private final long now;
   private final Timing timing;
 
   MachineIncidents(Decisions out, Signals signals) {
     this.out = out;
     this.signals = signals;
-    registry = out.state.registry();
+    view = signals.view();
+    reports = new MachineReport(out, signals);
     now = out.now;
     timing = out.timing;
   }
@@ -49,24 +43,46 @@ final class MachineIncidents {
     Map<String, Long> since = new LinkedHashMap<>();
     signals.machines.forEach(
         (name, signal) -> {
-          if (isBad(name) && !reported.contains(name)) {
+          if (!reported.contains(name) && isBad(name) && !isSilenced(name)) {
             since.put(name, signal.since(now, timing));
           }
         });
-    List<String> due = Batch.due(now, since, timing.hold(), timing);
+    List<String> due = due(since);
     if (!due.isEmpty()) {
-      long first = since.values().stream().mapToLong(Long::longValue).min().orElse(now);
-      out.begin(Incident.Kind.MACHINES, due, first, report(due, ""));
+      long first = due.stream().mapToLong(each -> since.getOrDefault(each, now)).min().orElse(now);
+      out.begin(Incident.Kind.MACHINES, due, first, reports.of(due, ""));
     }
+  }
+
+  private List<String> due(Map<String, Long> since) {
+    Shutdowns shutdowns = new Shutdowns(out, signals);
+    Map<String, Long> failed = new LinkedHashMap<>(since);
+    failed.replaceAll((name, at) -> view.absence(name) == null ? at : shutdowns.failsAt(name, at));
+    failed.values().removeIf(at -> at > now);
+    SortedSet<String> due = new TreeSet<>(Batch.due(now, failed, timing.hold(), timing));
+    if (!due.isEmpty()) {
+      since.forEach(
+          (name, at) -> {
+            if (view.absence(name) != null && shutdowns.joins(name, at)) {
+              due.add(name);
+            }
+          });
+    }
+    return due.stream().limit(Decisions.MAX_MEMBERS).toList();
+  }
+
+  private boolean isSilenced(String name) {
+    return out.silences.cover(List.of(name), view.servicesOn(name));
   }
 
   private boolean isBad(String name) {
     Signal signal = signals.machines.get(name);
-    NodeEntry node = registry.nodes().get(name);
+    NodeEntry node = view.nodes().get(name);
     return signal != null
         && signal.isBad(now, timing)
         && node != null
         && !Health.isInMaintenance(node)
+        && (view.absence(name) == null || !view.servicesOn(name).isEmpty())
         && !out.state.rolling().isRebooting(name, now);
   }
 
@@ -74,18 +90,53 @@ final class MachineIncidents {
     List<String> unrecovered =
         incident.members().stream().filter(each -> !hasRecovered(each)).toList();
     List<String> bad = unrecovered.stream().filter(this::isBad).toList();
-    int back = incident.members().size() - unrecovered.size();
     if (unrecovered.isEmpty()) {
       end(incident);
-    } else if (back > 0 && !bad.isEmpty() && isSettled(incident)) {
-      // Those that are back leave the incident, so that their next failure is reported.
-      out.report(
-          incident.withMembers(unrecovered),
-          Event.UPDATE,
-          report(bad, "%d of %d machines are back; ".formatted(back, incident.members().size())));
-    } else if (!bad.isEmpty() && out.isReminderDue(incident)) {
-      out.report(incident, Event.REMINDER, report(bad, ""));
+      return;
     }
+    Incident next = out.refreshed(incident, false);
+    if (bad.isEmpty()) {
+      showWaiting(incident, unrecovered);
+      out.change(next);
+      return;
+    }
+    Report report = reports.of(bad, "");
+    out.show(incident, report);
+    if (out.hasUnreportedOutage(next, report, timing.batched())) {
+      out.worsen(next.withMembers(unrecovered), report);
+    } else if (unrecovered.size() < incident.members().size() && isSettled(incident)) {
+      // Those that are back leave the incident, so that their next failure is reported.
+      out.report(next.withMembers(unrecovered), Event.UPDATE, reports.of(bad, returned(incident)));
+    } else if (out.isNoLongerUrgent(next, report) && isSettled(incident)) {
+      out.report(next, Event.UPDATE, report);
+    } else if (out.isReminderDue(next)) {
+      out.report(next, Event.REMINDER, report);
+    } else {
+      out.change(next);
+    }
+  }
+
+  private String returned(Incident incident) {
+    List<String> over = incident.members().stream().filter(this::hasRecovered).toList();
+    boolean areBack = over.stream().allMatch(view.nodes()::containsKey);
+    return "%d of %d machines are %s; "
+        .formatted(
+            over.size(),
+            incident.members().size(),
+            areBack ? "back" : "back or no longer expected");
+  }
+
+  private void showWaiting(Incident incident, List<String> names) {
+    List<String> unanswered = incident.services().stream().filter(view::isUnanswered).toList();
+    out.show(
+        incident,
+        "the recovery of "
+            + Phrases.list(names, NAMED)
+            + " is not confirmed yet"
+            + (unanswered.isEmpty()
+                ? ""
+                : "; nobody answers for " + Phrases.list(unanswered, NAMED)),
+        !unanswered.isEmpty());
   }
 
   /** Whether no further member is about to return. */
@@ -99,11 +150,15 @@ final class MachineIncidents {
                     || now - each.changedAt() >= timing.grace());
   }
 
-  /** A machine has recovered once its services have, too, or have had their time for that. */
+  /**
+   * A machine has recovered once its services have, too, or have had their time for that and are
+   * answered elsewhere.
+   */
   private boolean hasRecovered(String name) {
     Signal signal = signals.machines.get(name);
-    NodeEntry node = registry.nodes().get(name);
-    if (node != null && Health.isInMaintenance(node)) {
+    NodeEntry node = view.nodes().get(name);
+    if ((node != null && Health.isInMaintenance(node))
+        || view.servicesOn(name).stream().anyMatch(view::isUnanswered)) {
       return false;
     }
     return signal == null
@@ -117,19 +172,23 @@ final class MachineIncidents {
   }
 
   private void end(Incident incident) {
+    List<String> expired =
+        incident.members().stream().filter(it -> out.hasExpired(it, "")).toList();
+    if (!expired.isEmpty()) {
+      out.abandon(incident, expired);
+      return;
+    }
     long back = incident.sinceMillis();
     SortedSet<String> stillFailing = new TreeSet<>();
     List<String> present = new ArrayList<>();
     for (String name : incident.members()) {
       Signal signal = signals.machines.get(name);
       back = Math.max(back, signal == null ? now - timing.hold() : signal.changedAt());
-      registry
-          .node(name)
-          .ifPresent(
-              node -> {
-                present.add(node.node().value().name());
-                Health.failingServices(node).forEach(each -> stillFailing.add(each.name()));
-              });
+      NodeEntry node = view.nodes().get(name);
+      if (node != null) {
+        present.add(node.node().value().name());
+        Health.failingServices(node).forEach(each -> stillFailing.add(each.name()));
+      }
     }
     String after = Phrases.duration(back - incident.sinceMillis());
     List<String> names = present.isEmpty() ? incident.members() : present;
@@ -139,87 +198,13 @@ final class MachineIncidents {
             : (names.size() == 1 ? "is back" : "are back");
     out.end(
         incident,
-        "%s %s after %s".formatted(Phrases.list(names, NAMED), verb, after),
+        "%s %s after %s".formatted(Phrases.list(names, NAMED), verb, after)
+            + (stillFailing.isEmpty()
+                ? ""
+                : "; still failing: " + Phrases.list(stillFailing, NAMED)),
         stillFailing.isEmpty()
             ? List.of()
             : List.of(
                 "These services still fail: " + Phrases.list(stillFailing, SERVICES_LISTED) + "."));
-  }
-
-  private Report report(List<String> names, String beginning) {
-    List<Item> items = new ArrayList<>();
-    SortedSet<String> services = new TreeSet<>();
-    int unreachable = 0;
-    boolean flapping = true;
-    for (String name : names) {
-      NodeEntry node = registry.nodes().get(name);
-      Signal signal = signals.machines.get(name);
-      if (node != null && signal != null) {
-        items.add(
-            new Item(
-                node.node().value().name(),
-                "",
-                "",
-                signal.since(now, timing),
-                Health.critical(node, "")));
-        node.services().values().forEach(each -> services.add(each.value().name()));
-        unreachable += Health.isUnreachable(node) ? 1 : 0;
-        flapping &= !signal.isSteady(now, timing);
-      }
-    }
-    services.remove(Risk.SERVICE);
-    List<String> unanswered = new ArrayList<>();
-    List<String> others = new ArrayList<>();
-    for (String service : services) {
-      Health.Count count = Health.count(registry, service);
-      if (count.answering() == 0 && count.down() > 0) {
-        unanswered.add(service);
-      } else if (count.answering() > 0) {
-        others.add(
-            "%s (%d still answer%s)"
-                .formatted(service, count.answering(), count.answering() == 1 ? "s" : ""));
-      }
-    }
-    List<String> notes = new ArrayList<>();
-    if (!unanswered.isEmpty()) {
-      notes.add("Nobody answers for: " + Phrases.list(unanswered, SERVICES_LISTED) + ".");
-    }
-    if (!others.isEmpty()) {
-      notes.add("Affected services: " + Phrases.list(others, SERVICES_LISTED) + ".");
-    }
-    names.forEach(name -> notes.addAll(RestartNotes.of(out.state, name, _ -> true)));
-    String effect =
-        unanswered.isEmpty()
-            ? (others.isEmpty() ? "" : "; " + Phrases.list(others, 2))
-            : "; nobody answers for " + Phrases.list(unanswered, NAMED);
-    return new Report(
-        beginning + cause(items, unreachable, flapping) + effect,
-        !unanswered.isEmpty() && !flapping,
-        List.copyOf(services),
-        items,
-        notes);
-  }
-
-  private String cause(List<Item> items, int unreachable, boolean flapping) {
-    String names = Phrases.list(items.stream().map(Item::node).toList(), NAMED);
-    String verb = items.size() == 1 ? " is " : " are ";
-    if (flapping) {
-      return names + verb + "flapping";
-    }
-    int all = registry.nodes().size();
-    if (unreachable >= MANY && 4 * unreachable >= all) {
-      return "%d of %d machines are unreachable: probably the network has failed"
-          .formatted(unreachable, all);
-    }
-    if (unreachable == items.size()) {
-      return names + verb + "unreachable";
-    }
-    List<String> checks =
-        items.stream()
-            .flatMap(each -> each.checks().stream())
-            .map(each -> each.id())
-            .distinct()
-            .toList();
-    return names + verb + "failing: " + Phrases.list(checks, NAMED);
   }
 }

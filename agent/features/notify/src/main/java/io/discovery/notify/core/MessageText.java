@@ -94,7 +94,7 @@ public record MessageText(String subject, String body) {
             "details", details(notification, findings),
             "commands", commands(notification));
     return new AlertMessage(
-        last.count() == 1 ? incident.id() : incident.id() + "-" + last.count(),
+        incident.lastMessageId(),
         incident.id(),
         event,
         severity,
@@ -127,12 +127,16 @@ public record MessageText(String subject, String body) {
           .forEach(
               each -> text.append("  ").append(cut(printable(each), 2 * MAX_LINE)).append('\n'));
       for (Check check : item.checks().subList(0, Math.min(item.checks().size(), MAX_CHECKS))) {
-        text.append("  output of the check ").append(line(check.id())).append(":\n");
-        check
-            .output()
-            .lines()
-            .limit(MAX_OUTPUT_LINES)
-            .forEach(each -> text.append("    | ").append(line(each)).append('\n'));
+        if (check.type().equals(CatalogView.ABSENT)) {
+          text.append(absence(item));
+          quote(text, "notes", check.notes());
+        } else {
+          quote(
+              text,
+              "output of the check " + line(check.id()),
+              check.output().isBlank() ? "(none)" : check.output());
+          quote(text, "notes of the check " + line(check.id()), check.notes());
+        }
       }
       text.append('\n');
     }
@@ -142,6 +146,25 @@ public record MessageText(String subject, String body) {
       text.append("Also: ").append(printable(Phrases.list(others, SERVICES_NAMED))).append("\n\n");
     }
     return text.toString();
+  }
+
+  private static String absence(Item item) {
+    return item.id().isEmpty()
+        ? "  cause   its agent has stopped, and its services are still expected\n"
+            + "  remedy  start the machine or its agent; if it is gone for good, run: "
+            + ShellWords.of("discovery", "retire", line(item.node()))
+            + "\n"
+        : "  it has not registered since its machine returned\n";
+  }
+
+  private static void quote(StringBuilder text, String title, String quoted) {
+    if (!quoted.isBlank()) {
+      text.append("  ").append(title).append(":\n");
+      quoted
+          .lines()
+          .limit(MAX_OUTPUT_LINES)
+          .forEach(each -> text.append("    | ").append(line(each)).append('\n'));
+    }
   }
 
   private static String commands(Notification notification) {

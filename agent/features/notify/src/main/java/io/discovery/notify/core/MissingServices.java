@@ -1,16 +1,12 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.Incident;
-import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.expected.PuppetDeclarations;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.registry.Registry;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,23 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Finds services that Puppet has declared on a machine and that are not registered there. The
- * report processor of the Puppet module writes the declared ids, one in each line, to the key
- * {@code discovery/expected/CERTNAME}.
- */
+/** Reports the {@link PuppetDeclarations} that are neither registered nor absent. */
 final class MissingServices {
-  static final String PREFIX = "discovery/expected/";
-
   private static final int NAMED = 3;
   private static final int MACHINES_LISTED = 20;
-
-  /** Most ids of one machine that are compared, and most characters of each. */
-  private static final int MAX_IDS = 1000;
-
-  private static final int MAX_ID_LENGTH = 255;
 
   private record Missing(long since, List<String> ids) {}
 
@@ -50,36 +34,27 @@ final class MissingServices {
     compared = true;
     comparedAt = now;
     Map<String, Missing> found = new TreeMap<>();
-    for (Versioned<KvEntry> entry : state.kv().below(PREFIX)) {
-      String certname = entry.value().key().substring(PREFIX.length());
-      NodeEntry node = node(state.registry(), certname);
-      List<String> ids =
-          new String(entry.value().value(), StandardCharsets.UTF_8)
-              .lines()
-              .limit(MAX_IDS)
-              .filter(
-                  id ->
-                      !id.isBlank()
-                          && id.length() <= MAX_ID_LENGTH
-                          && (node == null || !node.services().containsKey(id)))
-              .toList();
-      if (!ids.isEmpty()
-          && certname.length() <= MAX_ID_LENGTH
-          && (node == null || !Health.isInMaintenance(node))) {
-        Missing before = byCertname.get(certname);
-        found.put(certname, new Missing(before == null ? now : before.since(), ids));
-      }
-    }
+    PuppetDeclarations.unregistered(state)
+        .forEach(
+            (certname, ids) -> {
+              Missing before = byCertname.get(certname);
+              long since =
+                  before == null || isInMaintenance(state, certname) ? now : before.since();
+              found.put(certname, new Missing(since, ids));
+            });
     byCertname = found;
   }
 
-  /** An agent's name defaults to the host name, which often lacks the domain of the certname. */
-  private static @Nullable NodeEntry node(Registry registry, String certname) {
-    int dot = certname.indexOf('.');
-    NodeEntry exact = registry.nodes().get(FoldedNames.fold(certname));
-    return exact != null || dot < 0
-        ? exact
-        : registry.nodes().get(FoldedNames.fold(certname.substring(0, dot)));
+  private static boolean isInMaintenance(Snapshot state, String certname) {
+    NodeEntry node = PuppetDeclarations.node(state.registry(), certname);
+    return node != null && Health.isInMaintenance(node);
+  }
+
+  /** A node's name often lacks the domain of the certname. */
+  private boolean isSilenced(Decisions out, String certname) {
+    return isInMaintenance(out.state, certname)
+        || out.silences.cover(List.of(certname), ids(certname))
+        || out.silences.hasNode(certname.split("\\.", 2)[0]);
   }
 
   void decide(Decisions out) {
@@ -95,16 +70,14 @@ final class MissingServices {
                     Phrases.list(incident.members(), NAMED),
                     Phrases.duration(out.now - incident.sinceMillis())),
             List.of());
-      } else if (out.isReminderDue(incident)) {
-        out.report(incident.withMembers(left), Event.REMINDER, report(left));
-      } else if (left.size() < incident.members().size()) {
-        out.change(incident.withMembers(left));
+      } else {
+        follow(out, incident.withMembers(left));
       }
     }
     Map<String, Long> since = new LinkedHashMap<>();
     byCertname.forEach(
         (certname, missing) -> {
-          if (!reported.contains(certname)) {
+          if (!reported.contains(certname) && !isSilenced(out, certname)) {
             since.put(certname, missing.since());
           }
         });
@@ -112,6 +85,23 @@ final class MissingServices {
     if (!due.isEmpty()) {
       long first = since.values().stream().mapToLong(Long::longValue).min().orElse(out.now);
       out.begin(Incident.Kind.MISSING, due, first, report(due));
+    }
+  }
+
+  private void follow(Decisions out, Incident incident) {
+    Report report = report(incident.members());
+    out.show(incident, report);
+    boolean isSilenced = incident.members().stream().allMatch(each -> isSilenced(out, each));
+    boolean hasGrown =
+        !incident
+            .services()
+            .containsAll(report.services().stream().limit(Decisions.MAX_SERVICES).toList());
+    if (!isSilenced && hasGrown && out.now - incident.last().timeMillis() >= out.timing.update()) {
+      out.worsen(incident, report);
+    } else if (!isSilenced && out.isReminderDue(incident)) {
+      out.report(incident, Event.REMINDER, report);
+    } else {
+      out.change(incident);
     }
   }
 
@@ -130,7 +120,8 @@ final class MissingServices {
         "On the machine, check that the agent runs (\"systemctl status discovery\") and has joined"
             + " (\"discovery members\"). If the machine was retired, use \"puppet node clean\", or"
             + " run: "
-            + ShellWords.of("discovery", "kv", "delete", PREFIX + certnames.getFirst()));
+            + ShellWords.of(
+                "discovery", "kv", "delete", PuppetDeclarations.PREFIX + certnames.getFirst()));
     return new Report(
         "%s: declared by Puppet on %s, but not registered"
             .formatted(Phrases.list(ids, NAMED), Phrases.list(certnames, NAMED)),

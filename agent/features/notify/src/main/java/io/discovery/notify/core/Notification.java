@@ -15,7 +15,7 @@ public record Notification(Incident incident, Event event, List<Item> items, Lis
   /** Why the message is sent. */
   public enum Event {
     PROBLEM,
-    /** The incident has become more or less severe. */
+    /** The incident has grown, or has become more or less severe. */
     UPDATE,
     REMINDER,
     RECOVERY
@@ -28,6 +28,10 @@ public record Notification(Incident incident, Event event, List<Item> items, Lis
    * @param id id of the instance; empty for a machine
    * @param checks its critical checks
    */
-  public record Item(
-      String node, String service, String id, long sinceMillis, List<Check> checks) {}
+  public record Item(String node, String service, String id, long sinceMillis, List<Check> checks) {
+    /** Whether it is a machine whose agent has left. */
+    public boolean isAbsentMachine() {
+      return id.isEmpty() && checks.stream().anyMatch(it -> it.type().equals(CatalogView.ABSENT));
+    }
+  }
 }

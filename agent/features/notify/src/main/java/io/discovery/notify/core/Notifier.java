@@ -2,6 +2,7 @@ package io.discovery.notify.core;
 
 import io.discovery.catalog.Snapshot;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Turns the health in the catalog into incidents and messages. Every server steps it about once a
@@ -15,6 +16,7 @@ public final class Notifier {
   private long startedAt;
   private long leadingSince;
   private List<String> unreported = List.of();
+  private Map<String, PresentState> presentStates = Map.of();
 
   /**
    * Observes the state and decides. Decisions that are not written to the log are made again.
@@ -30,10 +32,10 @@ public final class Notifier {
       startedAt = now;
       leadingSince = now;
     }
-    signals.observe(now, state.registry(), timing);
+    signals.observe(now, state, timing);
     missing.observe(now, state, timing);
     leadingSince = leads ? leadingSince : now;
-    Decisions out = new Decisions(now, state, timing, contacts);
+    Decisions out = new Decisions(now, state, signals, timing, contacts);
     // Before it has observed for the hold time, it cannot tell whether something has recovered.
     if (now - startedAt >= timing.hold()) {
       new MachineIncidents(out, signals).decide();
@@ -47,8 +49,14 @@ public final class Notifier {
             .filter(each -> each.event() == Notification.Event.PROBLEM)
             .map(each -> each.incident().last().summary())
             .toList();
+    presentStates = out.presentStates();
     boolean decides = leads && now - leadingSince >= timing.settle();
-    return decides ? out : new Decisions(now, state, timing, contacts);
+    return decides ? out : new Decisions(now, state, signals, timing, contacts);
+  }
+
+  /** The open incidents as they were at the last step, by id, on any server. */
+  public Map<String, PresentState> presentStates() {
+    return presentStates;
   }
 
   /** Summaries of failures that lacked a due incident at the last step, on any server. */

@@ -23,6 +23,11 @@ public final class Phrases {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 
+  /** {@code 1 still answers}, {@code 2 still answer}. */
+  static String stillAnswer(int number) {
+    return number + " still answer" + (number == 1 ? "s" : "");
+  }
+
   /** {@code 45s}, {@code 5m 12s}, {@code 3h 20m}, {@code 2d 4h}. */
   public static String duration(long millis) {
     long s = Math.max(0, millis / 1000);

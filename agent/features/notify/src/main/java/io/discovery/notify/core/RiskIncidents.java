@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** One incident for each {@link Risk}, however many agents report it. Belongs to one thread. */
 final class RiskIncidents {
@@ -45,7 +46,9 @@ final class RiskIncidents {
             .findAny()
             .orElse(null);
     if (open == null) {
-      if (signal.isSteady(out.now, out.timing) && out.state.featureLevel() >= risk.level()) {
+      if (signal.isSteady(out.now, out.timing)
+          && out.state.featureLevel() >= risk.level()
+          && !isSilenced(out, risk, found)) {
         out.begin(
             Incident.Kind.RISK, List.of(risk.label()), signal.changedAt(), report(risk, found));
       }
@@ -55,20 +58,42 @@ final class RiskIncidents {
           "discovery: \"%s\" is over after %s"
               .formatted(risk.summary(), Phrases.duration(out.now - open.sinceMillis())),
           List.of());
-    } else if (signal.isFailing() && out.isReminderDue(open)) {
-      out.report(open, Notification.Event.REMINDER, report(risk, found));
-    } else if ((risk == Risk.CONFIGURATION || risk.namesObjects())
-        && isOutdated(out, risk, open, found)) {
-      out.report(open, Notification.Event.UPDATE, report(risk, found));
+    } else if (signal.isFailing()) {
+      follow(out, risk, open, found);
     }
   }
 
-  /** Whether the last message names other machines or objects than the present reports. */
-  private static boolean isOutdated(
+  private static void follow(
       Decisions out, Risk risk, Incident open, Map<String, List<String>> found) {
-    return !found.isEmpty()
-        && out.now - open.last().timeMillis() >= UPDATE_MILLIS
-        && !report(risk, found).summary().equals(open.last().summary());
+    Decisions.Report report = report(risk, found);
+    out.show(open, report);
+    if (isSilenced(out, risk, found)) {
+      return;
+    }
+    boolean isDetailed = risk == Risk.CONFIGURATION || risk.namesObjects();
+    boolean mayUpdate =
+        out.now - open.last().timeMillis() >= (isDetailed ? UPDATE_MILLIS : out.timing.update());
+    boolean hasGrown =
+        (open.last().extent() != null && report.size() > open.reported().size())
+            || (risk.namesObjects()
+                && !words(open.last().summary()).containsAll(words(risk.summary(found.keySet()))));
+    if (mayUpdate && hasGrown) {
+      out.worsen(open, report);
+    } else if (out.isReminderDue(open)) {
+      out.report(open, Notification.Event.REMINDER, report);
+    } else if (mayUpdate && isDetailed && !report.summary().equals(open.last().summary())) {
+      out.report(open, Notification.Event.UPDATE, report);
+    }
+  }
+
+  private static List<String> words(String summary) {
+    return Stream.of(summary.split("[ ,()]", -1)).filter(each -> !each.isEmpty()).toList();
+  }
+
+  /** A risk that names objects, such as datacenters, is not about the machine that reports it. */
+  private static boolean isSilenced(Decisions out, Risk risk, Map<String, List<String>> found) {
+    return !risk.namesObjects()
+        && found.values().stream().flatMap(List::stream).allMatch(out.silences::hasNode);
   }
 
   /** A machine that is down cannot withdraw its report, and has an incident of its own. */
@@ -104,6 +129,7 @@ final class RiskIncidents {
         found.entrySet().stream()
             .limit(TEXTS)
             .map(each -> Phrases.list(each.getValue(), NAMED) + ": " + each.getKey())
-            .toList());
+            .toList(),
+        nodes.size());
   }
 }

@@ -2,9 +2,9 @@ package io.discovery.notify.core;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.ServiceEntry;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.notify.core.Decisions.Report;
@@ -12,13 +12,12 @@ import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;
 import io.discovery.notify.core.Signals.InstanceId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** One incident for each service with instances that fail although their machines do not. */
 final class ServiceIncidents {
@@ -26,17 +25,14 @@ final class ServiceIncidents {
 
   private final Decisions out;
   private final Signals signals;
-  private final Registry registry;
+  private final CatalogView view;
   private final long now;
   private final Timing timing;
-
-  /** By node, so that a step reads the checks of a machine once, not for each of its services. */
-  private final Map<String, Set<String>> outOfService = new HashMap<>();
 
   ServiceIncidents(Decisions out, Signals signals) {
     this.out = out;
     this.signals = signals;
-    registry = out.state.registry();
+    view = signals.view();
     now = out.now;
     timing = out.timing;
   }
@@ -82,11 +78,11 @@ final class ServiceIncidents {
 
   /** A restart that fails makes its Puppet run fail. The message about the service covers both. */
   private boolean isRunOfFailedRestart(InstanceId key) {
-    NodeEntry node = registry.nodes().get(key.node());
+    NodeEntry node = view.nodes().get(key.node());
     if (node == null || !out.state.rolling().holding().contains(key.node())) {
       return false;
     }
-    List<Check> critical = Health.critical(node, key.id());
+    List<Check> critical = view.criticalChecks(node, key.id());
     return !critical.isEmpty()
         && critical.stream().allMatch(check -> check.type().equals(Check.PUPPET))
         && out.state.rolling().of(key.node()).turns().stream()
@@ -98,6 +94,10 @@ final class ServiceIncidents {
   private List<InstanceId> due(Map<InstanceId, Signal> failing) {
     Map<InstanceId, Long> since = new LinkedHashMap<>();
     failing.forEach((key, signal) -> since.put(key, signal.since(now, timing)));
+    since
+        .keySet()
+        .removeIf(
+            key -> out.silences.hasNode(key.node()) || out.silences.hasService(key.service()));
     return Batch.due(now, since, timing.hold(), timing);
   }
 
@@ -105,47 +105,57 @@ final class ServiceIncidents {
     List<InstanceId> members =
         incident.members().stream().map(each -> InstanceId.ofMember(service, each)).toList();
     List<InstanceId> unrecovered = members.stream().filter(each -> !hasRecovered(each)).toList();
-    Set<String> wanted = new LinkedHashSet<>();
-    unrecovered.forEach(each -> wanted.add(each.member()));
-    bad.forEach(
-        (key, signal) -> {
-          if (now - signal.since(now, timing) >= timing.hold()
-              && wanted.size() < Decisions.MAX_MEMBERS) {
-            wanted.add(key.member());
-          }
-        });
-    if (wanted.isEmpty()) {
-      out.end(incident, recovery(incident, service), List.of());
+    Map<InstanceId, Signal> further = new LinkedHashMap<>(bad);
+    members.forEach(further::remove);
+    List<InstanceId> joining = due(further);
+    List<String> wanted =
+        Stream.concat(unrecovered.stream(), joining.stream())
+            .limit(Decisions.MAX_MEMBERS)
+            .map(InstanceId::member)
+            .toList();
+    if (wanted.isEmpty() && !view.isUnanswered(service)) {
+      end(incident, members);
       return;
     }
-    Incident next = incident.withMembers(List.copyOf(wanted));
-    if (!bad.isEmpty() && hasChangedSeverity(incident, service, bad, unrecovered)) {
-      out.report(next, Event.UPDATE, report(service, bad));
-    } else if (!bad.isEmpty() && out.isReminderDue(incident)) {
-      out.report(next, Event.REMINDER, report(service, bad));
-    } else if (!next.equals(incident)) {
+    boolean grows = wanted.size() > unrecovered.size();
+    Incident next =
+        out.refreshed(wanted.isEmpty() ? incident : incident.withMembers(wanted), grows);
+    if (bad.isEmpty()) {
+      out.show(incident, summary(service), view.isUnanswered(service));
+      out.change(next);
+      return;
+    }
+    Report report = report(service, bad);
+    out.show(incident, report);
+    if (isWorse(next, report, grows)) {
+      out.worsen(next, report);
+    } else if (out.isNoLongerUrgent(next, report) && isSettled(bad, unrecovered)) {
+      out.report(next, Event.UPDATE, report);
+    } else if (out.isReminderDue(next)) {
+      out.report(next, Event.REMINDER, report);
+    } else if (next.reported().outdated() && now - next.last().timeMillis() >= timing.update()) {
+      out.report(next, Event.UPDATE, report);
+    } else {
       out.change(next);
     }
   }
 
-  /** Only when all instances have settled, so that a stop or start of all is one change. */
-  private boolean hasChangedSeverity(
-      Incident incident,
-      String service,
-      Map<InstanceId, Signal> bad,
-      List<InstanceId> unrecovered) {
-    boolean settled =
-        bad.values().stream()
-                .allMatch(each -> each.isSteady(now, timing) && !each.isFlapping(now, timing))
-            && unrecovered.stream().allMatch(each -> bad.containsKey(each) || !isRecovering(each));
-    if (!settled
-        || incident.last().urgent() == (Health.count(registry, service).answering() == 0)) {
-      return false;
+  private boolean isWorse(Incident incident, Report report, boolean grows) {
+    // If a machine took the last instance along, the machine's own message comes first.
+    if (out.hasUnreportedOutage(incident, report, grows ? timing.hold() : timing.batched())) {
+      return true;
     }
-    // If a machine took the last instance along, the machine's own message says so.
-    return incident.last().urgent()
-        || bad.values().stream()
-            .anyMatch(each -> each.changedAt() + timing.hold() > incident.last().timeMillis());
+    int all = view.count(incident.services().getFirst()).all();
+    return grows
+        && (incident.acknowledgement() != null
+            || Growth.isStep(incident.reported().size(), incident.members().size(), all));
+  }
+
+  /** Whether no instance is about to change, so that a start of all is one message. */
+  private boolean isSettled(Map<InstanceId, Signal> bad, List<InstanceId> unrecovered) {
+    return bad.values().stream()
+            .allMatch(each -> each.isSteady(now, timing) && !each.isFlapping(now, timing))
+        && unrecovered.stream().allMatch(each -> bad.containsKey(each) || !isRecovering(each));
   }
 
   private boolean isRecovering(InstanceId key) {
@@ -153,74 +163,104 @@ final class ServiceIncidents {
     return signal != null && !signal.isBad(now, timing) && !signal.isClear(now, timing);
   }
 
-  /** An instance in maintenance, or on a failing machine, is not known to work. */
+  /** An instance in maintenance, or on a failing or absent machine, is not known to work. */
   private boolean hasRecovered(InstanceId key) {
     Signal signal = signals.instances.get(key);
     Signal machine = signals.machines.get(key.node());
-    NodeEntry node = registry.nodes().get(key.node());
+    NodeEntry node = view.nodes().get(key.node());
     boolean exists = node != null && node.services().containsKey(key.id());
     return (signal == null || signal.isClear(now, timing))
         && (!exists || (isInService(key) && (machine == null || machine.isClear(now, timing))));
   }
 
   private boolean isInService(InstanceId key) {
-    NodeEntry node = registry.nodes().get(key.node());
-    return node != null
-        && node.services().containsKey(key.id())
-        && !outOfService
-            .computeIfAbsent(key.node(), _ -> Health.outOfService(node))
-            .contains(key.id());
+    return view.isInService(key.node(), key.id());
   }
 
-  private String recovery(Incident incident, String service) {
+  private void end(Incident incident, List<InstanceId> members) {
+    List<String> expired =
+        members.stream()
+            .filter(it -> out.hasExpired(it.node(), it.id()))
+            .map(InstanceId::node)
+            .toList();
+    if (!expired.isEmpty()) {
+      out.abandon(incident, expired);
+      return;
+    }
     String name = incident.services().getFirst();
-    Health.Count count = Health.count(registry, service);
-    int all = count.down() + count.answering();
+    CatalogView.Count count = view.count(name);
     String after = Phrases.duration(now - timing.hold() - incident.sinceMillis());
-    return registry.service(service).isEmpty()
-        ? "%s was removed after %s".formatted(name, after)
-        : "%s has recovered after %s: %d of %d answer"
-            .formatted(name, after, count.answering(), all);
+    String summary;
+    if (view.instances(name).isEmpty()) {
+      summary = "%s was removed after %s".formatted(name, after);
+    } else if (members.stream().noneMatch(this::isInService)) {
+      summary =
+          "%s was removed from %s after %s: %d of %d answer"
+              .formatted(
+                  name,
+                  Phrases.list(incident.machines(), NODES_NAMED),
+                  after,
+                  count.answering(),
+                  count.all());
+    } else {
+      summary =
+          "%s has recovered after %s: %d of %d answer"
+              .formatted(name, after, count.answering(), count.all());
+    }
+    out.end(incident, summary, List.of());
+  }
+
+  private String name(String service) {
+    return out.state.registry().service(service).map(ServiceEntry::name).orElse(service);
+  }
+
+  private String summary(String service) {
+    String name = name(service);
+    CatalogView.Count count = view.count(service);
+    String nodes = Phrases.list(new TreeSet<>(count.downOn()), NODES_NAMED);
+    if (count.down() == 0) {
+      return "%s: %d in service, none down; the recovery is not confirmed yet"
+          .formatted(name, count.all());
+    }
+    String down = "%d of %d down (%s)".formatted(count.down(), count.all(), nodes);
+    return MachineService.of(service)
+        .map(it -> it.failure(nodes))
+        .orElse(
+            count.answering() == 0
+                ? name + ": nobody answers, " + down
+                : name + ": " + down + ", " + Phrases.stillAnswer(count.answering()));
   }
 
   private Report report(String service, Map<InstanceId, Signal> failing) {
-    String name = registry.service(service).map(ServiceEntry::name).orElse(service);
+    String name = name(service);
     List<Item> items = new ArrayList<>();
     failing.forEach(
-        (key, signal) ->
-            registry
-                .node(key.node())
-                .ifPresent(
-                    node ->
-                        items.add(
-                            new Item(
-                                node.node().value().name(),
-                                name,
-                                key.id(),
-                                signal.since(now, timing),
-                                Health.critical(node, key.id())))));
-    String nodes = Phrases.list(items.stream().map(Item::node).distinct().toList(), NODES_NAMED);
-    if (failing.values().stream().noneMatch(each -> each.isSteady(now, timing))) {
+        (key, signal) -> {
+          NodeEntry node = view.nodes().get(key.node());
+          if (node != null) {
+            items.add(
+                new Item(
+                    node.node().value().name(),
+                    name,
+                    key.id(),
+                    signal.since(now, timing),
+                    view.criticalChecks(node, key.id())));
+          }
+        });
+    List<String> nodes = items.stream().map(Item::node).distinct().toList();
+    if (failing.values().stream().noneMatch(each -> each.isSteady(now, timing))
+        && failing.values().stream().anyMatch(each -> each.isFlapping(now, timing))) {
       String quiet =
           "No further message follows until the service has been stable for "
               + Phrases.duration(timing.grace())
               + ".";
       return new Report(
-          name + " is flapping on " + nodes, false, List.of(name), items, List.of(quiet));
+          name + " is flapping on " + Phrases.list(nodes, NODES_NAMED),
+          false,
+          List.of(name),
+          items,
+          List.of(quiet));
     }
-    Health.Count count = Health.count(registry, service);
-    int all = count.down() + count.answering();
-    String summary =
-        count.answering() == 0
-            ? "%s: nobody answers, %d of %d down (%s)".formatted(name, count.down(), all, nodes)
-            : "%s: %d of %d down (%s), %d still answer%s"
-                .formatted(
-                    name,
-                    count.down(),
-                    all,
-                    nodes,
-                    count.answering(),
-                    count.answering() == 1 ? "s" : "");
     List<String> notes = new ArrayList<>();
     if (failing.values().stream().anyMatch(each -> each.isFlapping(now, timing))) {
       notes.add(
@@ -233,6 +273,6 @@ final class ServiceIncidents {
         .distinct()
         .forEach(
             node -> notes.addAll(RestartNotes.of(out.state, node, it -> it.concerns(service))));
-    return new Report(summary, count.answering() == 0, List.of(name), items, notes);
+    return new Report(summary(service), view.isUnanswered(service), List.of(name), items, notes);
   }
 }

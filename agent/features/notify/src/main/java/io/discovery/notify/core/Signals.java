@@ -1,8 +1,8 @@
 package io.discovery.notify.core;
 
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The signals of the machines and instances that fail or have failed lately. It looks only at nodes
- * whose entry has changed, so a healthy catalog costs almost nothing.
+ * The signals of the machines, instances and services that fail or have failed lately. It looks
+ * only at nodes whose entry has changed, so a healthy catalog costs almost nothing.
  */
 final class Signals {
   /**
@@ -43,39 +43,73 @@ final class Signals {
 
   final NavigableMap<String, Signal> machines = new TreeMap<>();
   final NavigableMap<InstanceId, Signal> instances = new TreeMap<>(InstanceId.ORDER);
+
+  /** By folded name of a service: that nobody answers for it. */
+  private final Map<String, Signal> outages = new HashMap<>();
+
   private final Map<String, NodeEntry> seen = new HashMap<>();
-  private @Nullable Registry last;
+  private CatalogView view = new CatalogView(Snapshot.EMPTY);
+
+  /** The catalog at the last observation. */
+  CatalogView view() {
+    return view;
+  }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged entry is the same object
-  void observe(long now, Registry registry, Timing timing) {
-    if (registry != last) {
-      last = registry;
-      registry
-          .nodes()
+  void observe(long now, Snapshot state, Timing timing) {
+    CatalogView before = view;
+    view = view.at(state);
+    if (view != before) {
+      view.nodes()
           .forEach(
               (name, node) -> {
                 if (seen.put(name, node) != node) {
                   update(now, name, node, timing);
                 }
               });
-      if (seen.size() > registry.nodes().size()) {
+      if (seen.size() > view.nodes().size()) {
         Set<String> removed = new HashSet<>(seen.keySet());
-        removed.removeIf(registry.nodes()::containsKey);
+        removed.removeIf(view.nodes()::containsKey);
         removed.forEach(name -> update(now, name, null, timing));
         seen.keySet().removeAll(removed);
       }
+      observeOutages(now, timing);
     }
+    outages.values().removeIf(signal -> signal.isExpired(now, timing));
     machines.values().removeIf(signal -> signal.isExpired(now, timing));
     instances.values().removeIf(signal -> signal.isExpired(now, timing));
+  }
+
+  private void observeOutages(long now, Timing timing) {
+    Set<String> affected = new HashSet<>(outages.keySet());
+    instances.keySet().forEach(each -> affected.add(each.service()));
+    machines
+        .keySet()
+        .forEach(name -> view.servicesOn(name).forEach(it -> affected.add(FoldedNames.fold(it))));
+    for (String service : affected) {
+      boolean fails = view.isUnanswered(service);
+      if (fails || outages.containsKey(service)) {
+        outages.computeIfAbsent(service, _ -> new Signal()).set(now, fails, timing);
+      }
+    }
+  }
+
+  /** Whether nobody answers for the service, and since when. */
+  Signal outage(String service) {
+    Signal signal = outages.get(FoldedNames.fold(service));
+    return signal == null ? new Signal() : signal;
   }
 
   private void update(long now, String name, @Nullable NodeEntry node, Timing timing) {
     boolean fails = node != null && Health.fails(node);
     if (fails || machines.containsKey(name)) {
-      machines.computeIfAbsent(name, _ -> new Signal()).set(now, fails, timing);
+      // The restart of a server must not give an absent machine more time.
+      machines
+          .computeIfAbsent(name, _ -> new Signal())
+          .set(now - view.absentFor(name), fails, timing);
     }
     Set<InstanceId> failing = new HashSet<>();
-    if (node != null) {
+    if (node != null && view.absence(name) == null) {
       for (Service each : Health.failingServices(node)) {
         InstanceId key = new InstanceId(name, FoldedNames.fold(each.name()), each.id());
         failing.add(key);

@@ -5,7 +5,7 @@ package io.discovery.notify.core;
  *
  * @param hold how long a failure, or its end, must last before it is reported
  * @param remind time between two reminders; 0: none
- * @param missing how long a declared service may stay unregistered
+ * @param missing how long a declared service may stay unregistered, or its machine shut down
  */
 public record Timing(long hold, long remind, long missing) {
   /** A leader may need this long to collect the details of its messages and to write them. */
@@ -27,6 +27,16 @@ public record Timing(long hold, long remind, long missing) {
   /** Time for the services of a machine to start, and without a change until flapping ends. */
   long grace() {
     return 10 * hold;
+  }
+
+  /** Time within which {@link Batch} reports a failure, with a margin. */
+  long batched() {
+    return 3 * hold;
+  }
+
+  /** Time after a message until growth that is less than a {@linkplain Growth step} is reported. */
+  long update() {
+    return 120 * hold;
   }
 
   /** Failures within this time count for flapping. */

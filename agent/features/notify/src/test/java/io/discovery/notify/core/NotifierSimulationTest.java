@@ -17,11 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three servers with random failures of services, machines, the mail server and the leader, for two
- * hours each run. {@code -Dnotify.runs=1000} makes more runs.
+ * Three servers with random failures of services, machines, the mail server and the leader, with
+ * shutdowns, retirements, acknowledgements and silences, for three hours each run. {@code
+ * -Dnotify.runs=1000} makes more runs.
  */
 class NotifierSimulationTest {
   private static final int RUNS = Integer.getInteger("notify.runs", 20);
@@ -32,12 +36,25 @@ class NotifierSimulationTest {
     int repeated = 0;
     for (int seed = 0; seed < RUNS; seed++) {
       Run run = new Run(seed);
-      run.run();
+      assertEquals("", run.violation(), "seed " + seed);
       messages += run.received.size();
       repeated += run.mayRepeat.size();
     }
     assertTrue(
         messages > 10 * RUNS && repeated > 0, messages + " messages, " + repeated + " repeated");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPlantedBugIsFound(NotifierBug bug) {
+    assertTrue(
+        IntStream.range(0, 200)
+            .anyMatch(
+                seed -> {
+                  Run run = new Run(seed);
+                  run.site.bug = bug;
+                  return run.violation().startsWith(bug.violation);
+                }));
   }
 
   private static final class Server {
@@ -46,12 +63,9 @@ class NotifierSimulationTest {
   }
 
   private static final class Run {
-    private static final int NODES = 4;
-    private static final int FAULT_SECONDS = 5400;
-    private static final int SECONDS = 7200;
-
-    /** Grace of a returned machine, twice the hold time, and some changes of the leader, ms. */
-    private static final long LATEST_REPORT = 600_000;
+    private static final int STEP_SECONDS = 4;
+    private static final int FAULT_SECONDS = 9600;
+    private static final int SECONDS = 10_800;
 
     final Map<String, AlertMessage> received = new HashMap<>();
 
@@ -65,8 +79,11 @@ class NotifierSimulationTest {
         new ArrayList<>(List.of(new Server(), new Server(), new Server()));
     private final Set<String> ended = new HashSet<>();
 
-    /** Since when the check of web, or the machine, fails. */
-    private final Map<String, Long> failing = new HashMap<>();
+    private final TrueSite truth;
+    private final Inbox inbox;
+
+    /** Mean time between two changes of the site, s: from flapping to failures that last hours. */
+    private final int calm;
 
     private int leader;
     private boolean faults = true;
@@ -74,22 +91,39 @@ class NotifierSimulationTest {
     Run(int seed) {
       this.seed = "seed " + seed;
       random = new Random(seed);
+      truth = new TrueSite(site, random);
+      inbox = new Inbox(truth);
+      calm = 20 << (seed % 6);
     }
 
-    void run() {
-      heal();
-      for (int second = 0; second < SECONDS; second++) {
+    /** Empty if the run breaks no rule. */
+    String violation() {
+      try {
+        run();
+        return "";
+      } catch (AssertionError e) {
+        return String.valueOf(e.getMessage());
+      }
+    }
+
+    private void run() {
+      truth.heal();
+      for (int second = 0; second < SECONDS; second += STEP_SECONDS) {
         if (second == FAULT_SECONDS) {
           faults = false;
-          heal();
+          truth.heal();
         }
-        if (happens(60)) {
-          toggle("n" + random.nextInt(NODES), random.nextInt(4) == 0);
+        if (happens(calm / STEP_SECONDS)) {
+          truth.change();
         }
         step();
-        checkReported();
-        site.now += 1000;
+        if (second % 10 == 0) {
+          inbox.check(site.now);
+          checkMembers();
+        }
+        site.now += 1000L * STEP_SECONDS;
       }
+      inbox.checkAllHaveEnded();
       assertEquals(Map.of(), site.state.alerts().incidents(), seed);
       assertEquals(List.of(), site.state.alerts().outbox(), seed);
       received.values().forEach(each -> assertTrue(ended.contains(each.incident()), seed));
@@ -97,28 +131,6 @@ class NotifierSimulationTest {
 
     private boolean happens(int oneIn) {
       return faults && random.nextInt(oneIn) == 0;
-    }
-
-    private void heal() {
-      for (int i = 0; i < NODES; i++) {
-        site.machine("n" + i, true);
-        site.service("n" + i, "web", true);
-      }
-      failing.clear();
-    }
-
-    private void toggle(String node, boolean machine) {
-      String key = machine ? node : node + "\tweb";
-      boolean passing = failing.remove(key) != null;
-      if (!passing) {
-        failing.put(key, site.now);
-      }
-      if (machine) {
-        site.machine(node, passing);
-        failing.computeIfPresent(node + "\tweb", (_, _) -> site.now);
-      } else {
-        site.service(node, "web", passing);
-      }
     }
 
     private void killLeader() {
@@ -141,10 +153,11 @@ class NotifierSimulationTest {
         killLeader();
       } else if (decided != null) {
         site.apply(decided);
+        decided.messages().forEach(inbox::written);
         // A deposed leader's copy of the decision has no effect.
         assertFalse(site.apply(decided) instanceof Command.Result.Done, seed);
       }
-      if (happens(decided == null ? 300 : 8)) {
+      if (happens(decided == null ? 100 : 8)) {
         killLeader();
       }
       deliver(servers.get(leader).outbox);
@@ -164,6 +177,7 @@ class NotifierSimulationTest {
           assertTrue(received.containsKey(message.incident()), seed + ": a reply came first");
           assertFalse(ended.contains(message.incident()), seed + ": a message after the recovery");
         }
+        inbox.received(message);
         if (message.event().equals("recovery")) {
           ended.add(message.incident());
         }
@@ -176,7 +190,7 @@ class NotifierSimulationTest {
       }
     }
 
-    private void checkReported() {
+    private void checkMembers() {
       List<String> members =
           site.state.alerts().incidents().values().stream()
               .map(Incident::members)
@@ -184,15 +198,6 @@ class NotifierSimulationTest {
               .toList();
       assertEquals(
           members.size(), Set.copyOf(members).size(), seed + ": two incidents for one failure");
-      failing.forEach(
-          (key, since) -> {
-            String node = key.substring(0, 2);
-            boolean explained =
-                members.contains(key)
-                    || members.contains(node)
-                    || (!key.equals(node) && failing.containsKey(node));
-            assertTrue(explained || site.now - since < LATEST_REPORT, seed + ": unreported " + key);
-          });
     }
   }
 }

@@ -10,6 +10,7 @@ import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.expected.PuppetDeclarations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
@@ -115,7 +116,8 @@ class NotifierTest {
     assertEquals(
         List.of("[WARNING] puppetmaster: 1 of 3 down (a), 2 still answer"), site.pass(570));
     site.service("b", "puppetmaster", false);
-    assertEquals(NOTHING, site.pass(600));
+    assertEquals(
+        List.of("[WARNING] puppetmaster: 2 of 3 down (a, b), 1 still answers"), site.pass(600));
     site.service("c", "puppetmaster", false);
     assertEquals(
         List.of("[URGENT] puppetmaster: nobody answers, 3 of 3 down (a, b, c)"), site.pass(600));
@@ -129,7 +131,7 @@ class NotifierTest {
     assertEquals(
         List.of(site.messages.getFirst().id()),
         site.messages.stream().map(each -> each.incident()).distinct().toList());
-    assertEquals(4, site.messages.stream().map(each -> each.id()).distinct().count());
+    assertEquals(5, site.messages.stream().map(each -> each.id()).distinct().count());
     assertTrue(site.state.alerts().incidents().isEmpty());
   }
 
@@ -173,7 +175,7 @@ class NotifierTest {
     site.service("a", "puppetmaster", false);
     assertEquals(
         List.of(
-            "[OK] a is back after 1m 0s",
+            "[OK] a is back after 1m 0s; still failing: puppetmaster",
             "[WARNING] puppetmaster: 1 of 3 down (a), 2 still answer"),
         site.pass(HOUR));
   }
@@ -244,7 +246,6 @@ class NotifierTest {
         List.of("[WARNING] reminder: puppetmaster: 1 of 3 down (a), 2 still answer"),
         site.pass(HOUR));
     assertInstanceOf(Command.Result.Done.class, site.apply(ack));
-    MASTERS.forEach(node -> site.service(node, "puppetmaster", false));
     assertEquals(NOTHING, site.pass(2 * DAY));
     MASTERS.forEach(node -> site.service(node, "puppetmaster", true));
     assertEquals(1, site.pass(HOUR).size());
@@ -273,7 +274,7 @@ class NotifierTest {
     for (String certname : List.of("a.example.lan", "new.example.lan")) {
       site.apply(
           new Command.KvPut(
-              MissingServices.PREFIX + certname,
+              PuppetDeclarations.PREFIX + certname,
               "puppetmaster\n".getBytes(StandardCharsets.UTF_8),
               0,
               OptionalLong.empty()));
@@ -329,6 +330,16 @@ class NotifierTest {
     assertEquals(NOTHING, site.pass(100));
     reportRisk(Risk.CONFIGURATION, "Revert it.", "c");
     assertEquals(List.of(subject + "a, b, c"), site.pass(HOUR));
+  }
+
+  @Test
+  void anAcknowledgedRiskIsReportedWhenItSpreads() {
+    reportRisk(Risk.CERTIFICATES, "Renew it.", "a");
+    assertEquals(1, site.pass(60).size());
+    site.acknowledge(Risk.SERVICE, 0);
+    reportRisk(Risk.CERTIFICATES, "Renew it.", "b");
+    assertEquals(
+        List.of("[WARNING] discovery: certificates expire, reported by a, b"), site.pass(3 * HOUR));
   }
 
   private void reportRisk(Risk risk, String output, String... nodes) {

@@ -6,10 +6,13 @@ import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.alerts.Silence;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
@@ -18,6 +21,8 @@ import io.discovery.catalog.rolling.Turn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The real state machine on virtual time, with the default times and one leader. */
 final class Site {
@@ -29,12 +34,17 @@ final class Site {
   final List<AlertMessage> messages = new ArrayList<>();
   private final Notifier notifier = new Notifier();
   private int taken;
+  @Nullable NotifierBug bug;
 
   Command.Result apply(Command command) {
     assertEquals(command, CommandCodec.decode(CommandCodec.encode(0, command)).command());
-    var applied = Apply.apply(state, state.index() + 1, now, command);
-    state = applied.next();
-    return applied.result();
+    Command.Result result = new Command.Result.Done();
+    for (Command each : bug == null ? List.of(command) : bug.instead(state, command)) {
+      var applied = Apply.apply(state, state.index() + 1, now, each);
+      state = applied.next();
+      result = applied.result();
+    }
+    return result;
   }
 
   private void register(
@@ -52,7 +62,16 @@ final class Site {
             services,
             List.of(
                 new Check(
-                    check, check, status, "", "refused", service, service, List.of(), type, 0))));
+                    check,
+                    check,
+                    status,
+                    service.isEmpty() ? "" : "See wiki/" + service,
+                    "refused",
+                    service,
+                    service,
+                    List.of(),
+                    type,
+                    0))));
   }
 
   void service(String node, String name, boolean passing) {
@@ -98,6 +117,38 @@ final class Site {
     register(node, List.of(), Check.SERF_HEALTH, "", alive, "");
   }
 
+  /** Starts an agent whose files declare these services. */
+  void boot(String node, boolean passing, String... services) {
+    machine(node, true);
+    Stream.of(services).forEach(each -> service(node, each, passing));
+    apply(new ExpectedCommands.Declare(node, List.of(services), false));
+  }
+
+  void shutDown(String node) {
+    apply(new Command.DeregisterNode(node));
+  }
+
+  /** Acknowledges for this many seconds; 0: without a limit. */
+  void acknowledge(String name, long seconds) {
+    long until = seconds == 0 ? 0 : now + 1000 * seconds;
+    apply(
+        new AlertCommands.Acknowledge(
+            name, new Incident.Acknowledgement("ann", "known", now, until)));
+  }
+
+  /** The times are seconds from now. */
+  Silence silence(Silence.Kind kind, String name, long from, long until) {
+    Silence silence =
+        new Silence(
+            new Silence.Target(kind, name), "ann", "work", now + 1000 * from, now + 1000 * until);
+    apply(new AlertCommands.AddSilence(silence, now));
+    return silence;
+  }
+
+  List<String> present() {
+    return notifier.presentStates().values().stream().map(PresentState::summary).toList();
+  }
+
   void maintenance(String node, boolean on) {
     if (on) {
       register(node, List.of(), "_node_maintenance", "", false, Check.MAINTENANCE);
@@ -114,6 +165,11 @@ final class Site {
         decisions.notifications().stream()
             .map(each -> MessageText.DEFAULT.render(each, "home", Map.of()))
             .toList());
+  }
+
+  /** Lets the time pass, and requires messages with exactly these subjects. */
+  void expect(int seconds, String... subjects) {
+    assertEquals(List.of(subjects), pass(seconds));
   }
 
   /** Lets the time pass, and returns the subjects of the messages since the last call. */

@@ -1,0 +1,119 @@
+package io.discovery.notify.core;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.ExpectedCommands;
+import io.discovery.catalog.expected.Absence;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Machines that leave cleanly. The machine a runs db and web, b and c run web. */
+class ShutdownsTest {
+  private static final String LOST = "[URGENT] a is shut down; nobody answers for db";
+  private static final int HOUR = 3600;
+
+  private final Site site = new Site();
+
+  @BeforeEach
+  void healthy() {
+    site.boot("a", true, "db", "web");
+    site.boot("b", true, "web");
+    site.boot("c", true, "web");
+    site.expect(60);
+  }
+
+  @Test
+  void aLastInstanceIsOneUrgentMessageAndOneRecovery() {
+    site.service("a", "db", false);
+    site.expect(5);
+    site.shutDown("a");
+    site.expect(35, LOST);
+    String text = site.messages.getFirst().text();
+    assertTrue(text.contains("See wiki/db") && text.contains("discovery retire a"), text);
+    site.expect(HOUR);
+    site.machine("a", true);
+    site.expect(3);
+    site.boot("a", false, "db", "web");
+    site.expect(200);
+    site.boot("a", true, "db", "web");
+    site.expect(HOUR, "[OK] a is back after 1h 0m");
+  }
+
+  @Test
+  void aMachineThatReturnsWithoutTheLastInstanceHasNotRecovered() {
+    site.shutDown("a");
+    site.expect(60, LOST);
+    site.machine("a", true);
+    site.service("a", "web", true);
+    site.expect(HOUR, "[URGENT] db: nobody answers, 1 of 1 down (a)");
+  }
+
+  @Test
+  void oneAmongSeveralIsReportedOnlyWhenItIsOverdue() {
+    site.shutDown("b");
+    site.expect(1195);
+    site.expect(10, "[WARNING] b is shut down; web (2 still answer)");
+    site.apply(new ExpectedCommands.Retire("b", "ann"));
+    site.expect(60, "[OK] b was removed after 20m 5s");
+  }
+
+  @Test
+  void theShutdownOfAFailedInstanceIsNoRecovery() {
+    site.service("a", "db", false);
+    site.expect(60, "[URGENT] db: nobody answers, 1 of 1 down (a)");
+    site.shutDown("a");
+    site.expect(600);
+    site.boot("a", true, "db", "web");
+    site.expect(HOUR, "[OK] db has recovered after 11m 0s: 1 of 1 answer");
+  }
+
+  @Test
+  void aFailureBesideRebootsIsOneMessage() {
+    site.shutDown("b");
+    site.shutDown("c");
+    site.expect(120);
+    site.service("a", "web", false);
+    site.expect(600, "[URGENT] web: nobody answers, 3 of 3 down (a, b, c)");
+  }
+
+  @Test
+  void theShutdownOfThreeQuartersIsNoReboot() {
+    site.boot("d", true, "web");
+    List.of("b", "c", "d").forEach(site::shutDown);
+    site.expect(60, "[WARNING] b, c, d are shut down; web (1 still answers)");
+  }
+
+  @Test
+  void theExpiryOfAnAbsenceIsNoRecovery() {
+    site.shutDown("a");
+    site.expect(60, LOST);
+    site.now += Absence.MAX_MILLIS;
+    site.apply(new ExpectedCommands.Expire());
+    site.expect(HOUR, "[URGENT] a did not return within 7d 0h; no further message follows");
+    assertTrue(site.state.alerts().incidents().isEmpty());
+  }
+
+  @Test
+  void aShutdownInMaintenanceSendsNothing() {
+    site.maintenance("a", true);
+    site.shutDown("a");
+    site.expect(HOUR);
+  }
+
+  /** Each machine is off for two minutes, and its service needs a further one. */
+  @Test
+  void aRollingRebootOfAThousandMachinesSendsNothing() {
+    IntStream.range(0, 1000).forEach(i -> site.boot("n" + i, true, "web"));
+    for (int first = 0; first < 1000; first += 50) {
+      List<String> nodes = IntStream.range(first, first + 50).mapToObj(i -> "n" + i).toList();
+      nodes.forEach(site::shutDown);
+      site.expect(120);
+      nodes.forEach(each -> site.boot(each, false, "web"));
+      site.expect(60);
+      nodes.forEach(each -> site.service(each, "web", true));
+    }
+    site.expect(HOUR);
+  }
+}
