@@ -193,7 +193,8 @@ class RollingTest {
   /** The instances have no checks, so only the other agent can notice the closed port. */
   @Test
   void aChangeThatClosesThePortFails_untilTheInstanceListensOnItsNewOne() throws IOException {
-    String definition = "{\"service\": {\"name\": \"api\", \"port\": %d}}";
+    String definition =
+        "{\"service\": {\"name\": \"api\", \"address\": \"127.0.0.1\", \"port\": %d}}";
     String turn;
     try (ServerSocket old = new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress())) {
       a.drop("api.json", definition.formatted(old.getLocalPort()));

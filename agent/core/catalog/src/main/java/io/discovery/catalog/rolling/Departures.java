@@ -2,6 +2,7 @@ package io.discovery.catalog.rolling;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
@@ -43,6 +44,18 @@ public final class Departures {
   static boolean hasFailed(@Nullable NodeEntry node) {
     Versioned<Check> agent = node == null ? null : node.checks().get(Check.SERF_HEALTH);
     return agent != null && agent.value().status() == CheckStatus.CRITICAL;
+  }
+
+  /** Whether a machine is away, or may have gone with these changes. */
+  static boolean mayChange(Snapshot at, Set<Topic> changed) {
+    for (Topic topic : changed) {
+      if (topic instanceof Topic.OfNode(String name)
+          && (at.registry().findNode(name) == null || hasFailed(at.registry().findNode(name)))) {
+        return true;
+      }
+    }
+    BudgetState budgets = at.rolling().budgets();
+    return !budgets.stopped().isEmpty() || !budgets.departures().isEmpty();
   }
 
   /** Notes that the node of this folded name has gone away, or forgets it. */

@@ -26,7 +26,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -88,17 +87,7 @@ public final class RollingChange {
   }
 
   private static boolean isFollowed(Snapshot at, Set<Topic> changed) {
-    for (Topic topic : changed) {
-      if (topic instanceof Topic.OfNode(String name)
-          && (at.registry().findNode(name) == null
-              || Departures.hasFailed(at.registry().findNode(name)))) {
-        return true;
-      }
-    }
-    BudgetState budgets = at.rolling().budgets();
-    return !at.rolling().nodes().isEmpty()
-        || !budgets.stopped().isEmpty()
-        || !budgets.departures().isEmpty();
+    return !at.rolling().nodes().isEmpty() || Departures.mayChange(at, changed);
   }
 
   private void followDeparture(String node) {
@@ -133,7 +122,7 @@ public final class RollingChange {
       return new Command.Result.Refused("the node " + c.node() + " is not registered");
     }
     if (c.requests().size() > RollingState.MAX_TURNS
-        || !c.requests().stream().allMatch(RollingChange::isBounded)) {
+        || !c.requests().stream().allMatch(RollingState::isBounded)) {
       return new Command.Result.Refused(
           "node "
               + c.node()
@@ -178,19 +167,6 @@ public final class RollingChange {
       return request;
     }
     return guarded ? request.withoutAssessment() : request.withoutRun();
-  }
-
-  private static boolean isBounded(Turn.Request of) {
-    return of.serviceIds().size() <= RollingState.MAX_TURNS
-        && of.run().served().size() <= RollingState.MAX_TURNS
-        && of.run().resources().size() <= Turn.Run.MAX_RESOURCES
-        && Stream.of(
-                of.serviceIds(),
-                of.run().served(),
-                of.run().resources(),
-                List.of(of.id(), of.author(), of.reason(), of.problem(), of.run().digest()))
-            .flatMap(List::stream)
-            .allMatch(text -> text.length() <= RollingState.MAX_TEXT);
   }
 
   /** A grant or a release stands, although the agent may not have seen it yet. */

@@ -3,6 +3,7 @@ package io.discovery.catalog.rolling;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.RollingCommands.Decision;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
@@ -113,5 +114,18 @@ public record RollingState(
 
   public RollingState withFloor(long index) {
     return new RollingState(nodes, holding, waiting, pauses, budgets, index);
+  }
+
+  static boolean isBounded(Turn.Request of) {
+    return of.serviceIds().size() <= MAX_TURNS
+        && of.run().served().size() <= MAX_TURNS
+        && of.run().resources().size() <= Turn.Run.MAX_RESOURCES
+        && Stream.of(
+                of.serviceIds(),
+                of.run().served(),
+                of.run().resources(),
+                List.of(of.id(), of.author(), of.reason(), of.problem(), of.run().digest()))
+            .flatMap(List::stream)
+            .allMatch(text -> text.length() <= MAX_TEXT);
   }
 }

@@ -32,7 +32,7 @@ final class TimedTurn {
   private static final long AFTER_REMOVAL = 10 * SECOND;
 
   /** How long the first change waits for other machines to say whether they can connect. */
-  private static final long FIRST_CONNECTIONS = 6 * SECOND;
+  private static final long FIRST_CONNECTIONS = 12 * SECOND;
 
   private final long createdAt;
   private LocalTurn turn;
