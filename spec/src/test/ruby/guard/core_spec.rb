@@ -6,7 +6,7 @@ require_relative '../../../../../puppet-module/lib/puppet_x/discovery/guard/core
 
 # What the core asks of a resource.
 class PlainResource
-  LISTS = %i[containers targets dependents fragments tags own_tags filtered_ports checked_services].freeze
+  LISTS = %i[containers targets dependents fragments tags own_tags filtered_ports checked_services changed_lines].freeze
   FLAGS = %i[relay? ends_stage? refresh_only? firewall? purged? noop? declared_noop? stopped? crashed? runs_again? generates?
              mentions? rule_file?].freeze
 
@@ -155,6 +155,27 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
     change?(api, paused: 'api')
     expect(change?(declare('File[/web]', targets: [crashed]))).to be false
     expect([run.skip?(crashed, false), change?(crashed, starts: true)]).to eq [false, true]
+  end
+
+  context 'when a service moves to another port' do
+    let!(:port) { declare('File[/port]', targets: [web]) }
+
+    before { instances.last.port = 8080 }
+
+    it 'does not begin while another service could hold what it depends on' do
+      declare('File[/certificate]', targets: [web, api])
+      expect(change?(port, paused: 'api')).to be false
+    end
+
+    it 'does not begin while another service could hold its file of firewall rules' do
+      declare('File[/rules]', rule_file?: true, filtered_ports: [81..81, 8080..8080], changed_lines: [[], %w[81 8080]])
+      expect(change?(port, paused: 'api')).to be false
+    end
+
+    it 'needs no other turn for a shared resource that is already in sync' do
+      run.settled(declare('File[/certificate]', targets: [web, api]))
+      expect(change?(port, paused: 'api')).to be true
+    end
   end
 
   it 'takes a turn for a command of every run only if it refreshes the service' do

@@ -3,6 +3,7 @@
 require_relative 'conclusion'
 require_relative 'dependents'
 require_relative 'instance'
+require_relative 'moves'
 require_relative 'scope'
 require_relative 'state'
 require_relative 'unit'
@@ -45,6 +46,7 @@ module PuppetX
           @waited = @units.select { |unit| state.of(state.held, unit).any? }
           @before = {}.compare_by_identity
           @settled = {}.compare_by_identity
+          @moves = Moves.new(catalog, @units, state.guarded.dup, @settled)
           @failures = []
         end
 
@@ -150,7 +152,7 @@ module PuppetX
 
         # @param start whether the change starts the units' own service, which only the agent may delay
         def decide(resource, units, drain, start: false)
-          units = (start ? units : with_other_moves(units)).select(&:needs_turn?)
+          units = (start ? units : @moves.with_partners(units)).select(&:needs_turn?)
           return Apply.new([]) if units.empty?
 
           units.each { |unit| unit.refusal ||= 'Another Puppet run is in progress on this machine.' } if @busy
@@ -158,14 +160,6 @@ module PuppetX
           return hold(resource, units) if units.any? { |unit| start ? unit.refusal : unit.reason }
 
           question(units, drain) || apply(resource, units)
-        end
-
-        # Services that move to other ports in one commit need the same file of the firewall, and so move together.
-        def with_other_moves(units)
-          moving = @units.select { |unit| unit.new_ports.any? }
-          return units if moving.size < 2 || (moving & units).empty? || @catalog.declared.none?(&:rule_file?)
-
-          @units & (units | moving)
         end
 
         # Why the change would not be completed even with a turn.
