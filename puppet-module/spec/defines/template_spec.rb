@@ -7,6 +7,10 @@ describe 'discovery::template' do
   file = definition_file("template_web.conf-#{Digest::SHA256.hexdigest(path)[0, 8]}")
   let(:title) { path }
 
+  with_params(format: 'hosts', service: 'db', include_absent: true) do
+    it { expect(JSON.parse(content(file))['templates']).to match [include('include_absent' => true)] }
+  end
+
   with_params(format: 'nginx_upstream', service: 'web-eu', min_instances: 0, healthy: false, reload: %w[nginx -s reload], interval: 5) do
     it 'declares the file' do
       template = { path: path, format: 'nginx_upstream', service: 'web-eu', min_instances: 0, healthy: false, owner: 'root',
