@@ -13,6 +13,7 @@ record FeatureRequests(CheckedClient api, Path home) {
     git();
     externalServicesAndNotifications();
     templatesAndInventories();
+    expected();
     rolling();
     web();
     snapshots();
@@ -104,6 +105,17 @@ record FeatureRequests(CheckedClient api, Path home) {
         """;
     api.get("template/data?request=" + URLEncoder.encode(sources, StandardCharsets.UTF_8));
     api.get("sd/prometheus?service=web&tag=blue", "sd/instances");
+  }
+
+  private void expected() throws IOException {
+    api.put(
+        "catalog/register",
+        "{'Node': 'gone', 'Address': '192.0.2.9', 'Service': {'Service': 'old'}}");
+    api.put("kv/discovery%2Fexpected%2Fgone", "old");
+    api.put("catalog/deregister", "{'Node': 'gone'}");
+    api.await("expected/absent?service=old", "gone");
+    api.get("health/service/old?include-absent");
+    api.put("expected/retire/gone?author=test");
   }
 
   private void rolling() throws IOException {

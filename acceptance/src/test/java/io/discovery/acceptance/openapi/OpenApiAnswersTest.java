@@ -95,9 +95,7 @@ class OpenApiAnswersTest {
       keyring(api, "PUT", NEW_KEY);
       keyring(api, "DELETE", OLD_KEY);
       api.get("operator/probe?node=server2");
-      api.put("kv/discovery/expected/gone");
-      api.put("expected/retire/gone?author=test");
-      api.get("expected/absent?service=web");
+
       otherDatacenter(api, servers.serverPort());
       api.await("POST", "operator/raft/transfer-leader", "true");
       api.await("PUT", "operator/raft/transfer-leader", "true");

@@ -148,10 +148,7 @@ public final class CommandCodec {
         var m = entry.getDeregisterCheck();
         yield new Command.DeregisterCheck(m.getNode(), m.getCheckId());
       }
-      case UPDATE_COORDINATE ->
-          new Command.UpdateCoordinate(
-              entry.getUpdateCoordinate().getNode(),
-              RegistryCodec.decode(entry.getUpdateCoordinate().getPlace()));
+      case UPDATE_COORDINATE -> coordinate(entry.getUpdateCoordinate());
       case KV_PUT -> {
         var m = entry.getKvPut();
         yield new Command.KvPut(
@@ -196,6 +193,10 @@ public final class CommandCodec {
           throw new IllegalArgumentException(
               "the change was written by a newer version of discovery");
     };
+  }
+
+  private static Command coordinate(io.discovery.catalog.wire.UpdateCoordinate m) {
+    return new Command.UpdateCoordinate(m.getNode(), RegistryCodec.decode(m.getPlace()));
   }
 
   private static Command autopilot(io.discovery.catalog.wire.AutopilotSet m) {
