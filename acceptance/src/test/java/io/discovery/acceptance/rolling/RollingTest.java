@@ -198,7 +198,7 @@ class RollingTest {
     String turn;
     try (ServerSocket old = new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress())) {
       a.drop("api.json", definition.formatted(old.getLocalPort()));
-      b.drop("api.json", definition.formatted(old.getLocalPort()));
+      b.drop("api.json", definition.formatted(Ports.free()));
       awaitAnswers("api", 2);
       String begin =
           "/v1/agent/rolling/change?service=api&grace=0s&timeout=1s&run-age=0s&catalog-age=0s";

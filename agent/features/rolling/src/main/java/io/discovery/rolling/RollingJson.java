@@ -1,5 +1,6 @@
 package io.discovery.rolling;
 
+import io.discovery.api.json.Json;
 import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.core.CatalogTurns;
@@ -80,13 +81,31 @@ public interface RollingJson {
    */
   record ConnectionJson(String address, int port, String failure) {}
 
+  /** A {@link RunResult}. The module of version 0.4.0 does not send the last two members. */
+  record ResultJson(
+      List<String> services,
+      List<String> stopped,
+      List<String> resources,
+      String digest,
+      String failure,
+      boolean held,
+      @Json.OmitEmpty List<String> lost,
+      @Json.OmitEmpty boolean unchanged) {
+    static final ResultJson NONE =
+        new ResultJson(List.of(), List.of(), List.of(), "", "", false, List.of(), false);
+
+    RunResult toResult() {
+      return new RunResult(services, stopped, resources, digest, failure, held, lost, unchanged);
+    }
+  }
+
   /** How a Puppet run has ended, and what it has done in its turn. */
-  record ReportJson(LocalTurn.Outcome outcome, RunResult result) {
-    static final ReportJson NONE = new ReportJson(LocalTurn.Outcome.UNKNOWN, RunResult.NONE);
+  record ReportJson(LocalTurn.Outcome outcome, ResultJson result) {
+    static final ReportJson NONE = new ReportJson(LocalTurn.Outcome.UNKNOWN, ResultJson.NONE);
 
     public ReportJson {
       outcome = Objects.requireNonNullElse(outcome, LocalTurn.Outcome.UNKNOWN);
-      result = Objects.requireNonNullElse(result, RunResult.NONE);
+      result = Objects.requireNonNullElse(result, ResultJson.NONE);
     }
   }
 

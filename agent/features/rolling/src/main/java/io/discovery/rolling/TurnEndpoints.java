@@ -252,6 +252,6 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
     } catch (IllegalArgumentException e) {
       throw HttpProblem.bad("Invalid report: " + e.getMessage());
     }
-    answer(exchange, turns.report(order, report.outcome(), report.result()));
+    answer(exchange, turns.report(order, report.outcome(), report.result().toResult()));
   }
 }
