@@ -4,6 +4,7 @@ import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -27,6 +28,9 @@ final class RiskIncidents {
 
   private final Map<Risk, Signal> signals = new EnumMap<>(Risk.class);
 
+  /** The machines that have last reported each risk. */
+  private final Map<Risk, List<String>> lastReporters = new EnumMap<>(Risk.class);
+
   void decide(Decisions out) {
     // Older servers cannot read an incident of this kind.
     if (out.state.featureLevel() >= FeatureLevel.RISKS) {
@@ -45,6 +49,11 @@ final class RiskIncidents {
             .filter(each -> each.members().contains(risk.label()))
             .findAny()
             .orElse(null);
+    if (!found.isEmpty()) {
+      lastReporters.put(risk, found.values().stream().flatMap(List::stream).toList());
+    } else if (open != null && !risk.namesObjects() && isReporterAbsent(out, risk)) {
+      signal.explain(out.now);
+    }
     if (open == null) {
       if (signal.isSteady(out.now, out.timing)
           && out.state.featureLevel() >= risk.level()
@@ -52,7 +61,7 @@ final class RiskIncidents {
         out.begin(
             Incident.Kind.RISK, List.of(risk.label()), signal.changedAt(), report(risk, found));
       }
-    } else if (signal.isClear(out.now, out.timing)) {
+    } else if (signal.isClear(out.now, out.timing) && !signal.isExplained(out.now, out.timing)) {
       out.end(
           open,
           "discovery: \"%s\" is over after %s"
@@ -61,6 +70,12 @@ final class RiskIncidents {
     } else if (signal.isFailing()) {
       follow(out, risk, open, found);
     }
+  }
+
+  /** A shutdown removes the report, but not its cause. */
+  private boolean isReporterAbsent(Decisions out, Risk risk) {
+    return lastReporters.getOrDefault(risk, List.of()).stream()
+        .anyMatch(each -> !Expectations.absentOn(out.state, each).isEmpty());
   }
 
   private static void follow(

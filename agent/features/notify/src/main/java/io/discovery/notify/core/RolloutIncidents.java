@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One incident for each service whose rollout stands still although no check says so: a turn has
@@ -25,6 +26,7 @@ final class RolloutIncidents {
   static final long HELD_MILLIS = 2 * 3_600_000L;
 
   private static final int NAMED = 3;
+  private static final String FAILED = " has failed";
 
   private final Decisions out;
 
@@ -47,8 +49,8 @@ final class RolloutIncidents {
       if (open == null || open.stream().noneMatch(it -> incident.members().contains(it.node()))) {
         String after = Phrases.duration(out.now - incident.sinceMillis());
         out.end(incident, "%s: the rollout goes on after %s".formatted(name, after), List.of());
-      } else if (out.isReminderDue(incident) && !stuck(open).isEmpty()) {
-        out.report(incident, Event.REMINDER, report(stuck(open)));
+      } else if (!stuck(open).isEmpty()) {
+        follow(incident, stuck(open));
       }
     }
     for (List<Open> open : byService.values()) {
@@ -57,6 +59,26 @@ final class RolloutIncidents {
         long since = stuck.stream().mapToLong(RolloutIncidents::since).min().orElse(out.now);
         out.begin(Incident.Kind.ROLLOUT, nodes(stuck), since, report(stuck));
       }
+    }
+  }
+
+  private void follow(Incident incident, List<Open> stuck) {
+    Report report = report(stuck);
+    out.show(incident, report);
+    // A turn that fails again on the same machine is no news.
+    boolean knowsFailure = incident.last().summary().endsWith(FAILED);
+    boolean isWorse =
+        stuck.getFirst().turn().state().holds()
+            && !(knowsFailure && incident.members().containsAll(nodes(stuck)));
+    if (isWorse && !out.silences.cover(nodes(stuck), report.services())) {
+      List<String> members =
+          Stream.concat(nodes(stuck).stream(), incident.members().stream())
+              .distinct()
+              .limit(Decisions.MAX_MEMBERS)
+              .toList();
+      out.worsen(incident.withMembers(members), report);
+    } else if (out.isReminderDue(incident)) {
+      out.report(incident, Event.REMINDER, report);
     }
   }
 
@@ -128,7 +150,7 @@ final class RolloutIncidents {
       if (!first.turn().doubts().isEmpty()) {
         notes.add("If the change is intended, run: " + Doubt.remedy(first.service()));
       }
-      String summary = "%s: the turn of %s has failed".formatted(first.service(), nodes);
+      String summary = first.service() + ": the turn of " + nodes + FAILED;
       return new Report(summary, false, List.of(first.service()), List.of(), notes);
     }
     long since = stuck.stream().mapToLong(RolloutIncidents::since).min().orElse(out.now);

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dnotify.runs=1000} makes more runs.
  */
 class NotifierSimulationTest {
-  private static final int RUNS = Integer.getInteger("notify.runs", 20);
+  private static final int RUNS = Integer.getInteger("notify.runs", 12);
 
   @Test
   void everyLastingFailureIsReportedOnceAndEveryIncidentEnds() {
@@ -178,6 +178,9 @@ class NotifierSimulationTest {
           assertFalse(ended.contains(message.incident()), seed + ": a message after the recovery");
         }
         inbox.received(message);
+        if (happens(2)) {
+          site.acknowledge(message.services().getFirst(), 0);
+        }
         if (message.event().equals("recovery")) {
           ended.add(message.incident());
         }

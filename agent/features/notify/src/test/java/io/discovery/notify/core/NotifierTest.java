@@ -98,6 +98,9 @@ class NotifierTest {
       assertEquals(run < 4 ? 0 : 1, sent.size());
     }
     assertEquals(List.of("[WARNING] puppetmaster: changes on b, c have been held for 2h 0m"), sent);
+    site.acknowledge("puppetmaster", 0);
+    site.change("b", Turn.State.FAILED, true);
+    site.expect(HOUR, "[WARNING] puppetmaster: the turn of b has failed");
   }
 
   @Test
@@ -340,6 +343,19 @@ class NotifierTest {
     reportRisk(Risk.CERTIFICATES, "Renew it.", "b");
     assertEquals(
         List.of("[WARNING] discovery: certificates expire, reported by a, b"), site.pass(3 * HOUR));
+  }
+
+  @Test
+  void aRebootDoesNotEndTheRiskOfItsMachine() {
+    site.boot("a", true, "puppetmaster");
+    reportRisk(Risk.CERTIFICATES, "Renew it.", "a");
+    assertEquals(1, site.pass(60).size());
+    site.shutDown("a");
+    site.expect(300);
+    site.boot("a", true, "puppetmaster");
+    site.expect(60);
+    reportRisk(Risk.CERTIFICATES, "Renew it.", "a");
+    site.expect(HOUR);
   }
 
   private void reportRisk(Risk risk, String output, String... nodes) {
