@@ -28,13 +28,14 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dnotify.runs=1000} makes more runs.
  */
 class NotifierSimulationTest {
+  private static final int FIRST = Integer.getInteger("notify.first", 0);
   private static final int RUNS = Integer.getInteger("notify.runs", 12);
 
   @Test
   void everyLastingFailureIsReportedOnceAndEveryIncidentEnds() {
     int messages = 0;
     int repeated = 0;
-    for (int seed = 0; seed < RUNS; seed++) {
+    for (int seed = FIRST; seed < FIRST + RUNS; seed++) {
       Run run = new Run(seed);
       assertEquals("", run.violation(), "seed " + seed);
       messages += run.received.size();
@@ -136,6 +137,8 @@ class NotifierSimulationTest {
     private void killLeader() {
       servers.set(leader, new Server());
       leader = (leader + 1 + random.nextInt(2)) % servers.size();
+      // The return of the server is a write, from which it learns the age of absences.
+      site.machine("server", true);
       SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
       SnapshotCodec.records(site.state).forEachRemaining(reader::accept);
       assertEquals(site.state.alerts(), reader.finish().alerts(), seed);
