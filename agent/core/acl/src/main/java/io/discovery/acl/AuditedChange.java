@@ -64,12 +64,7 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case Command.RestoreEnd _ ->
           List.of(new AuditedChange("snapshot.restore", "", before.index()));
       case Command.Acl c -> acl(c, before.acl());
-      case Command.Transaction c ->
-          c.operations().stream()
-              .map(Operation::change)
-              .filter(Objects::nonNull)
-              .flatMap(each -> of(each, before).stream())
-              .toList();
+      case Command.Transaction c -> transaction(c, before);
       case AlertCommands.Acknowledge c -> one("incident.acknowledge", c.name(), Optional.empty());
       case AlertCommands.Withdraw c -> one("incident.withdraw", c.name(), Optional.empty());
       case AlertCommands.AddSilence c ->
@@ -124,6 +119,14 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case ExpectedCommands.Leave c -> one("node.retire", c.node(), Optional.empty());
       case ExpectedCommands.Declare _, ExpectedCommands.Expire _ -> List.of();
     };
+  }
+
+  private static List<AuditedChange> transaction(Command.Transaction c, Snapshot before) {
+    return c.operations().stream()
+        .map(Operation::change)
+        .filter(Objects::nonNull)
+        .flatMap(each -> of(each, before).stream())
+        .toList();
   }
 
   private static AuditedChange turn(String node, Turn.Request of) {
