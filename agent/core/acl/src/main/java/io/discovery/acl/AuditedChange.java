@@ -65,13 +65,7 @@ public record AuditedChange(String action, String object, long oldIndex) {
           List.of(new AuditedChange("snapshot.restore", "", before.index()));
       case Command.Acl c -> acl(c, before.acl());
       case Command.Transaction c -> transaction(c, before);
-      case AlertCommands.Acknowledge c -> one("incident.acknowledge", c.name(), Optional.empty());
-      case AlertCommands.Withdraw c -> one("incident.withdraw", c.name(), Optional.empty());
-      case AlertCommands.AddSilence c ->
-          one("silence.write", c.silence().target().path(), Optional.empty());
-      case AlertCommands.EndSilences c ->
-          one("silence.delete", c.target().path(), Optional.empty());
-      case Command.Alert _ -> List.of();
+      case Command.Alert c -> alert(c);
       case QueryCommands.Create c -> query("query.write", c.query().name(), c.query().id(), before);
       case QueryCommands.Update c -> query("query.write", c.query().name(), c.query().id(), before);
       case QueryCommands.Delete c -> query("query.delete", "", c.id(), before);
@@ -88,6 +82,18 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case GitCommands.Forget c -> one("git.forget", c.source(), Optional.empty());
       case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->
           List.of();
+    };
+  }
+
+  private static List<AuditedChange> alert(Command.Alert command) {
+    return switch (command) {
+      case AlertCommands.Acknowledge c -> one("incident.acknowledge", c.name(), Optional.empty());
+      case AlertCommands.Withdraw c -> one("incident.withdraw", c.name(), Optional.empty());
+      case AlertCommands.AddSilence c ->
+          one("silence.write", c.silence().target().path(), Optional.empty());
+      case AlertCommands.EndSilences c ->
+          one("silence.delete", c.target().path(), Optional.empty());
+      case AlertCommands.Decide _, AlertCommands.Delivery _ -> List.of();
     };
   }
 
