@@ -59,7 +59,7 @@ enum Kind {
   /** The feature level of the first servers and of the cluster at first. */
   int firstLevel() {
     return switch (this) {
-      case ROLLING -> FeatureLevel.GUARDED_CHANGES;
+      case ROLLING -> FeatureLevel.ROLLOUTS;
       case EXTERNAL -> FeatureLevel.EXTERNAL;
       default -> 1;
     };
