@@ -86,6 +86,7 @@ type Discovery::Agent_config = Struct[
     Optional['experiments']                                 => Any,
     Optional['external_check_targets']                      => Array[String[1]],
     Optional['external_services']                           => Array[Hash[String[1], Any]],
+    Optional['extra_puppet_runs']                           => Hash[Enum['enabled', 'socket'], Variant[Boolean, Discovery::Absolute_path]],
     Optional['feature_gates']                               => Any,
     Optional['federation_state_anti_entropy_sync_interval'] => Any,
     Optional['git_sync']                                    => Array[Hash[String[1], Any]],

@@ -48,6 +48,15 @@ operations:
       explain: present; Adds why each turn waits, and the names of its services.
       targets: present; Adds the addresses of the instances in a turn, and the machines that try them.
     200: RollingJson.NodeJson
+  PUT /v1/rolling/permit/{node}:
+    path: string; Name of the node.
+    query:
+      turn: string; Id of its pending or failed turn.
+      early: present; The run may begin while another turn still has the slot.
+    200: RunPermits.Answer
+  DELETE /v1/rolling/permit/{node}:
+    path: string; Name of the node.
+    200: boolean
   PUT /v1/rolling/pause:
     uses: [rollout, decision]
     200: boolean

@@ -74,6 +74,7 @@ class HostFormsTest {
           "HostProbe",
           "HttpConnections",
           "HttpsConnections",
+          "PuppetDaemon",
           "RevocationSource",
           "ServerRoutes",
           "Streams",

@@ -127,6 +127,8 @@ record FeatureRequests(CheckedClient api, Path home) {
     api.await("PUT", "agent/rolling/turn/" + turn + "?step=await&wait=1s", "ready");
     api.put("rolling/release/nodea?reason=test");
     api.get("rolling/node/nodea");
+    api.put("rolling/permit/nodea?turn=none&early");
+    api.delete("rolling/permit/nodea");
     api.await("agent/rolling", "[]");
     api.put("rolling/allow?service=web&for=1m");
     api.put("rolling/accept?service=web");

@@ -6,11 +6,17 @@ import java.util.function.BooleanSupplier;
 
 /** Limits how long a command polls for conditions. */
 public final class Deadline {
-  private static final long POLL_INTERVAL_NANOS = 200_000_000L;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final long end;
+  private final Duration interval;
 
   public Deadline(Duration longest) {
+    this(longest, POLL_INTERVAL);
+  }
+
+  public Deadline(Duration longest, Duration interval) {
+    this.interval = interval;
     end = System.nanoTime() + longest.toNanos();
   }
 
@@ -30,7 +36,7 @@ public final class Deadline {
       if (System.nanoTime() >= end) {
         return false;
       }
-      LockSupport.parkNanos(POLL_INTERVAL_NANOS);
+      LockSupport.parkNanos(interval.toNanos());
     }
   }
 }

@@ -32,6 +32,8 @@ class DebianPackageTest {
       List.of(
           "-puppet.path",
           "-puppet.service",
+          "-run-puppet.socket",
+          "-run-puppet@.service",
           "-tls.path",
           "-tls.service",
           "-templates.socket",
@@ -103,6 +105,7 @@ class DebianPackageTest {
     Stream.of("command", "installation", "plans", "reloads", "target", "validations")
         .forEach(part -> expected.put("/usr/libexec/discovery/templates/" + part + ".rb", plain));
     expected.put("/usr/libexec/discovery/", directory);
+    expected.put("/usr/libexec/discovery/run-puppet", program);
     expected.put("/usr/libexec/discovery/puppet-state", program);
     expected.put("/usr/libexec/discovery/puppet-certificates", program);
     expected.put("/usr/lib/discovery/runtime/", directory);

@@ -11,7 +11,7 @@ import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.api.parts.ServerView;
+import io.discovery.api.parts.LeaderRelay;
 import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
@@ -34,9 +34,6 @@ import org.jspecify.annotations.Nullable;
 record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endpoints {
   /** Time for the leader to fetch, which may be the first clone of a large repository. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
-  /** Marks a relayed request, so that servers which disagree about the leader do not loop. */
-  private static final String RELAYED = "relayed";
 
   private static final int DEFAULT_VERSIONS = 20;
   private static final int MAX_VERSIONS = 100;
@@ -248,28 +245,7 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
     return sources;
   }
 
-  /**
-   * Runs the step if this server leads. Otherwise asks the leader in its own name, after it has
-   * checked the client; the answer must fit into one part of a forwarded response.
-   *
-   * @param target path and query for the leader; the query must not be empty
-   */
   private void onLeader(HttpExchange exchange, String method, String target, Runnable here) {
-    ServerView.Server leader =
-        agent.servers().servers().stream().filter(ServerView.Server::leads).findAny().orElse(null);
-    if (leader != null && leader.id().equals(agent.servers().self())) {
-      here.run();
-    } else if (leader == null || exchange.query().has(RELAYED)) {
-      throw HttpProblem.noLeader();
-    } else {
-      String query = "&" + RELAYED + (exchange.query().has("pretty") ? "&pretty" : "");
-      exchange.after(
-          agent.ask(leader, method, target + query, TIMEOUT),
-          answer -> {
-            var kind =
-                answer.status() == 200 ? ResponseContent.Kind.JSON : ResponseContent.Kind.TEXT;
-            exchange.answer(new ResponseContent(answer.status(), kind, answer.body().content()));
-          });
-    }
+    new LeaderRelay(agent, TIMEOUT).answer(exchange, method, target, here);
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.rolling;
 
+import io.discovery.api.json.Json;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.ApiClient;
@@ -14,8 +15,10 @@ import io.discovery.rolling.RollingJson.PauseJson;
 import io.discovery.rolling.RollingJson.RolloutJson;
 import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.RollingJson.TurnJson;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,7 +50,7 @@ final class RollingControl {
     }
   }
 
-  private static Response supported(Response answer) {
+  static Response supported(Response answer) {
     if (answer.status() == 404
         || (answer.status() != 200 && answer.text().contains("feature level"))) {
       throw new ApiException("Refused: " + UNSUPPORTED + ".");
@@ -60,14 +63,46 @@ final class RollingControl {
   static final class Status extends ApiVerb {
     @Mixin private FormatOption format;
 
+    @Option(names = "-service", paramLabel = "<name>", description = "Default: all services.")
+    private String service = "";
+
+    @Option(
+        names = "-wait",
+        paramLabel = "<duration>",
+        description =
+            "Waits at most so long for the end. Exits with 0 when no turn is open, with 1 when one"
+                + " has failed, and with 75 when the time is over.")
+    private @Nullable Duration longest;
+
     @Override
-    protected void run() {
-      Response answer = supported(client().send("GET", "/v1/rolling/status?pretty"));
-      if (format.isJson()) {
-        println(answer.text().strip());
-        return;
+    protected void run() throws IOException {
+      RolloutWait rollouts = new RolloutWait(client(), service, this::progress);
+      StatusJson status = rollouts.read();
+      rollouts.requireService(status);
+      if (longest != null) {
+        status = rollouts.await(longest);
+        RolloutWait.Result result = RolloutWait.Result.of(status);
+        setExitStatus(result.exitStatus);
+        switch (result) {
+          case COMPLETE -> {}
+          case FAILED -> progress("A turn has failed, so the rollout has stopped.");
+          case OPEN -> progress("The rollout has not ended within the time of -wait.");
+        }
       }
-      StatusJson status = answer.as(StatusJson.class);
+      if (format.isJson()) {
+        Json.print(status, out());
+        println("");
+      } else {
+        print(status);
+      }
+    }
+
+    private void progress(String line) {
+      warn(line);
+      err().flush();
+    }
+
+    private void print(StatusJson status) {
       for (PauseJson each : status.pauses()) {
         RollingCommands.Decision pause =
             new RollingCommands.Decision(each.service(), each.author(), each.reason());

@@ -5,10 +5,13 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.config.schema.ConfigSection;
 import io.discovery.rolling.core.LocalTurn;
+import io.discovery.rolling.core.RunPermits;
 import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.FeatureMetric;
 import io.discovery.telemetry.metrics.MetricValues;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +21,11 @@ import java.util.function.BiConsumer;
 
 /** Rolling restarts, in an agent. */
 public final class RollingFeature implements Feature {
+  @Override
+  public List<ConfigSection> sections() {
+    return List.of(RollingKeys.SECTION);
+  }
+
   @Override
   public Map<String, Class<?>> verbs() {
     return Map.of("rolling", RollingCommand.class);
@@ -31,15 +39,22 @@ public final class RollingFeature implements Feature {
   @Override
   public Running open(Host host) {
     TurnLoop turns = new TurnLoop(host.parts(), new TurnFile(host.data()), Scheduler.SYSTEM);
-    return new OnAgent(host.parts(), turns);
+    Path socket = Path.of(host.config().get(RollingKeys.SOCKET));
+    ExtraRunLoop runs =
+        new ExtraRunLoop(host.parts().node(), turns, socket, host.data(), Scheduler.SYSTEM);
+    if (host.config().get(RollingKeys.ENABLED)) {
+      turns.afterStep(runs::wake);
+    }
+    return new OnAgent(host.parts(), turns, runs);
   }
 
-  private record OnAgent(AgentParts agent, TurnLoop turns) implements Running {
+  private record OnAgent(AgentParts agent, TurnLoop turns, ExtraRunLoop runs) implements Running {
     @Override
     public void addTo(Routes routes) {
       new TurnEndpoints(agent, turns).addTo(routes);
       new RollingEndpoints(agent).addTo(routes);
       new ConnectEndpoint(agent, turns).addTo(routes);
+      new RunPermitEndpoints(agent, new RunPermits()).addTo(routes);
     }
 
     @Override
@@ -98,6 +113,7 @@ public final class RollingFeature implements Feature {
     @Override
     public void close() {
       turns.close();
+      runs.close();
     }
   }
 }

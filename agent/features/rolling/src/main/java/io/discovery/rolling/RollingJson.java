@@ -12,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** The JSON of {@code /v1/rolling} and {@code /v1/agent/rolling}. */
 public interface RollingJson {
@@ -20,7 +21,18 @@ public interface RollingJson {
       List<RolloutJson> rollouts,
       List<PauseJson> pauses,
       List<AllowanceJson> allowances,
-      List<AcceptanceJson> acceptances) {}
+      List<AcceptanceJson> acceptances) {
+    /** Only what applies to a service; everything for the empty name. */
+    StatusJson of(String service) {
+      Predicate<String> applies =
+          name -> service.isEmpty() || name.isEmpty() || name.equalsIgnoreCase(service);
+      return new StatusJson(
+          rollouts.stream().filter(it -> applies.test(it.service())).toList(),
+          pauses.stream().filter(it -> applies.test(it.service())).toList(),
+          allowances.stream().filter(it -> applies.test(it.service())).toList(),
+          acceptances.stream().filter(it -> applies.test(it.service())).toList());
+    }
+  }
 
   /** The restarts of one service. Its turns are the open ones, holders first. */
   record RolloutJson(
@@ -38,6 +50,7 @@ public interface RollingJson {
    * @param change whether it is for the changes of a Puppet run
    * @param problem why it has failed, or what holds it up
    * @param resources those that the run has changed
+   * @param retired whether it has only removed instances, and holds up no other turn
    */
   record TurnJson(
       String node,
@@ -48,7 +61,8 @@ public interface RollingJson {
       String reason,
       String since,
       String problem,
-      List<String> resources) {
+      List<String> resources,
+      boolean retired) {
     String kind() {
       if (reboot) {
         return "reboot";

@@ -138,7 +138,7 @@ final class Rollouts {
         restarted.size(),
         budget.unavailable(),
         budget.limit(),
-        open.stream().map(this::json).toList());
+        open.stream().map(it -> json(it, open)).toList());
   }
 
   private static String names(List<String> all) {
@@ -147,7 +147,7 @@ final class Rollouts {
         : String.join(", ", all.subList(0, NAMED)) + " and " + (all.size() - NAMED) + " more";
   }
 
-  private TurnJson json(OnNode of) {
+  private TurnJson json(OnNode of, List<OnNode> open) {
     Turn.Request request = of.turn().request();
     return new TurnJson(
         of.node(),
@@ -158,7 +158,8 @@ final class Rollouts {
         request.reason(),
         RollingJson.time(of.since()),
         request.state().holds() ? problem(of.turn()) : obstacle(of.node(), of.turn()),
-        request.run().resources());
+        request.run().resources(),
+        of.turn().isRemoval() && open.stream().noneMatch(it -> it.turn().isHeldBy(of.turn())));
   }
 
   private static RollingJson.AllowanceJson json(BudgetState.Allowance of) {

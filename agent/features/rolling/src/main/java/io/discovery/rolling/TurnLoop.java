@@ -42,6 +42,7 @@ final class TurnLoop {
   private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
   private volatile List<LocalTurn> current = List.of();
   private volatile @Nullable RequestForwarder api;
+  private volatile @Nullable Runnable listener;
 
   private @Nullable Parts parts;
   private TurnFile.@Nullable Content stored;
@@ -72,6 +73,11 @@ final class TurnLoop {
     if (file.exists() || !calls.isEmpty()) {
       loop.wake();
     }
+  }
+
+  /** Sets what runs after each step. It must not block. */
+  void afterStep(Runnable next) {
+    listener = next;
   }
 
   /** The agent's own API; null until the agent answers requests. */
@@ -236,6 +242,10 @@ final class TurnLoop {
   private void publish(List<LocalTurn> next, List<Call> taken, @Nullable RuntimeException failure) {
     next.stream().filter(this::isInNewPhase).forEach(TurnLoop::log);
     current = next;
+    Runnable after = listener;
+    if (after != null) {
+      after.run();
+    }
     for (LocalTurn turn : next) {
       waiters.stream()
           .filter(it -> it.id().equals(turn.order().id()))

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.discovery.api.FeatureAgent;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
 import java.util.List;
 
@@ -32,11 +33,24 @@ record OtherMachines(FeatureAgent agent) {
       String problem = state == Turn.State.FAILED ? "check c: refused" : "";
       Turn.Request request =
           new Turn.Request("t", List.of("web"), false, state, "alice", "update", 60_000, problem);
-      long version = agent.parts().state().rolling().of(node).version();
-      Command command = new RollingCommands.Declare(node, version, List.of(request));
-      assertInstanceOf(
-          Command.Result.Done.class,
-          agent.parts().catalog().submit(command).toCompletableFuture().join().result());
+      declare(node, request);
     }
+  }
+
+  /** Declares a turn of a Puppet run. */
+  void declareChange(String node, Turn.State state, Doubt... doubts) {
+    Turn.Run run =
+        new Turn.Run(
+            List.of(), 1, "", List.of(), false, new Turn.Assessment(false, false, List.of(doubts)));
+    declare(
+        node, new Turn.Request("t", List.of("web"), false, state, "Puppet", "", 60_000, "", run));
+  }
+
+  private void declare(String node, Turn.Request request) {
+    long version = agent.parts().state().rolling().of(node).version();
+    Command command = new RollingCommands.Declare(node, version, List.of(request));
+    assertInstanceOf(
+        Command.Result.Done.class,
+        agent.parts().catalog().submit(command).toCompletableFuture().join().result());
   }
 }

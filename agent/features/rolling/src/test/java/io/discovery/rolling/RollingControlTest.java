@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.AclApi;
 import io.discovery.api.FeatureAgent;
+import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.VerbRun;
 import java.net.http.HttpResponse;
@@ -126,6 +127,39 @@ class RollingControlTest {
     rolling("release web1 -service web -reason hardware").succeeds();
     assertEquals(Turn.State.HELD, stateOf("web2"));
     assertFalse(status().toString().contains("web1"));
+  }
+
+  @Test
+  void aWaitEndsWithTheResultOfTheRollout() {
+    others.declare("web1", PENDING);
+    assertEquals(75, rolling("status -wait 0s").status());
+    agent.registerLocal("{'Name': 'cache'}");
+    rolling("status -wait 1h -service cache").succeeds();
+    rolling("status -wait 1h -service wbe").fails(1, "There is no service \"wbe\"");
+
+    others.declare("web1", WAITING, FAILED);
+    VerbRun failed = rolling("status -wait 1h -service WEB");
+    assertEquals(1, failed.status());
+    assertTrue(failed.out().contains("check c: refused"), failed::out);
+
+    others.declare("web1", DONE);
+    String json = rolling("status -wait 1h -format json").succeeds();
+    assertEquals(agent.get("/v1/rolling/status?pretty").strip(), json.strip());
+  }
+
+  @Test
+  void aLostRoleFailsAWaitOnlyIfItHoldsAnotherMachine() {
+    others.declareChange("web1", FAILED, Doubt.REMOVED);
+    rolling("status -wait 0s").succeeds();
+    others.declareChange("web2", PENDING);
+    assertEquals(1, rolling("status -wait 0s").status());
+  }
+
+  @Test
+  void aMachineAsksOnlyForItsOwnPermit() {
+    String query = "?turn=t&token=" + agent.token("node 'web1' { policy = 'write' }");
+    assertEquals(200, agent.api.put("/v1/rolling/permit/web1" + query, "").statusCode());
+    assertEquals(403, agent.api.put("/v1/rolling/permit/web2" + query, "").statusCode());
   }
 
   @Test
