@@ -53,12 +53,12 @@ class profile::balancer {
 
 class profile::db {
   class { 'postgresql::globals': version => '17' }
-  include postgresql::server
+  class { 'postgresql::server': listen_addresses => '*' }
   postgresql::server::pg_hba_rule { 'clients':
     type        => 'host',
     database    => 'all',
     user        => 'all',
-    address     => '127.0.0.1/32',
+    address     => '0.0.0.0/0',
     auth_method => 'trust',
     order       => '000',
   }
@@ -70,14 +70,4 @@ class profile::db {
   }
 }
 
-$first = $facts['networking']['hostname'] == 'shop1'
-class { 'discovery':
-  server                     => $first,
-  bootstrap_expect           => if $first { 1 },
-  retry_join                 => ['shop1.example.test'],
-  client_addr                => '0.0.0.0',
-  config_hash                => { encrypt => 'Y29tbWl0cy10ZXN0LW9ubHktbm8tc2VjcmV0LWtleSE=' },
-  enable_local_script_checks => true,
-  announce                   => 'at_once',
-}
 include profile::web, profile::balancer, profile::db

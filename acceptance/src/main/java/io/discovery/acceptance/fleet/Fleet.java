@@ -18,6 +18,11 @@ public final class Fleet {
     static final Fleet FLEET = new Fleet();
   }
 
+  private static final class Server {
+    static final PuppetServer BOOTED =
+        PuppetServer.booted(shared().network, shared().images.server(), shared().products);
+  }
+
   private final Images images = Images.made(Products.PROJECT);
   private final Products products = Products.built();
   private final Network network =
@@ -25,21 +30,17 @@ public final class Fleet {
           .createNetworkCmdModifier(
               command -> command.withInternal(true).withLabels(Machine.labels()))
           .build();
-  private final PuppetServer server = PuppetServer.booted(network, images.server(), products);
 
   private Fleet() {}
 
-  /**
-   * Returns the fleet of this run. The first call boots the server, which takes a minute; all
-   * callers wait.
-   */
+  /** Returns the fleet of this run. */
   public static Fleet shared() {
     return Shared.FLEET;
   }
 
-  /** The Puppet server. */
+  /** The Puppet server. The first call boots it, which takes a minute; all callers wait. */
   public PuppetServer server() {
-    return server;
+    return Server.BOOTED;
   }
 
   /**
@@ -71,7 +72,15 @@ public final class Fleet {
    * puppet apply}.
    */
   public Node shopNode(String name) {
-    Machine machine = Machine.of(network, images.shop(), name);
+    return withModules(Machine.of(network, images.shop(), name));
+  }
+
+  /** Boots a machine for {@code puppet apply} that can install nginx and nftables, and use them. */
+  public Node firewallNode(String name) {
+    return withModules(Machine.of(network, images.resolver(), name, Capability.NET_ADMIN));
+  }
+
+  private Node withModules(Machine machine) {
     machine.offer(products.agent());
     machine.shell("mkdir -p /etc/puppet/code").requireSuccess();
     machine.copy(products.modules(), "/etc/puppet/code/modules");

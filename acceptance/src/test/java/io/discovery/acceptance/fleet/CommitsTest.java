@@ -9,6 +9,8 @@ import io.discovery.acceptance.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -37,6 +39,30 @@ class CommitsTest {
   private static final String TYPO = "'Inclde /etc/webapp.conf'";
   private static final String ENSURE = "service_ensure => 'running',";
   private static final String CHECKED = "${port}/index.html";
+
+  /** What a client of each service does. */
+  private static final Map<String, String> REQUESTS =
+      Map.of(
+          "web", "curl -fsS -m 20 %s:8080/index.html",
+          "balancer", "curl -fsS -m 20 %s:9000/",
+          "db", "psql -w -h %s -U postgres -c 'select 1'");
+
+  private static final Map<String, String> UNITS =
+      Map.of("web", "apache2", "balancer", "haproxy", "db", "postgresql@17-main");
+
+  /** Two versions of a package that restarts Apache by itself. The second one breaks it. */
+  private static final String PACKAGES =
+      """
+      mkdir -p /etc/systemd/system/haproxy.service.d /tmp/webapp/{DEBIAN,etc}
+      cd /tmp/webapp
+      printf '#!/bin/sh\\nsystemctl try-restart apache2 || true\\n' >DEBIAN/postinst
+      chmod 755 DEBIAN/postinst
+      for version in 1 2; do
+        printf 'Package: webapp\\nVersion: %s\\nArchitecture: all\\nMaintainer: test\\nDescription: test\\n' $version >DEBIAN/control
+        [ $version = 1 ] && echo '# good' >etc/webapp.conf || echo Typo >etc/webapp.conf
+        dpkg-deb -b . /srv/webapp_$version.deb
+      done
+      """;
 
   private Shop shop;
 
@@ -78,7 +104,15 @@ class CommitsTest {
 
   @BeforeAll
   void boot() throws IOException {
-    shop = new Shop();
+    shop = new Shop("shop", Fleet.shared()::shopNode, Shop.manifest("commits.pp"));
+    shop.onAll(node -> node.shell(PACKAGES).requireSuccess());
+    shop.runAll().forEach(PuppetRun::requireSuccess);
+    REQUESTS.keySet().forEach(service -> awaitServing(service, 3));
+  }
+
+  private void awaitServing(String service, int least) {
+    shop.awaitServing(
+        new Shop.Client(service, Objects.requireNonNull(REQUESTS.get(service))), least);
   }
 
   @AfterAll
@@ -98,22 +132,19 @@ class CommitsTest {
       if (commit == Commit.SYNTAX_ERROR_AND_RELOAD || commit == Commit.DIES_AFTER_30_SECONDS) {
         assertStops(shop.runAll());
       }
-      shop.reloadAndRestart(commit.service);
-      shop.awaitServing(commit.service, 2);
+      shop.reloadAndRestart(Objects.requireNonNull(UNITS.get(commit.service)));
+      awaitServing(commit.service, 2);
     } finally {
       shop.commit(List.of());
       shop.runAll().forEach(PuppetRun::requireSuccess);
     }
-    shop.awaitServing(commit.service, 3);
+    awaitServing(commit.service, 3);
     Eventually.await("no turn is open", shop::status, status -> !status.contains(" since "));
   }
 
   private void assertStops(List<PuppetRun> runs) {
     assertEquals(1, runs.stream().filter(run -> !run.errors().isEmpty()).count(), runs::toString);
-    assertEquals(
-        2,
-        runs.stream().filter(run -> run.output().contains("Changes are held for")).count(),
-        runs::toString);
+    assertEquals(2, runs.stream().filter(Shop::isHeld).count(), runs::toString);
     assertTrue(shop.status().contains("change failed since"), shop::status);
   }
 

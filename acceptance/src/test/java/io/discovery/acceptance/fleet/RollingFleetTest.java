@@ -76,7 +76,6 @@ class RollingFleetTest extends Scenario {
 
   @Test
   @Order(2)
-  @Prerequisite
   void aBadCommitStopsAtTheFirstMachine() {
     role(
         "manages => Service['nginx'], rolling => { grace => '4s', wait => '25s', min_healthy =>"
@@ -121,34 +120,76 @@ class RollingFleetTest extends Scenario {
     runAll().forEach(PuppetRun::requireSuccess);
     awaitPool("repaired");
     assertEquals(0, waiting.puppet().status());
-    assertFalse(down.run("discovery", "rolling", "status").out().contains("pending"));
+    down.shell("discovery rolling status -wait 1m").requireSuccess();
   }
 
   /** With {@code -Drolling.defaults=true}, the turns take their default times. */
   @Test
   @Order(3)
   @Prerequisite
-  void puppetsDaemonsFinishInOneRun() {
-    if (Boolean.getBoolean("rolling.defaults")) {
-      role("manages => Service['nginx'],");
-    }
+  void daemonsWithAShortWaitFinishWithinTenMinutes() {
+    String times =
+        Boolean.getBoolean("rolling.defaults") ? "" : "grace => '1s', min_healthy => '5s'";
+    role("manages => Service['nginx'], rolling => { wait => '3s', " + times + " },");
     commit("return 200", "daemon");
+    long start = System.nanoTime();
+    // Their run interval is the default of 30 minutes.
     nodes.forEach(node -> node.run("systemctl", "start", "puppet").requireSuccess());
-    for (Node node : nodes) {
-      String journal =
-          Eventually.await(
-              "its run ends",
-              Duration.ofMinutes(10),
-              () -> node.journal("puppet"),
-              it -> it.contains("Applied catalog"));
-      node.run("systemctl", "stop", "puppet").requireSuccess();
-      assertTrue(journal.contains("The turn is complete"), journal);
-    }
+    nodes.forEach(node -> awaitJournal(node, "puppet", "Applied catalog"));
+    nodes.getLast().shell("discovery rolling status -service web -wait 9m").requireSuccess();
+    Duration took = Duration.ofNanos(System.nanoTime() - start);
+    List<Long> extra = nodes.stream().map(RollingFleetTest::extraRuns).toList();
+    System.out.println("The rollout took " + took + "; extra runs: " + extra);
+    assertTrue(took.toMinutes() < 10, took::toString);
+    assertTrue(extra.stream().anyMatch(runs -> runs > 0), extra::toString);
     awaitPool("daemon");
+    assertNoRestartsOverlap();
   }
 
   @Test
   @Order(4)
+  @Prerequisite
+  void aDisabledAndAStoppedPuppetStaySo_andHoldUpNobody() {
+    Node operator = nodes.getFirst();
+    Node disabled = nodes.get(1);
+    Node stopped = nodes.get(2);
+    operator.shell("discovery rolling pause").requireSuccess();
+    role(
+        "manages => Service['nginx'], rolling => { wait => '1s', grace => '1s', min_healthy => '1s'"
+            + " },");
+    commit("return 200", "partial");
+    nodes.forEach(node -> node.puppet("--waitforlock=1").requireSuccess());
+    disabled.shell("puppet agent --disable").requireSuccess();
+    stopped.shell("systemctl stop puppet").requireSuccess();
+    operator.shell("discovery rolling resume").requireSuccess();
+
+    awaitJournal(disabled, "discovery", "Puppet is disabled");
+    awaitJournal(stopped, "discovery", "no Puppet daemon runs");
+    Eventually.await(
+        "the others have the commit",
+        Duration.ofMinutes(5),
+        () -> operator.shell("discovery rolling status").out(),
+        status -> status.contains("3 of 5 restarted, 2 pending"));
+    assertEquals(75, operator.shell("discovery rolling status -wait 1s").status());
+
+    nodes.forEach(node -> node.shell("systemctl stop puppet").requireSuccess());
+    disabled.shell("puppet agent --enable").requireSuccess();
+    assertTrue(disabled.puppet().changed());
+    assertTrue(stopped.puppet().changed());
+    awaitPool("partial");
+  }
+
+  private static void awaitJournal(Node node, String unit, String text) {
+    Eventually.await(
+        text, Duration.ofMinutes(10), () -> node.journal(unit), it -> it.contains(text));
+  }
+
+  private static long extraRuns(Node node) {
+    return node.journal("puppet").lines().filter(line -> line.contains("Caught USR1")).count();
+  }
+
+  @Test
+  @Order(5)
   void aNodeControlsOnlyItsOwnTurns() {
     Node client = nodes.getLast();
     for (String words : List.of("release pool2.example.test", "pause")) {
@@ -158,7 +199,7 @@ class RollingFleetTest extends Scenario {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void theDocumentedTimerAsksOnlyIfARebootIsRequired() throws IOException {
     Node node = nodes.getLast();
     String page = Files.readString(Products.PROJECT.resolve("docs/operate/rolling.md"));
@@ -177,7 +218,7 @@ class RollingFleetTest extends Scenario {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void requestsFailWithoutTurns() throws IOException {
     role("");
     commit("return 200", "control");

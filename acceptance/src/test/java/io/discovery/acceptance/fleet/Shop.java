@@ -1,12 +1,13 @@
 package io.discovery.acceptance.fleet;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.discovery.acceptance.Command.Finished;
 import io.discovery.acceptance.Eventually;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -14,53 +15,38 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Three machines that apply {@code commits.pp}: Apache, HAProxy and PostgreSQL on each. */
+/** Three machines that apply one manifest, and the commits that a test makes to it. */
 final class Shop implements AutoCloseable {
-  /** What a client of each service does. */
-  private static final Map<String, String> REQUESTS =
-      Map.of(
-          "web", "curl -fsS -m 20 localhost:8080/index.html",
-          "balancer", "curl -fsS -m 20 localhost:9000/",
-          "db", "psql -w -h 127.0.0.1 -U postgres -c 'select 1'");
-
-  private static final Map<String, String> UNITS =
-      Map.of("web", "apache2", "balancer", "haproxy", "db", "postgresql@17-main");
-
-  /** Two versions of a package that restarts Apache by itself. The second one breaks it. */
-  private static final String PACKAGES =
-      """
-      mkdir -p /etc/systemd/system/haproxy.service.d /tmp/webapp/{DEBIAN,etc}
-      cd /tmp/webapp
-      printf '#!/bin/sh\\nsystemctl try-restart apache2 || true\\n' >DEBIAN/postinst
-      chmod 755 DEBIAN/postinst
-      for version in 1 2; do
-        printf 'Package: webapp\\nVersion: %s\\nArchitecture: all\\nMaintainer: test\\nDescription: test\\n' $version >DEBIAN/control
-        [ $version = 1 ] && echo '# good' >etc/webapp.conf || echo Typo >etc/webapp.conf
-        dpkg-deb -b . /srv/webapp_$version.deb
-      done
-      """;
-
   final ExecutorService threads = Executors.newCachedThreadPool();
   final List<Node> nodes;
   private final String good;
 
-  Shop() throws IOException {
-    try (InputStream in = Objects.requireNonNull(Shop.class.getResourceAsStream("/commits.pp"))) {
-      good = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
-    nodes = IntStream.rangeClosed(1, 3).mapToObj(i -> Fleet.shared().shopNode("shop" + i)).toList();
-    onAll(node -> node.shell(PACKAGES).requireSuccess());
+  /**
+   * A client of a service.
+   *
+   * @param request a command, with {@code %s} for the address of an instance
+   */
+  record Client(String service, String request) {}
+
+  /** Boots the machines NAME1 to NAME3, and runs no Puppet yet. */
+  Shop(String name, Function<String, Node> boot, String code) throws IOException {
+    good = manifest("shop-agent.pp") + code;
+    nodes = IntStream.rangeClosed(1, 3).mapToObj(i -> boot.apply(name + i)).toList();
     commit(List.of());
-    runAll().forEach(PuppetRun::requireSuccess);
-    REQUESTS.keySet().forEach(service -> awaitServing(service, 3));
   }
 
-  /** Makes the code that of {@code commits.pp}, with each text replaced by the one after it. */
+  static String manifest(String name) throws IOException {
+    try (InputStream in = Objects.requireNonNull(Shop.class.getResourceAsStream("/" + name))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  /** Makes the code the first one, with each text replaced by the one after it. */
   void commit(List<String> replacements) {
     String code = good;
     for (int i = 0; i < replacements.size(); i += 2) {
       if (!code.contains(replacements.get(i))) {
-        throw new AssertionError("commits.pp does not have: " + replacements.get(i));
+        throw new AssertionError("the manifest does not have: " + replacements.get(i));
       }
       code = code.replace(replacements.get(i), replacements.get(i + 1));
     }
@@ -79,42 +65,55 @@ final class Shop implements AutoCloseable {
 
   /** Runs Puppet on all machines at once. */
   List<PuppetRun> runAll() {
-    return onAll(
-        node -> {
-          Finished run =
-              node.run(
-                  "env",
-                  "LC_ALL=C.UTF-8",
-                  "puppet",
-                  "apply",
-                  "--color=false",
-                  "--detailed-exitcodes",
-                  "/srv/site.pp");
-          return new PuppetRun(run.status(), run.output());
-        });
+    return onAll(Shop::run);
+  }
+
+  static PuppetRun run(Node node) {
+    Finished run =
+        node.shell("LC_ALL=C.UTF-8 puppet apply --color=false --detailed-exitcodes /srv/site.pp");
+    return new PuppetRun(run.status(), run.output());
+  }
+
+  static boolean isHeld(PuppetRun run) {
+    return run.output().contains("Changes are held for");
+  }
+
+  /** Runs Puppet on each machine, the first one last, and once more where a change was held. */
+  void converge() {
+    List<Node> held =
+        nodes.reversed().stream().filter(node -> isHeld(run(node).requireSuccess())).toList();
+    for (Node node : held) {
+      PuppetRun run = run(node).requireSuccess();
+      assertFalse(isHeld(run), run::output);
+    }
+    nodes.getFirst().shell("discovery rolling status -wait 2m").requireSuccess();
   }
 
   /** What logrotate and a crash would do on every machine. */
-  void reloadAndRestart(String service) {
-    String unit = UNITS.get(service);
+  void reloadAndRestart(String unit) {
     onAll(
         node ->
             node.shell(
                 "systemctl reload %1$s || true; systemctl restart %1$s || true".formatted(unit)));
   }
 
-  /** Waits until at least so many machines answer a request, and are in DNS. */
-  void awaitServing(String service, int least) {
+  /** How many machines are in DNS, and answer a client on the next machine. */
+  long serving(Client client) {
+    List<String> answers = nodes.getFirst().dig(client.service() + ".service.discovery", "A");
+    return onAll(node -> answers.contains(node.address()) && answers(node, client)).stream()
+        .filter(it -> it)
+        .count();
+  }
+
+  private boolean answers(Node node, Client client) {
+    Node next = nodes.get((nodes.indexOf(node) + 1) % nodes.size());
+    return next.shell(client.request().formatted(node.address())).status() == 0;
+  }
+
+  void awaitServing(Client client, int least) {
     Eventually.await(
-        least + " machines serve " + service,
-        () -> {
-          List<String> answers = nodes.getFirst().dig(service + ".service.discovery", "A");
-          return nodes.stream()
-              .filter(node -> answers.contains(node.address()))
-              .filter(
-                  node -> node.shell(Objects.requireNonNull(REQUESTS.get(service))).status() == 0)
-              .count();
-        },
+        least + " machines serve " + client.service(),
+        () -> serving(client),
         count -> count >= least);
   }
 
