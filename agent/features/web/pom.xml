@@ -18,6 +18,14 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-command</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-notify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-freeports</artifactId>
       <scope>test</scope>
     </dependency>
@@ -84,6 +92,12 @@
         <dependency>
           <groupId>io.discovery</groupId>
           <artifactId>discovery-api</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.discovery</groupId>
+          <artifactId>discovery-command</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -11,7 +11,7 @@ operations:
       service: string; Asks about this service instead of any.
     200: CallerEndpoint.CallerJson
   GET /v1/overview:
-    200: OverviewEndpoints.Overview
+    200: OverviewJson.Overview
   GET /v1/overview/services:
     uses: [overview]
     200: OverviewEndpoints.Services

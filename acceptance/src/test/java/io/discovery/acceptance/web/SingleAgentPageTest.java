@@ -44,7 +44,9 @@ class SingleAgentPageTest {
           () -> agent.http().put("/v1/kv/db?token=root", "s3cr3t").body(),
           "true"::equals);
       browser.open(readOnly, "");
-      browser.await("h1", "you may not read any");
+      browser.await("h1", "The health is unknown");
+      browser.await(".problem.unknown", "you may not read all");
+      assertEquals("0", browser.run("return document.querySelectorAll('.passing').length"));
       browser.click("Use a token");
       browser.fill("[name=secret]", "root");
       browser.click("Use");
@@ -56,6 +58,7 @@ class SingleAgentPageTest {
       assertEquals("", browser.text("main .buttons"));
     }
     browser.await("[role=alert]", "The agent does not answer", "This page shows the state of");
+    browser.await("main.outdated", "consul");
   }
 
   @Test

@@ -298,6 +298,7 @@ class WebPageTest extends Scenario {
     for (String action : List.of("Drain", "Maintenance")) {
       String noun = action.equals("Drain") ? "drain" : "maintenance";
       browser.click(action);
+      browser.await("dialog", "This removes the last healthy instance of mail.");
       browser.fill("[name=reason]", "disk & more");
       browser.fill("[name=author]", "ops");
       browser.click("Start " + noun);
@@ -310,7 +311,7 @@ class WebPageTest extends Scenario {
   }
 
   @Test
-  void anIncidentIsAcknowledged() {
+  void anAcknowledgementIsGivenAndWithdrawn() {
     web1.drop("postgres.json", service("postgres", closedPort));
     browser.open(port, "services/postgres");
     browser.click("Acknowledge");
@@ -319,6 +320,39 @@ class WebPageTest extends Scenario {
     browser.click("Acknowledge");
     browser.await(".incident", "Acknowledged by dba", "restoring it");
     assertTrue(web1.command("why", "postgres").run().out().contains("restoring it"));
+    browser.click("Withdraw");
+    browser.click("Withdraw");
+    browser.await(".incident", "Not acknowledged");
+  }
+
+  @Test
+  void aMachineIsSilencedAndShutDown_andThenRetired() throws IOException {
+    try (Agent db1 = servers.client("db1").ready()) {
+      db1.drop("ledger.json", "{\"service\": {\"name\": \"ledger\", \"port\": 5432}}");
+      browser.open(port, "machines/db1");
+      browser.await(".table", "ledger");
+      browser.click("Silence");
+      browser.fill("[name=reason]", "moving it");
+      browser.fill("[name=author]", "dba");
+      assertEquals("2h", browser.run("return document.querySelector('[name=for]').value"));
+      browser.click("Start silence");
+      browser.await(".notice", "Machine db1 is silenced", "by dba: moving it");
+    }
+    browser.await("main", "Absent", "Retire db1");
+    String _ = browser.run("location.hash = '#/services/ledger'");
+    browser.await(".absent", "ledger on db1", "Retire db1");
+    String _ = browser.run("location.hash = '#/'");
+    String summary = "ledger is down: machine db1 is shut down";
+    browser.await(".problem.critical", summary, "silenced");
+    assertTrue(web1.command("status", "-timeout=50s").run().out().contains(summary));
+    Eventually.await("no violation", browser::violations, String::isEmpty);
+    browser.click("Retire db1");
+    browser.fill("[name=author]", "dba");
+    browser.click("Retire");
+    Eventually.await("it is gone", () -> browser.text("main"), text -> !text.contains("ledger"));
+    browser.click("End silence");
+    browser.click("End silence");
+    Eventually.await("no silence", () -> browser.text("main"), text -> !text.contains("silenced"));
   }
 
   @Test

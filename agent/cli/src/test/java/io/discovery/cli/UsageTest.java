@@ -47,6 +47,7 @@ class UsageTest {
         "rolling",
         "silence",
         "snapshot",
+        "status",
         "template",
         "watch"
       })

@@ -45,7 +45,7 @@ public record AgentFaults(
       found.add(peers(agent.servers().servers(), agent.state().registry()));
     }
     features.forEach(each -> found.addAll(each.faults()));
-    return found;
+    return List.copyOf(found);
   }
 
   static Fault datacenters(List<Reachability> all) {

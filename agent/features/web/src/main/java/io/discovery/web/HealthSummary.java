@@ -1,7 +1,11 @@
 package io.discovery.web;
 
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.expected.Absence;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -9,27 +13,38 @@ import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The services and nodes of a registry that are not healthy. Only nodes with a failing check or an
- * intervention are looked at closely, so a healthy catalog costs one pass over its checks.
+ * The services and nodes that are not healthy, including absent ones. Only nodes with a failing
+ * check or an intervention are looked at closely, so a healthy catalog costs one pass over its
+ * checks.
  */
 final class HealthSummary {
+  /** Id of the check that stands for an absence. The catalog does not have it. */
+  static final String ABSENT = "_absent";
+
   /** How bad it is, worst first. */
   enum Status {
-    /** A service of which no instance is answered, or a node with a critical check of its own. */
+    /** A service of which no instance works, or a node with a critical check of its own. */
     CRITICAL,
     /** A service that is answered, although some instances are critical. */
     DEGRADED,
     WARNING,
+    /** The client may not read it. Only an entry of the {@link ProblemList} has this status. */
+    UNKNOWN,
     /** Out of service on purpose: maintenance, a drain, or a Puppet run that has not ended. */
     MAINTENANCE,
     PASSING;
@@ -43,8 +58,33 @@ final class HealthSummary {
    * A check that contributes to a status.
    *
    * @param instance id of the service that it affects; empty in the problem of a node
+   * @param absence null if the check is a registered one
    */
-  record Cause(String node, String instance, Check check) {}
+  record Cause(String node, String instance, Check check, @Nullable Absence absence) {
+    Cause(String node, String instance, Check check) {
+      this(node, instance, check, null);
+    }
+
+    static Cause of(Absence absence, String instance) {
+      String notes =
+          absence.checks().stream().map(Check::notes).distinct().collect(Collectors.joining(" "));
+      String type = absence.inMaintenance() ? Check.MAINTENANCE : "";
+      String output = "the machine " + absence.cause().text();
+      Check check =
+          new Check(
+              ABSENT,
+              "Absent",
+              CheckStatus.CRITICAL,
+              notes,
+              output,
+              "",
+              "",
+              List.of(),
+              type,
+              Check.NO_DEFINITION);
+      return new Cause(absence.node().name(), instance, check, absence);
+    }
+  }
 
   /**
    * A service or node that is not healthy.
@@ -66,6 +106,7 @@ final class HealthSummary {
     boolean isExplainedByNodes() {
       return !ofNode
           && answered > 0
+          && status != Status.CRITICAL
           && causes.stream().allMatch(each -> each.check().serviceId().isEmpty());
     }
   }
@@ -75,15 +116,38 @@ final class HealthSummary {
 
   final SortedMap<String, Problem> services = new TreeMap<>();
 
-  HealthSummary(Registry registry, boolean onlyPassing) {
-    SortedSet<String> affected = new TreeSet<>();
+  /** The status of each machine that is not healthy, also if only a service on it is not. */
+  final SortedMap<String, Status> machines = new TreeMap<>();
+
+  HealthSummary(Snapshot state, boolean onlyPassing) {
+    Registry registry = state.registry();
+    List<Absence> absent = Expectations.absent(state);
+    long changed = state.indexOf(new Topic.Expected());
+    Map<String, List<Absence>> byService =
+        absent.stream().collect(Collectors.groupingBy(it -> FoldedNames.fold(it.service().name())));
+    SortedSet<String> affected = new TreeSet<>(byService.keySet());
     registry.nodes().forEach((name, node) -> examine(name, node, affected));
+    absent.stream()
+        .filter(each -> !registry.nodes().containsKey(each.key().node()))
+        .collect(Collectors.groupingBy(each -> each.key().node()))
+        .forEach((name, all) -> nodes.put(name, ofAbsentNode(all, changed)));
+    nodes.forEach((name, problem) -> machines.put(name, problem.status()));
     for (String name : affected) {
-      registry
-          .service(name)
-          .ifPresent(
-              entry -> examine(entry.name(), entry.index(), registry.instances(name), onlyPassing));
+      List<Absence> gone = byService.getOrDefault(name, List.of());
+      ServiceEntry entry = registry.services().get(name);
+      if (entry != null) {
+        examine(entry.name(), entry.index(), registry.instances(name), gone, onlyPassing);
+      } else if (!gone.isEmpty()) {
+        examine(gone.getFirst().service().name(), changed, List.of(), gone, onlyPassing);
+      }
     }
+  }
+
+  private static Problem ofAbsentNode(List<Absence> all, long index) {
+    List<Cause> causes = all.stream().map(each -> Cause.of(each, "")).toList();
+    Status status = worst(causes);
+    Cause first = with(status, causes).getFirst();
+    return new Problem(true, first.node(), status, all.size(), 0, List.of(first), index);
   }
 
   private void examine(String folded, NodeEntry node, SortedSet<String> affected) {
@@ -114,12 +178,15 @@ final class HealthSummary {
             true, name, status, node.services().size(), 0, with(status, own), node.index()));
   }
 
-  private void examine(String name, long index, List<Instance> all, boolean onlyPassing) {
+  private void examine(
+      String name, long index, List<Instance> all, List<Absence> absent, boolean onlyPassing) {
     InstanceSelection selection = InstanceSelection.of(all, onlyPassing);
     List<Cause> causes = new ArrayList<>();
     int answered = 0;
+    boolean works = false;
     for (Instance instance : all) {
       answered += selection.selects(instance) ? 1 : 0;
+      works |= selection.selects(instance) && instance.status() != CheckStatus.CRITICAL;
       boolean planned = InstanceSelection.isOutOfService(instance);
       for (Versioned<Check> each : instance.checks()) {
         if (HealthTimeline.isNotable(each.value())
@@ -130,19 +197,32 @@ final class HealthSummary {
         }
       }
     }
+    absent.forEach(each -> causes.add(Cause.of(each, each.service().id())));
     if (causes.isEmpty()) {
       return;
     }
+    causes.forEach(this::noteHost);
     Status worst = worst(causes);
     Status status;
-    if (answered == 0 && worst != Status.MAINTENANCE) {
+    if (!works && worst != Status.MAINTENANCE) {
       status = Status.CRITICAL;
     } else {
       status = worst == Status.CRITICAL ? Status.DEGRADED : worst;
     }
     services.put(
         FoldedNames.fold(name),
-        new Problem(false, name, status, all.size(), answered, with(worst, causes), index));
+        new Problem(
+            false, name, status, all.size() + absent.size(), answered, with(worst, causes), index));
+  }
+
+  private void noteHost(Cause cause) {
+    Status status = statusOf(cause.check());
+    if (status != Status.MAINTENANCE) {
+      machines.merge(
+          FoldedNames.fold(cause.node()),
+          status == Status.CRITICAL ? Status.DEGRADED : status,
+          BinaryOperator.minBy(Comparator.naturalOrder()));
+    }
   }
 
   private static Status statusOf(Check check) {

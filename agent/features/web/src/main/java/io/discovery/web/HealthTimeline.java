@@ -3,14 +3,18 @@ package io.discovery.web;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.MapDiff;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +73,28 @@ final class HealthTimeline {
   /** Null if the check was not notable when it was last observed. */
   @Nullable Since since(String node, String check) {
     return since.get(new Id(FoldedNames.fold(node), check));
+  }
+
+  /**
+   * Since when instances or machines fail; null if that is unknown. Each fails since its first
+   * cause.
+   *
+   * @param all whether the time is that of the last one instead of the first
+   */
+  @Nullable Since since(List<HealthSummary.Cause> causes, boolean all) {
+    Comparator<Since> order = Comparator.comparingLong(Since::millis);
+    Map<List<String>, Since> byInstance = new HashMap<>();
+    for (HealthSummary.Cause each : causes) {
+      Absence absence = each.absence();
+      Since began =
+          absence == null
+              ? since(each.node(), each.check().id())
+              : new Since(absence.sinceMillis(), true);
+      if (began != null) {
+        byInstance.merge(List.of(each.node(), each.instance()), began, BinaryOperator.minBy(order));
+      }
+    }
+    return byInstance.values().stream().min(all ? order.reversed() : order).orElse(null);
   }
 
   /** How often a check has changed its status. */

@@ -1,5 +1,6 @@
 package io.discovery.web;
 
+import io.discovery.acl.Requirement;
 import io.discovery.api.http.CatalogRead;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
@@ -7,77 +8,40 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.Query;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
-import io.discovery.api.json.Json;
+import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
-import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.expected.Absence;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceEntry;
-import io.discovery.web.HealthSummary.Cause;
 import io.discovery.web.HealthSummary.Problem;
 import io.discovery.web.HealthSummary.Status;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /v1/overview}: the health of the whole catalog in answers whose size does not depend on
  * its size.
  */
-record OverviewEndpoints(String node, HistoryRecorder recorder, boolean onlyPassing)
+record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onlyPassing)
     implements Endpoints {
-  /** Problems in an answer; more than an operator reads. The rest is counted. */
-  static final int MAX_PROBLEMS = 100;
-
-  /** Checks that are named for one problem. */
-  private static final int MAX_CAUSES = 3;
-
-  /** Characters of a check's output or notes. */
-  private static final int MAX_TEXT = 300;
-
   private static final int MAX_TAGS = 8;
-
-  private record Overview(
-      Map<String, Long> services,
-      Map<String, Long> nodes,
-      int omitted,
-      List<ProblemJson> problems) {}
-
-  private record ProblemJson(
-      String kind,
-      String name,
-      String status,
-      int instances,
-      int answered,
-      String since,
-      boolean sinceExact,
-      long index,
-      int checkCount,
-      List<CauseJson> checks) {}
-
-  private record CauseJson(
-      String node,
-      String checkId,
-      String name,
-      String type,
-      String status,
-      String notes,
-      String output) {}
 
   private record Services(int total, List<ServiceRow> services) {}
 
@@ -86,7 +50,8 @@ record OverviewEndpoints(String node, HistoryRecorder recorder, boolean onlyPass
 
   private record Nodes(int total, List<NodeRow> nodes) {}
 
-  private record NodeRow(String name, String status, String address, int instances) {}
+  private record NodeRow(
+      String name, String status, String address, int instances, boolean absent) {}
 
   private record Activity(String server, List<HistoryRecorder.Interval> intervals) {}
 
@@ -97,8 +62,8 @@ record OverviewEndpoints(String node, HistoryRecorder recorder, boolean onlyPass
         .read(
             "",
             Permission.SERVICE_READ,
-            _ -> read(this::problems),
-            "Unhealthy services and nodes, worst first.")
+            exchange -> read(snapshot -> problems(snapshot, exchange)),
+            "All that is wrong, worst first.")
         .read("/services", Permission.SERVICE_READ, this::services, "Services with their health.")
         .read("/nodes", Permission.NODE_READ, this::nodes, "Nodes with their health.");
     routes
@@ -106,119 +71,80 @@ record OverviewEndpoints(String node, HistoryRecorder recorder, boolean onlyPass
         .get(
             "",
             Permission.OPERATOR_READ,
-            it -> it.json(new Activity(node, recorder.activity())),
+            it -> it.json(new Activity(agent.node(), recorder.activity())),
             "Counts of writes, reads and health changes per minute.");
   }
 
   /** Accepts {@code search}, a part of a name or tag, and {@code limit}. */
   private CatalogRead services(HttpExchange exchange) {
     Selection wanted = Selection.of(exchange.query());
-    return read(snapshot -> services(snapshot.registry(), wanted));
+    return read(snapshot -> services(snapshot, wanted));
   }
 
   /** Accepts {@code search}, a part of a name or address, and {@code limit}. */
   private CatalogRead nodes(HttpExchange exchange) {
     Selection wanted = Selection.of(exchange.query());
-    return read(snapshot -> nodes(snapshot.registry(), wanted));
+    return read(snapshot -> nodes(snapshot, wanted));
   }
 
   private static CatalogRead read(CatalogRead.Body body) {
     return new CatalogRead(
-        List.of(new Topic.Checks(), new Topic.Services(), new Topic.Nodes()),
-        CatalogRead.Part.REGISTRY,
+        List.of(
+            new Topic.Checks(),
+            new Topic.Services(),
+            new Topic.Nodes(),
+            new Topic.Expected(),
+            new Topic.Leader()),
+        CatalogRead.Part.INSTANCES,
         body);
   }
 
-  private Overview problems(Snapshot snapshot) {
-    Registry registry = snapshot.registry();
-    HealthSummary summary = new HealthSummary(registry, onlyPassing);
-    List<Problem> all = summary.worstFirst();
-    HealthTimeline timeline = recorder.timeline();
-    return new Overview(
-        counts(registry.services().size(), summary.services),
-        counts(registry.nodes().size(), summary.nodes),
-        Math.max(0, all.size() - MAX_PROBLEMS),
-        all.stream().limit(MAX_PROBLEMS).map(each -> json(each, timeline)).toList());
+  /** The answer depends on the time and on the leader, so it must not be cached. */
+  private CatalogRead.Private problems(Snapshot visible, HttpExchange exchange) {
+    boolean whole =
+        exchange
+            .grant()
+            .effective()
+            .allowsAll(
+                List.of(Requirement.readAll(Resource.NODE), Requirement.readAll(Resource.SERVICE)));
+    boolean hasLeader = agent.catalog().published().knownLeader();
+    return new CatalogRead.Private(
+        OverviewJson.of(
+            new ProblemList.View(visible, hasLeader, whole, System.currentTimeMillis()),
+            new HealthSummary(visible, onlyPassing),
+            recorder.timeline()));
   }
 
-  private static Map<String, Long> counts(long total, Map<String, Problem> problems) {
-    Map<String, Long> counts = new LinkedHashMap<>();
-    counts.put("total", total);
-    counts.put("passing", total - problems.size());
-    for (Status status : Status.values()) {
-      counts.putIfAbsent(
-          status.wireName(),
-          problems.values().stream().filter(each -> each.status() == status).count());
-    }
-    return counts;
-  }
-
-  private static ProblemJson json(Problem problem, HealthTimeline timeline) {
-    // An instance fails since its first cause. A service is down since its last instance failed.
-    Comparator<HealthTimeline.Since> order = Comparator.comparingLong(HealthTimeline.Since::millis);
-    Map<List<String>, HealthTimeline.Since> byInstance = new HashMap<>();
-    for (Cause each : problem.causes()) {
-      HealthTimeline.Since began = timeline.since(each.node(), each.check().id());
-      if (began != null) {
-        byInstance.merge(List.of(each.node(), each.instance()), began, BinaryOperator.minBy(order));
-      }
-    }
-    HealthTimeline.Since since =
-        byInstance.values().stream()
-            .min(problem.answered() == 0 ? order.reversed() : order)
-            .orElse(null);
-    return new ProblemJson(
-        problem.ofNode() ? "node" : "service",
-        problem.name(),
-        problem.status().wireName(),
-        problem.instances(),
-        problem.answered(),
-        since == null ? "" : Instant.ofEpochMilli(since.millis()).toString(),
-        since != null && since.exact(),
-        problem.index(),
-        problem.causes().size(),
-        problem.causes().stream().limit(MAX_CAUSES).map(OverviewEndpoints::json).toList());
-  }
-
-  private static CauseJson json(Cause cause) {
-    Check check = cause.check();
-    return new CauseJson(
-        cause.node(),
-        check.id(),
-        check.name(),
-        check.type(),
-        check.status().wireName(),
-        Json.beginning(check.notes(), MAX_TEXT),
-        Json.beginning(check.output(), MAX_TEXT));
-  }
-
-  private Services services(Registry registry, Selection wanted) {
-    Map<String, Problem> problems = new HealthSummary(registry, onlyPassing).services;
-    List<Map.Entry<String, ServiceEntry>> found =
-        worstFirst(
-            registry.services(),
-            problems,
-            each ->
-                wanted.matches(each.name())
-                    || tags(registry, each).stream().anyMatch(wanted::matches));
+  private Services services(Snapshot state, Selection wanted) {
+    Registry registry = state.registry();
+    Map<String, Problem> problems = new HealthSummary(state, onlyPassing).services;
+    List<String> found =
+        worstFirst(registry.services(), problems.keySet(), name -> statusOf(problems.get(name)))
+            .filter(
+                name ->
+                    wanted.matches(name) || tags(registry, name).stream().anyMatch(wanted::matches))
+            .toList();
     List<ServiceRow> rows = new ArrayList<>();
-    for (Map.Entry<String, ServiceEntry> each : wanted.first(found)) {
-      Problem problem = problems.get(each.getKey());
-      int instances = each.getValue().instances().size();
-      rows.add(
-          new ServiceRow(
-              each.getValue().name(),
-              statusOf(problem).wireName(),
-              instances,
-              problem == null ? instances : problem.answered(),
-              tags(registry, each.getValue()).stream().limit(MAX_TAGS).toList()));
+    for (String name : wanted.first(found)) {
+      Problem problem = problems.get(name);
+      List<String> tags = tags(registry, name).stream().limit(MAX_TAGS).toList();
+      String status = statusOf(problem).wireName();
+      if (problem == null) {
+        ServiceEntry entry = registry.service(name).orElseThrow();
+        int instances = entry.instances().size();
+        rows.add(new ServiceRow(entry.name(), status, instances, instances, tags));
+      } else {
+        rows.add(
+            new ServiceRow(problem.name(), status, problem.instances(), problem.answered(), tags));
+      }
     }
     return new Services(found.size(), rows);
   }
 
-  private static SortedSet<String> tags(Registry registry, ServiceEntry service) {
+  private static SortedSet<String> tags(Registry registry, String name) {
+    ServiceEntry service = registry.services().get(name);
     SortedSet<String> tags = new TreeSet<>();
-    for (InstanceKey key : service.instances()) {
+    for (InstanceKey key : service == null ? Set.<InstanceKey>of() : service.instances()) {
       NodeEntry node = registry.nodes().get(key.node());
       Versioned<Service> instance = node == null ? null : node.services().get(key.serviceId());
       if (instance != null) {
@@ -228,40 +154,35 @@ record OverviewEndpoints(String node, HistoryRecorder recorder, boolean onlyPass
     return tags;
   }
 
-  private Nodes nodes(Registry registry, Selection wanted) {
-    Map<String, Problem> problems = new HealthSummary(registry, onlyPassing).nodes;
-    List<Map.Entry<String, NodeEntry>> found =
-        worstFirst(
-            registry.nodes(),
-            problems,
-            each ->
-                wanted.matches(each.node().value().name())
-                    || wanted.matches(each.node().value().address()));
-    List<NodeRow> rows = new ArrayList<>();
-    for (Map.Entry<String, NodeEntry> each : wanted.first(found)) {
-      Node of = each.getValue().node().value();
-      String status = statusOf(problems.get(each.getKey())).wireName();
-      rows.add(new NodeRow(of.name(), status, of.address(), each.getValue().services().size()));
-    }
-    return new Nodes(found.size(), rows);
+  private Nodes nodes(Snapshot state, Selection wanted) {
+    Map<String, Status> unhealthy = new HealthSummary(state, onlyPassing).machines;
+    Function<String, Status> status = name -> unhealthy.getOrDefault(name, Status.PASSING);
+    List<NodeRow> found =
+        worstFirst(state.registry().nodes(), unhealthy.keySet(), status)
+            .map(name -> row(state, name, status.apply(name)))
+            .filter(each -> wanted.matches(each.name()) || wanted.matches(each.address()))
+            .toList();
+    return new Nodes(found.size(), wanted.first(found));
+  }
+
+  private static NodeRow row(Snapshot state, String name, Status status) {
+    NodeEntry entry = state.registry().nodes().get(name);
+    List<Absence> absent = Expectations.absentOn(state, name);
+    Node node = entry == null ? absent.getFirst().node() : entry.node().value();
+    int instances = absent.size() + (entry == null ? 0 : entry.services().size());
+    return new NodeRow(node.name(), status.wireName(), node.address(), instances, entry == null);
   }
 
   private static Status statusOf(@Nullable Problem problem) {
     return problem == null ? Status.PASSING : problem.status();
   }
 
-  private static <T> List<Map.Entry<String, T>> worstFirst(
-      Map<String, T> all, Map<String, Problem> problems, Predicate<T> matches) {
-    List<Map.Entry<String, T>> unhealthy = new ArrayList<>();
-    List<Map.Entry<String, T>> healthy = new ArrayList<>();
-    for (Map.Entry<String, T> each : all.entrySet()) {
-      if (matches.test(each.getValue())) {
-        (problems.containsKey(each.getKey()) ? unhealthy : healthy).add(each);
-      }
-    }
-    unhealthy.sort(Comparator.comparing(each -> statusOf(problems.get(each.getKey()))));
-    unhealthy.addAll(healthy);
-    return unhealthy;
+  /** Folded names. The unhealthy ones include those that are absent from the registry. */
+  private static Stream<String> worstFirst(
+      Map<String, ?> registered, Set<String> unhealthy, Function<String, Status> status) {
+    return Stream.concat(
+        unhealthy.stream().sorted(Comparator.comparing(status)),
+        registered.keySet().stream().filter(each -> !unhealthy.contains(each)));
   }
 
   /** The part of a list that a client asks for. */

@@ -6,13 +6,19 @@ import io.discovery.api.parts.Feature;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Context;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The web page and the endpoints that only it needs, in an agent. */
+/** The web page, {@code discovery status}, and the endpoints that only they need. */
 public final class WebFeature implements Feature {
 
   /** Delay of the first recording, ms, so that it does not slow down the start. */
   private static final long RECORD_AFTER_MILLIS = 10_000;
+
+  @Override
+  public Map<String, Class<?>> verbs() {
+    return Map.of("status", StatusCommand.class);
+  }
 
   @Override
   public Running open(Host host) {
@@ -36,7 +42,7 @@ public final class WebFeature implements Feature {
       AgentParts.Page page = agent.settings().page();
       new PageFiles(page.enabled()).addTo(routes);
       new CallerEndpoint(agent).addTo(routes);
-      new OverviewEndpoints(agent.node(), recorder, page.onlyPassing()).addTo(routes);
+      new OverviewEndpoints(agent, recorder, page.onlyPassing()).addTo(routes);
       new RemoteInterventions(agent).addTo(routes);
       new LastKeyChange(agent).addTo(routes);
     }

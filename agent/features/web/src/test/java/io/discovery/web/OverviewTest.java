@@ -47,7 +47,7 @@ class OverviewTest {
 
   private List<String> listed(String target) {
     return ENTRY
-        .matcher(api.get("/v1/overview" + target).body())
+        .matcher(api.get("/v1/overview" + target).body().replaceAll("\"Report\":.*", ""))
         .results()
         .map(each -> each.group(1) + " " + each.group(2))
         .toList();
@@ -89,10 +89,10 @@ class OverviewTest {
 
   @Test
   void theNumberOfProblemsIsLimited() {
-    for (int i = 0; i < OverviewEndpoints.MAX_PROBLEMS + 2; i++) {
+    for (int i = 0; i < OverviewJson.MAX_PROBLEMS + 2; i++) {
       set("a", "s" + i, "critical");
     }
-    assertEquals(OverviewEndpoints.MAX_PROBLEMS, listed("").size());
+    assertEquals(OverviewJson.MAX_PROBLEMS, listed("").size());
     assertTrue(api.get("/v1/overview").body().contains("\"Omitted\":2,"));
   }
 

@@ -23,6 +23,9 @@ public record Turn(
   /** The author of the drains of turns, by which they are known also after a restart. */
   public static final String DRAIN_AUTHOR = "discovery rolling";
 
+  /** How long a change may be held: four of Puppet's default run intervals, ms. */
+  private static final long HELD_MILLIS = 2 * 3_600_000L;
+
   public Turn {
     instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
   }
@@ -220,6 +223,12 @@ public record Turn(
 
   boolean mayRepeat(Turn loss) {
     return isChange() && !(loss.isRemoval() && request.run().assessment().keeps());
+  }
+
+  /** Whether it has waited for its slots so long that an operator should know. */
+  public boolean isOverdue(long now) {
+    long due = admission.dueMillis();
+    return state().isOpen() && !state().holds() && due > 0 && now - due >= HELD_MILLIS;
   }
 
   /** Whether the turn needs a slot of that service. */

@@ -19,7 +19,7 @@ public final class Phrases {
   }
 
   /** {@code 1 service}, {@code 2 services}. */
-  static String count(int number, String noun) {
+  public static String count(int number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 

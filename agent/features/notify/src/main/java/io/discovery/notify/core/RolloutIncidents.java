@@ -22,9 +22,6 @@ import java.util.stream.Stream;
  * failed on an instance that is not critical, or a change has been held for long.
  */
 final class RolloutIncidents {
-  /** How long a change may be held: four of Puppet's default run intervals, ms. */
-  static final long HELD_MILLIS = 2 * 3_600_000L;
-
   private static final int NAMED = 3;
   private static final String FAILED = " has failed";
 
@@ -101,7 +98,9 @@ final class RolloutIncidents {
   /** The turns that have failed unnoticed, or else those that have waited too long. */
   private List<Open> stuck(List<Open> open) {
     List<Open> failed = open.stream().filter(it -> hasFailedUnnoticed(it, open)).toList();
-    return failed.isEmpty() ? open.stream().filter(this::isOverdue).toList() : failed;
+    return failed.isEmpty()
+        ? open.stream().filter(it -> it.turn().isOverdue(out.now)).toList()
+        : failed;
   }
 
   /** A critical instance has an incident of its own, and a passing one is proving healthy again. */
@@ -123,10 +122,6 @@ final class RolloutIncidents {
     return status == CheckStatus.WARNING
         || (status == CheckStatus.PASSING
             && (of.turn().request().run().unfinished() || !of.turn().doubts().isEmpty()));
-  }
-
-  private boolean isOverdue(Open of) {
-    return !of.turn().state().holds() && since(of) > 0 && out.now - since(of) >= HELD_MILLIS;
   }
 
   private static long since(Open of) {

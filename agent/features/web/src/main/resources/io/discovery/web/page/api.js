@@ -62,6 +62,10 @@ export async function request(target, { method = 'GET', body, signal, accept = [
     clearTimeout(timer);
     signal?.removeEventListener('abort', cancel);
   }
+  // The agent's own refusals are plain text.
+  if (response.status >= 500 && response.headers.get('Content-Type')?.startsWith('text/html')) {
+    throw new ApiError(0, `The agent does not answer the proxy (status ${response.status}).`);
+  }
   const absent = response.status === 404 && text === '';
   if (!response.ok && !absent && !accept.includes(response.status)) {
     throw new ApiError(response.status, text || `The agent answered with status ${response.status}.`);

@@ -11,7 +11,7 @@ import { Key } from './views/key.js';
 import { Folder } from './views/folder.js';
 import { Machines, Services } from './views/lists.js';
 import { Machine } from './views/machine.js';
-import { Problems, headline, urgentCount } from './views/problems.js';
+import { Problems, urgentCount } from './views/problems.js';
 import { Service } from './views/service.js';
 import { FormButton, Notice, Time, Title } from './widgets.js';
 
@@ -74,14 +74,16 @@ function Header({ route, caller }) {
 }
 
 /** Says so whenever what the page shows may be out of date. */
-function Connection() {
+function Connection({ route }) {
   const { error, hasLeader, overview, asOf } = useLive();
   if (error) {
     return html`<${Notice} status="critical" role="alert">
       <b>${error.message}</b> ${overview && html`This page shows the state of <${Time} at=${asOf} />, and keeps trying.`}
     <//>`;
   }
-  return hasLeader === false && html`<${Notice} status="critical" role="alert">
+  // The first page has it in its list.
+  const listed = route.section === '' && overview?.Report.Entries[0]?.Kind === 'leader';
+  return hasLeader === false && !listed && html`<${Notice} status="critical" role="alert">
     <b>The cluster has no leader.</b> It accepts no changes, and this page shows the last known state.
     ${' '}<a href=${link('cluster')}>See which servers are running</a>.
   <//>`;
@@ -98,7 +100,7 @@ function View({ route }) {
 }
 
 function Page({ route }) {
-  const { overview, error } = useLive();
+  const { overview, error, hasLeader } = useLive();
   const caller = useApi('agent/caller', { version: Boolean(error) }).data;
   const place = `${route.section}/${route.name}`;
   const urgent = urgentCount(overview);
@@ -113,15 +115,15 @@ function Page({ route }) {
     const parts = [route.name || sectionOf(route)?.title, caller?.Datacenter, 'discovery'];
     document.title = (urgent ? `(${urgent}) ` : '') + parts.filter(Boolean).join(' · ');
   }, [place, urgent, caller]);
-  const icon = urgent || error ? 'icon-alert.svg' : 'icon.svg';
+  const icon = urgent || error || overview?.Report.Status === 'unknown' ? 'icon-alert.svg' : 'icon.svg';
   useLayoutEffect(() => document.querySelector('link[rel=icon]').setAttribute('href', icon), [icon]);
   return html`
     <${Caller.Provider} value=${caller}>
       <${Header} route=${route} caller=${caller} />
-      <main>
-        <${Connection} />
+      <main class=${error || hasLeader === false ? 'outdated' : ''}>
+        <${Connection} route=${route} />
         <div key=${place}><${View} route=${route} /></div>
-        <div class="unseen" role="status">${overview && headline(overview)}</div>
+        <div class="unseen" role="status">${overview?.Report.Headline}</div>
       </main>
       <footer class="muted">
         ${caller && (caller.ReadOnly ? `Read-only port of ${caller.Node}` : `Agent ${caller.Node}, as ${caller.Client}`)}

@@ -10,6 +10,8 @@ import { Badge, Icon, Output, Time, rank } from './widgets.js';
 const PLANNED = ['maintenance', 'weight', 'announce'];
 
 export const isPlanned = (check) => PLANNED.includes(check.Type);
+/** In /v1/overview, such a check stands for an instance whose machine has left the catalog. */
+export const isAbsence = (check) => check.CheckID === '_absent';
 export const checkStatus = (check) => (isPlanned(check) ? 'maintenance' : check.Status);
 
 /** A failure during maintenance is expected, as in /v1/overview. */

@@ -10,6 +10,7 @@ const STATUSES = {
   critical: { word: 'Critical', shape: 'M3 0h10l3 3v10l-3 3H3l-3-3V3z', mark: 'm5 5 6 6m0-6-6 6' },
   degraded: { word: 'Degraded', shape: 'M8 0l8 8-8 8-8-8z', mark: 'M8 4v5m0 1.2V12' },
   warning: { word: 'Warning', shape: 'M8 0l8 15H0z', mark: 'M8 5.5V10m0 1.2V13' },
+  unknown: { word: 'Unknown', shape: 'M8 0l7 4v8l-7 4-7-4V4z', mark: 'M5.8 6.2a2.2 2 0 1 1 2.2 2v1.3m0 1V12.3' },
   maintenance: { word: 'Maintenance', shape: 'M1 1h14v14H1z', mark: 'M6 5v6m4-6v6' },
   passing: { word: 'Healthy', shape: 'M8 0a8 8 0 1 0 0 16A8 8 0 0 0 8 0', mark: 'M4.5 8.2 7 10.7l4.5-5' },
 };

@@ -28,7 +28,7 @@ export const Services = ({ query }) => html`
 export const Machines = ({ query }) => html`
   <${List} title="Machines" field="Nodes" filter="Filter by name or address" query=${query} columns=${{
     Machine: (each) => html`<${MachineLink} name=${each.Name} />`,
-    Status: (each) => html`<${Badge} status=${each.Status} />`,
+    Status: (each) => html`<${Badge} status=${each.Status}>${each.Absent ? 'Absent' : undefined}<//>`,
     Address: (each) => each.Address,
     Services: (each) => number(each.Instances),
   }} />`;

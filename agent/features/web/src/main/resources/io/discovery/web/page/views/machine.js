@@ -1,12 +1,14 @@
 // One machine: services, checks, last Puppet run, round-trip times, versions.
 
 import { html } from '../preact.js';
-import { Incident, Interventions, incidentOf } from '../actions.js';
+import { Incident, Interventions, Retire, Silence, Silences, incidentOf, isSame } from '../actions.js';
 import { path } from '../api.js';
 import { Checks, checkStatus, hasLiveAgent, worstStatus } from '../checks.js';
 import { count, hostPort, number } from '../format.js';
 import { useApi, useWatch } from '../live.js';
 import { Ago, Badge, Facts, MachineLink, Pending, ServiceLink, Table, Tags, Title, rank, usePages } from '../widgets.js';
+import { Related } from './problems.js';
+import { Rollouts } from './rollouts.js';
 
 /** Members and coordinates are lists of all machines, and change slowly. */
 const RARELY = { every: 30_000 };
@@ -78,11 +80,9 @@ function Known({ node, services, checks }) {
   const name = node.Node;
   const members = useApi('agent/members', RARELY).data;
   const member = members?.find((each) => each.Name === name);
-  const incident = incidentOf(useApi(path`notify/status?name=${name}`, { every: 1000 }).data, 'node', name);
   const [limit, more] = usePages(12);
   const worstFirst = checks.toSorted((a, b) => rank(worstStatus([a])) - rank(worstStatus([b])));
   return html`
-    ${incident && html`<${Incident} incident=${incident} name=${name} />`}
     <div class="columns wide">
       <div>
         <h2>Services</h2>
@@ -101,7 +101,7 @@ function Known({ node, services, checks }) {
             ['Protocols', member && `gossip ${member.ProtocolCur}${member.Tags.raft_vsn ? `, Raft ${member.Tags.raft_vsn}` : ''}`],
             ...Object.entries(node.Meta ?? {}),
           ]} />
-          <${Interventions} node=${name} checks=${checks} />
+          <${Interventions} node=${name} names=${[...new Set(Object.values(services).map((each) => each.Service))]} checks=${checks} />
         </div>
         <h2>Last Puppet run</h2>
         <div class="card">
@@ -116,17 +116,27 @@ function Known({ node, services, checks }) {
 export function Machine({ name }) {
   const checks = useWatch(path`health/node/${name}?stale`);
   const entry = useApi(checks.data && path`catalog/node/${name}?stale`, { version: checks.index ?? 0 });
-  const own = checks.data && worstStatus(checks.data.filter((each) => !each.ServiceID));
+  const row = useApi(path`overview/nodes?stale&search=${name}`, { every: 1000 }).data?.Nodes.find((each) => isSame(each.Name, name));
+  const notifications = useApi(path`notify/status?name=${name}`, { every: 1000 }).data;
+  const incident = incidentOf(notifications, 'node', name);
   const failing = new Set(checks.data?.filter((each) => each.ServiceID && checkStatus(each) === 'critical').map((each) => each.ServiceID));
   let body = html`<${Pending} of=${checks.data ? entry : checks} />`;
   if (entry.data) body = html`<${Known} node=${entry.data.Node} services=${entry.data.Services} checks=${checks.data} />`;
   if (entry.data === null) body = html`<p class="lead">There is no such machine, or you may not read it.</p>`;
+  if (row?.Absent) {
+    body = html`<p class="lead">It is expected at ${row.Address}, with ${count(row.Instances, 'instance')}.</p><${Retire} machines=${[row.Name]} />`;
+  }
   return html`
     <p class="kind muted">Machine</p>
     <div class="line title">
       <${Title}>${name}<//>
-      ${entry.data && (own !== 'passing' || !failing.size) && html`<${Badge} status=${own} />`}
+      ${row && (row.Status !== 'passing' || !failing.size) && html`<${Badge} status=${row.Status}>${row.Absent ? 'Absent' : undefined}<//>`}
       ${failing.size > 0 && html`<${Badge} status="critical">${count(failing.size, 'service')} critical<//>`}
+      ${row && notifications?.Configured && html`<div class="aside"><${Silence} kind="node" name=${name} /></div>`}
     </div>
+    <${Related} field="Machines" name=${name} kinds=${['absent', 'missing']} />
+    <${Rollouts} node=${name} />
+    <${Silences} status=${notifications} />
+    ${incident && html`<${Incident} incident=${incident} name=${name} />`}
     ${body}`;
 }

@@ -1,9 +1,9 @@
-// The first page: what is wrong now, worst first.
+// The first page: what is wrong now, worst first. The agent makes the list, also for `discovery status`.
 
 import { html } from '../preact.js';
-import { Incident, incidentOf } from '../actions.js';
+import { Incident, Retire, Silences, isSame } from '../actions.js';
 import { path } from '../api.js';
-import { Cause, causeOf, isPlanned } from '../checks.js';
+import { Cause, causeOf, isAbsence, isPlanned } from '../checks.js';
 import { count, duration, number } from '../format.js';
 import { useApi, useLive, useSlowTick } from '../live.js';
 import { link } from '../router.js';
@@ -14,39 +14,21 @@ import { Rollouts } from './rollouts.js';
 const MAX_EXPLAINED = 8;
 const MAX_CAUSES = 2;
 
+/** Buttons for machines on one card. The views of the machines have the others. */
+const MAX_BUTTONS = 5;
+
 export const urgentCount = (overview) =>
-  overview ? overview.Services.critical + overview.Services.degraded + overview.Nodes.critical : 0;
+  overview?.Report.Entries.filter((each) => ['critical', 'degraded', 'warning'].includes(each.Status)).length ?? 0;
 
-const verb = (n, one, many) => (n === 1 ? one : many);
-
-export function headline({ Services: services, Nodes: nodes }) {
-  const parts = [
-    services.critical && `${count(services.critical, 'service')} ${verb(services.critical, 'is', 'are')} down`,
-    nodes.critical && `${count(nodes.critical, 'machine')} ${verb(nodes.critical, 'has', 'have')} failed`,
-    services.degraded && `${count(services.degraded, 'service')} ${verb(services.degraded, 'is', 'are')} degraded`,
-  ].filter(Boolean);
-  if (parts.length) return parts.join(', ');
-  if (services.warning) return `${count(services.warning, 'service')} ${verb(services.warning, 'has', 'have')} a warning`;
-  if (nodes.warning) return `${count(nodes.warning, 'machine')} ${verb(nodes.warning, 'has', 'have')} a warning`;
-  if (services.maintenance) return `Nothing has failed; ${count(services.maintenance, 'service')} in maintenance`;
-  if (services.total === 0) return 'No service is registered, or you may not read any';
-  return services.total === 1 ? 'The only service is healthy' : `All ${number(services.total)} services are healthy`;
-}
-
-/** The predicate of a sentence whose subject is the service or machine. */
-function statement({ Kind, Status, Instances, Answered, Checks }) {
-  if (Kind === 'node') {
-    const what = {
-      critical: Checks.some((each) => each.CheckID === 'serfHealth') ? 'is unreachable' : 'has a critical check',
-      warning: 'has a warning',
-      maintenance: 'is in maintenance',
-    }[Status];
-    return Instances ? `${what}, with ${count(Instances, 'service')}` : what;
-  }
-  const answered = `${number(Answered)} of ${count(Instances, 'instance')} in DNS`;
-  const planned = { weight: Answered < Instances ? 'is drained' : 'has a changed weight', announce: 'waits for Puppet' };
-  const what = { critical: 'is down', degraded: 'is degraded', warning: 'has a warning' }[Status];
-  return `${what ?? planned[Checks[0].Type] ?? 'is in maintenance'}: ${answered}`;
+/** A text of an entry, in which the first occurrence of each of its services and machines is a link. */
+function Linked({ entry, text }) {
+  return text.split(/([\s,:;]+)/).map((word, i, all) => {
+    const isMachine = entry.Machines.includes(word);
+    if (isMachine && ['machine', 'on'].includes(all[i - 2])) return html`<${MachineLink} name=${word} />`;
+    if (all.indexOf(word) < i) return word;
+    if (entry.Services.includes(word)) return html`<${ServiceLink} name=${word} />`;
+    return isMachine ? html`<${MachineLink} name=${word} />` : word;
+  });
 }
 
 /** The steps of an instance that are failures of its checks or its machine. */
@@ -69,12 +51,13 @@ function startOf(problem, why, incident) {
   const measured = measuredStart(problem, why);
   if (measured) return { at: measured, exact: true };
   // An incident begins when the leader sees the first of its instances fail, possibly much later than they did.
-  const same = incident && problem.Status === 'critical' && (problem.Kind === 'node' || problem.Instances === 1);
+  const same = incident && problem.Status === 'critical' && problem.Instances === 1;
   return { at: same && Date.parse(incident.Since) < Date.parse(problem.Since) ? incident.Since : problem.Since, exact: false };
 }
 
-export function Since({ problem, why, incident }) {
-  const { at, exact } = startOf(problem, why, incident);
+export const Since = ({ problem, why, incident }) => html`<${Start} ...${startOf(problem, why, incident)} />`;
+
+function Start({ at, exact }) {
   const age = useAge(at);
   // "over 2 s" would suggest a new failure.
   const length = exact ? ` · ${duration(age)}` : age >= MINUTE && ` · over ${duration(age)}`;
@@ -82,6 +65,7 @@ export function Since({ problem, why, incident }) {
 }
 
 function checkText(check) {
+  if (isAbsence(check)) return check.Output;
   if (isPlanned(check)) return [check.Output, check.Notes].filter(Boolean).join(': ');
   return `check "${check.Name || check.CheckID}" is ${check.Status}${check.Output ? `: ${check.Output}` : ''}`;
 }
@@ -98,69 +82,98 @@ function Causes({ problem, why }) {
   return html`
     ${causes.slice(0, MAX_CAUSES).map(({ node, step }) => html`
       <div class="where">
-        ${problem.Kind === 'service' && html`<div class="on"><${MachineLink} name=${node} /></div>`}
+        <div class="on"><${MachineLink} name=${node} /></div>
         <${Cause} step=${step} />
       </div>`)}
-    ${more > 0 && html`<p><a href=${link(problem.Kind === 'node' ? 'machines' : 'services', problem.Name)}>${number(more)} more of ${problem.Name}</a></p>`}`;
+    ${more > 0 && html`<p><a href=${link('services', problem.Name)}>${number(more)} more of ${problem.Name}</a></p>`}`;
 }
 
-function Problem({ problem, explains, incidents }) {
-  const incident = problem.Status !== 'maintenance' && incidentOf(incidents, problem.Kind, problem.Name);
-  const Link = problem.Kind === 'node' ? MachineLink : ServiceLink;
-  const asks = explains && problem.Kind === 'service' && ['critical', 'degraded'].includes(problem.Status);
-  const version = `${problem.Index} ${useSlowTick()}`;
-  const why = useApi(asks && path`agent/why/${problem.Name}`, { version }).data;
+/** The cause of a blocked source may quote a value, so it has a route with permissions of its own. */
+function GitCauses() {
+  const sources = useApi('git/status?stale', { every: 10_000 }).data;
+  return sources?.filter((each) => each.Problem).map((each) => html`<p class="detail">${each.Name}: ${each.Problem.Text}</p>`);
+}
+
+function Details({ entry, why }) {
+  const service = entry.Service;
+  if (service) {
+    const notes = new Set(service.Checks.filter((each) => each.Notes && !isPlanned(each)).map((each) => each.Notes));
+    return html`<${Causes} problem=${service} why=${why} />${[...notes].map((each) => html`<p class="detail">Notes: ${each}</p>`)}`;
+  }
   return html`
-    <li class="card problem ${problem.Status}">
+    ${entry.Details.map((text) => html`<p class="detail"><${Linked} entry=${entry} text=${text} /></p>`)}
+    ${entry.Kind === 'risk' && entry.Name === 'git' && html`<${GitCauses} />`}
+    ${entry.Remedy && html`<dl class="cause"><dt>Remedy</dt><dd>${entry.Remedy}</dd></dl>`}`;
+}
+
+/** Machines that fail one after another have several incidents, which must not push other entries away. */
+function Incidents({ entry, all }) {
+  const nameOf = (incident) => (entry.Kind === 'risk' ? entry.Name : (incident.Machines[0] ?? incident.Services[0]));
+  const lines = all.map((each) => html`<${Incident} key=${each.ID} incident=${each} name=${nameOf(each)} titled=${all.length > 1} />`);
+  return all.length < 2 ? lines : html`
+    <details class="incident">
+      <summary>${count(all.length, 'incident')}, ${number(all.filter((each) => each.Acknowledged).length)} acknowledged</summary>
+      ${lines}
+    </details>`;
+}
+
+function Entry({ entry, explains, notifications }) {
+  const service = entry.Service;
+  const incidents = notifications?.Incidents.filter((each) => entry.Incidents.includes(each.ID)) ?? [];
+  const asks = explains && service && ['critical', 'degraded'].includes(entry.Status);
+  const version = `${service?.Index} ${useSlowTick()}`;
+  const why = useApi(asks && path`agent/why/${entry.Name}`, { version }).data;
+  return html`
+    <li class="card problem ${entry.Status}">
       <div class="line">
-        <${Badge} status=${problem.Status} />
-        <h2>${problem.Kind === 'node' && 'Machine '}<${Link} name=${problem.Name} /> ${statement(problem)}</h2>
-        <${Since} problem=${problem} why=${why} incident=${incident} />
+        <${Badge} status=${entry.Status} />
+        <h2>
+          ${service
+            ? html`<${ServiceLink} name=${entry.Name} />${entry.Summary.slice(entry.Name.length)}`
+            : html`<${Linked} entry=${entry} text=${entry.Summary} />`}
+        </h2>
+        ${entry.Silenced && html`<span class="tag">silenced</span>`}
+        ${service
+          ? html`<${Since} problem=${service} why=${why} incident=${incidents[0]} />`
+          : html`<${Start} at=${entry.Since} exact=${entry.SinceExact} />`}
       </div>
-      <${Causes} problem=${problem} why=${why} />
-      ${incident && html`<${Incident} incident=${incident} name=${problem.Name} />`}
+      <${Details} entry=${entry} why=${why} />
+      ${entry.Kind === 'absent' && html`<${Retire} machines=${entry.Machines.slice(0, MAX_BUTTONS)} />`}
+      <${Incidents} entry=${entry} all=${incidents} />
     </li>`;
 }
 
-/** Problems that no check shows. */
-function OtherProblems({ incidents, sources }) {
-  const since = (at) => at && html` since <${Time} at=${at} />`;
-  return html`
-    ${incidents?.Incidents.filter((each) => each.Kind === 'missing' || each.Kind === 'rollout').map((each) => html`
-      <${Notice} status="critical">
-        <b>${each.Summary}</b>${since(each.Since)}<${Incident} incident=${each} name=${each.Machines[0]} />
-      <//>`)}
-    ${incidents?.Failures.map((each) => html`
-      <${Notice}><b>Notifications do not reach ${each.Contact}</b>${since(each.Since)}: ${each.Text}<//>`)}
-    ${sources?.filter((each) => each.Problem).map(({ Name, Problem: { Since: at, Text } }) => html`
-      <${Notice}><b>Git source ${Name} has a problem</b>${since(at)}: ${Text}<//>`)}`;
+/** For the view of a service or machine: the entries of these kinds whose list `field` has its name. */
+export function Related({ field, name, kinds }) {
+  const entries = useLive().overview?.Report.Entries ?? [];
+  return entries.filter((each) => kinds.includes(each.Kind) && each[field].some((it) => isSame(it, name))).map((entry) => html`
+    <${Notice} status=${entry.Status}><b><${Linked} entry=${entry} text=${entry.Summary} /></b><${Details} entry=${entry} /><//>`);
 }
 
 export function Problems() {
   const { overview, asOf, error, hasLeader } = useLive();
   const [limit, more] = usePages(25);
-  const incidents = useApi('notify/status', { every: 1000 }).data;
-  const sources = useApi('git/status?stale', { every: 10_000 }).data;
-  const current = overview && !error && hasLeader;
-  const status = overview?.Problems[0]?.Status ?? 'passing';
+  const notifications = useApi('notify/status', { every: 1000 }).data;
+  const report = overview?.Report;
   return html`
     <div class="headline">
-      ${current && html`<${Icon} status=${status} />`}
+      ${(report || error) && html`<${Icon} status=${error ? 'unknown' : report.Status} />`}
       <div>
-        <${Title}>${overview ? (current ? '' : 'Last known: ') + headline(overview) : error ? 'No data' : 'Loading…'}<//>
-        ${overview && html`<p class="muted">
-          As of <${Time} at=${asOf} /> · <a href=${link('services')}>${number(overview.Services.passing)} of ${count(overview.Services.total, 'service')}</a>
+        <${Title}>${report ? (error ? 'Last known: ' : '') + report.Headline.replace(/(\d) /g, '$1\u00a0') : error ? 'No data' : 'Loading…'}<//>
+        ${overview?.Nodes.total > 0 && html`<p class="muted">
+          ${hasLeader ? html`As of <${Time} at=${asOf} />` : 'Last known'} · <a href=${link('services')}>${number(overview.Services.passing)} of ${count(overview.Services.total, 'service')}</a>
           ${' '}and <a href=${link('machines')}>${number(overview.Nodes.passing)} of ${count(overview.Nodes.total, 'machine')}</a> healthy
+          ${notifications?.Configured === false && ' · notifications are off'}
         </p>`}
       </div>
     </div>
-    <${OtherProblems} incidents=${incidents} sources=${sources} />
-    <${Rollouts} />
-    ${overview?.Problems.length > 0 && html`
+    ${report?.Entries.length > 0 && html`
       <ol class="cards">
-        ${overview.Problems.slice(0, limit).map((problem, i) => html`
-          <${Problem} key="${problem.Kind} ${problem.Name}" problem=${problem} explains=${i < MAX_EXPLAINED} incidents=${incidents} />`)}
+        ${report.Entries.slice(0, limit).map((entry, i) => html`
+          <${Entry} key="${entry.Kind} ${entry.Name}" entry=${entry} explains=${i < MAX_EXPLAINED} notifications=${notifications} />`)}
       </ol>
-      ${more(overview.Problems.length)}
-      ${overview.Omitted > 0 && html`<p class="muted">Problems not shown here: ${number(overview.Omitted)}. See Services and Machines.</p>`}`}`;
+      ${more(report.Entries.length)}
+      ${report.Omitted > 0 && html`<p class="muted">Problems not shown here: ${number(report.Omitted)}. See Services and Machines.</p>`}`}
+    <${Rollouts} />
+    <${Silences} status=${notifications} />`;
 }

@@ -1,13 +1,13 @@
 // Rolling restarts: the progress of each service, the turns that are stuck, and the pauses.
 
 import { html } from '../preact.js';
-import { RollingAction } from '../actions.js';
+import { RollingAction, isSame } from '../actions.js';
 import { path } from '../api.js';
 import { useApi } from '../live.js';
 import { MachineLink, Notice, ServiceLink, Time } from '../widgets.js';
 
 /**
- * @typedef {{Node: string, State: string, Reboot: boolean, Change?: boolean, Author: string, Reason: string, Since: string, Problem: string, Resources?: string[]}} Turn
+ * @typedef {{Node: string, State: string, Reboot: boolean, Change?: boolean, Author: string, Reason: string, Since: string, Problem: string, Resources?: string[], Doubts?: string[]}} Turn
  * @typedef {{Service: string, Summary: string, Turns: Turn[]}} Rollout
  * @typedef {{Service: string, Author: string, Reason: string, Since: string}} Pause
  * @typedef {{Service: string, Author: string, Reason: string, Until: string}} Allowance
@@ -34,6 +34,9 @@ function Progress({ rollout: { Service: service, Summary: summary, Turns: turns 
     <${Notice} status=${turns.length ? status : 'passing'}>
       <div class="incident">
         <b>Rolling restart of <${ServiceLink} name=${service} />: ${summary}</b>
+        ${turns.some((turn) => turn.State === 'failed' && turn.Doubts?.length) && html`
+          <${RollingAction} route="accept" service=${service} label="Accept" needs="Operator"
+            effect="The change counts as intended, and the other machines make it, too." />`}
         ${!paused && html`<${RollingAction} route="pause" service=${service} label="Pause" needs="Operator"
           effect="No further healthy instance restarts. Turns in progress go on." />`}
       </div>
@@ -65,13 +68,19 @@ const Allowed = ({ allowance }) => html`
     </div>
   <//>`;
 
-/** @param {{service?: string}} props without a service, all are shown */
-export function Rollouts({ service }) {
+/** @param {{service?: string, node?: string}} props without either, all are shown */
+export function Rollouts({ service, node }) {
   /** @type {{Rollouts: Rollout[], Pauses: Pause[], Allowances?: Allowance[]} | undefined} */
   const status = useApi('rolling/status?stale', { every: 1000 }).data;
   if (!status) return null;
+  if (node) {
+    return status.Rollouts.flatMap((rollout) => rollout.Turns.filter((turn) => isSame(turn.Node, node)).map((turn) => html`
+      <${Notice} status=${turn.State === 'failed' ? 'critical' : 'maintenance'}>
+        <b>Rolling restart of <${ServiceLink} name=${rollout.Service} /></b><${TurnLine} turn=${turn} service=${rollout.Service} />
+      <//>`));
+  }
   /** @type {(of: {Service: string}, name?: string) => boolean} */
-  const concerns = (of, name) => !name || !of.Service || of.Service.toLowerCase() === name.toLowerCase();
+  const concerns = (of, name) => !name || !of.Service || isSame(of.Service, name);
   return html`
     ${status.Pauses.filter((each) => concerns(each, service)).map((pause) => html`<${Paused} key=${pause.Service} pause=${pause} />`)}
     ${status.Allowances?.filter((each) => concerns(each, service)).map((each) => html`<${Allowed} key=${each.Service} allowance=${each} />`)}

@@ -1,13 +1,13 @@
 // One service: its instances, and for each why it is answered or not.
 
 import { html, useState } from '../preact.js';
-import { Incident, Interventions, incidentOf } from '../actions.js';
+import { Incident, Interventions, Retire, Silence, Silences, incidentOf } from '../actions.js';
 import { path } from '../api.js';
 import { Cause, Chain, Checks, causeOf, hasLiveAgent, isPlanned, worstStatus } from '../checks.js';
 import { count, hostPort, number } from '../format.js';
 import { useApi, useLive, useSlowTick, useWatch } from '../live.js';
-import { Badge, Facts, MachineLink, Notice, Pending, Tags, Title, rank, usePages } from '../widgets.js';
-import { Since } from './problems.js';
+import { Badge, Facts, MachineLink, Notice, Pending, Tags, Time, Title, rank, usePages } from '../widgets.js';
+import { Related, Since } from './problems.js';
 import { Rollouts } from './rollouts.js';
 
 /** Instances whose details are open at first; each asks its agent for the history of its checks. */
@@ -69,13 +69,26 @@ const Unregistered = ({ explained }) => html`
     ${causeOf(explained) && html`<${Cause} step=${causeOf(explained)} />`}
   </li>`;
 
+/** An instance of /v1/expected/absent. */
+const Absent = ({ absence }) => html`
+  <li class="card absent critical">
+    <div class="line">
+      <${Badge} status="critical">Absent<//><h2>${absence.ID} on <${MachineLink} name=${absence.Node} /></h2>
+      <span class="since muted">since <${Time} at=${absence.Since} /></span>
+    </div>
+    <p class="detail">The machine ${absence.Cause}. The instance is expected until <${Time} at=${absence.Until} />, unless the machine is retired.</p>
+    <${Retire} machines=${[absence.Node]} />
+  </li>`;
+
 const idOf = (node, id) => `${node.toLowerCase()}\t${id}`;
 
 export function Service({ name }) {
   const health = useWatch(path`health/service/${name}?stale`);
   const version = `${health.index} ${useSlowTick()}`;
   const why = useApi(!health.loading && path`agent/why/${name}`, { version });
-  const incident = incidentOf(useApi(path`notify/status?name=${name}`, { every: 1000 }).data, 'service', name);
+  const notifications = useApi(path`notify/status?name=${name}`, { every: 1000 }).data;
+  const absent = useApi(path`expected/absent?stale&service=${name}`, { every: 1000 }).data?.Instances ?? [];
+  const incident = incidentOf(notifications, 'service', name);
   const problem = useLive().overview?.Problems.find((each) => each.Kind === 'service' && each.Name.toLowerCase() === name.toLowerCase());
   const [limit, more] = usePages(25);
 
@@ -85,30 +98,34 @@ export function Service({ name }) {
     .map((instance) => ({ ...instance, Checks: instance.Checks.filter((each) => each.Type !== 'drain') }))
     .map((instance) => ({ instance, status: worstStatus(instance.Checks), id: idOf(instance.Node.Node, instance.Service.ID) }))
     .sort((a, b) => rank(a.status) - rank(b.status));
-  const registered = new Set(instances.map((each) => each.id));
+  const listed = new Set([...instances.map((each) => each.id), ...absent.map((each) => idOf(each.Node, each.ID))]);
   const answered = why.data?.Instances.filter((each) => each.Answered).length;
   return html`
     <p class="kind muted">Service</p>
     <div class="line title">
       <${Title}>${name}<//>
       ${problem && html`<${Badge} status=${problem.Status} /><${Since} problem=${problem} why=${why.data} incident=${incident} />`}
+      ${notifications?.Configured && html`<div class="aside"><${Silence} kind="service" name=${name} /></div>`}
     </div>
     ${!health.data && html`<${Pending} of=${health} />`}
     ${instances.length > 0 && html`<p class="lead">
-      ${why.data ? `DNS answers with ${number(answered)} of ` : ''}${count(instances.length, 'instance')}.
+      ${why.data ? `DNS answers with ${number(answered)} of ` : ''}${count(listed.size, 'instance')}.
     </p>`}
     ${health.data?.length === 0 && !why.data && html`<p class="lead">No instance is registered, or you may not read any.</p>`}
     ${why.error && html`<p class="muted">No explanations: ${why.error.message}</p>`}
     ${why.data?.Steps.map((step) => html`
       <${Notice} status=${step.Finding === 'stops' ? 'critical' : 'warning'}><b>${step.Text}</b>${step.Mend && `; ${step.Mend}`}<//>`)}
     ${incident && html`<${Incident} incident=${incident} name=${name} />`}
+    <${Related} field="Services" name=${name} kinds=${['missing']} />
+    <${Silences} status=${notifications} />
     <${Rollouts} service=${name} />
     <ul class="cards">
-      ${[...explanations].filter(([id, each]) => !registered.has(id) && !each.Answered).slice(0, limit)
+      ${absent.slice(0, limit).map((each) => html`<${Absent} key=${idOf(each.Node, each.ID)} absence=${each} />`)}
+      ${[...explanations].filter(([id, each]) => !listed.has(id) && !each.Answered).slice(0, limit)
         .map(([id, each]) => html`<${Unregistered} key=${id} explained=${each} />`)}
       ${instances.slice(0, limit).map(({ instance, status, id }, i) => html`
         <${Instance} key=${id} instance=${instance} status=${status} explained=${explanations.get(id)}
           openAtFirst=${i < MAX_OPEN && (status !== 'passing' || instances.length <= 2)} />`)}
     </ul>
-    ${more(instances.length)}`;
+    ${more(Math.max(instances.length, absent.length))}`;
 }

@@ -1,0 +1,198 @@
+package io.discovery.web;
+
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Versioned;
+import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.expected.PuppetDeclarations;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.rolling.Turn;
+import io.discovery.document.shell.ShellWords;
+import io.discovery.notify.core.Phrases;
+import io.discovery.web.HealthSummary.Cause;
+import io.discovery.web.HealthSummary.Status;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The entries for what is broken although DNS may answer with all instances.
+ *
+ * @param now ms since the epoch
+ */
+record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
+  List<Entry> all() {
+    List<Entry> all = new ArrayList<>();
+    addRisks(all);
+    addGit(all);
+    addRollouts(all);
+    addMissing(all);
+    for (AlertState.Failure each : state.alerts().failures().values()) {
+      String remedy =
+          "correct the channel, then run: "
+              + ShellWords.of("discovery", "notify", "-test", each.contact());
+      all.add(
+          new Entry(
+              Entry.Kind.NOTIFICATIONS,
+              each.contact(),
+              Status.WARNING,
+              new Entry.Text(
+                  "notifications do not reach " + each.contact(), List.of(each.text()), remedy),
+              Entry.Affected.of(List.of(), List.of(), each.sinceMillis())));
+    }
+    return all;
+  }
+
+  /** By the ids of the checks, because an agent of a later version may report further kinds. */
+  private void addRisks(List<Entry> all) {
+    Map<String, List<Cause>> byId = new TreeMap<>();
+    for (Instance each : state.registry().instances(Risk.SERVICE)) {
+      List<Check> failing =
+          each.checks().stream()
+              .map(Versioned::value)
+              .filter(it -> it.status() != CheckStatus.PASSING)
+              .toList();
+      // A machine that is down cannot withdraw its report.
+      if (failing.stream().noneMatch(it -> it.id().equals(Check.SERF_HEALTH))) {
+        failing.stream()
+            .filter(it -> it.id().startsWith(Risk.SERVICE + ":"))
+            .forEach(
+                it ->
+                    byId.computeIfAbsent(it.id(), _ -> new ArrayList<>())
+                        .add(new Cause(each.node().value().name(), "", it)));
+      }
+    }
+    byId.forEach((id, causes) -> all.add(risk(id, causes)));
+  }
+
+  private Entry risk(String id, List<Cause> causes) {
+    List<String> outputs = causes.stream().map(each -> each.check().output()).toList();
+    String summary =
+        Stream.of(Risk.values())
+            .filter(each -> each.checkId().equals(id))
+            .findAny()
+            .map(each -> each.summary(outputs))
+            .orElse(causes.getFirst().check().name());
+    return new Entry(
+        Entry.Kind.RISK,
+        id.substring(id.indexOf(':') + 1),
+        Status.WARNING,
+        new Entry.Text(summary, ServiceEntries.details(causes), ""),
+        new Entry.Affected(
+            List.of(Risk.SERVICE),
+            causes.stream().map(Cause::node).toList(),
+            0,
+            timeline.since(causes, false)));
+  }
+
+  /** Someone who has just pushed a commit should not have to wait for the risk. */
+  private void addGit(List<Entry> all) {
+    SortedMap<String, Long> blocked = new TreeMap<>();
+    state
+        .git()
+        .sources()
+        .forEach(
+            (name, source) ->
+                Optional.ofNullable(source.problem())
+                    .ifPresent(it -> blocked.put(name, it.sinceMillis())));
+    String label = Risk.GIT.label();
+    if (!blocked.isEmpty() && all.stream().noneMatch(each -> each.name().equals(label))) {
+      String summary =
+          Risk.GIT.summary() + " (" + Phrases.list(blocked.keySet(), Entry.NAMED) + ")";
+      all.add(
+          new Entry(
+              Entry.Kind.RISK,
+              label,
+              Status.WARNING,
+              new Entry.Text(summary, List.of(), "run: discovery git status"),
+              Entry.Affected.of(
+                  List.of(Risk.SERVICE), List.of(), Collections.min(blocked.values()))));
+    }
+  }
+
+  private record Open(String node, Turn turn) {
+    /** One machine may be given another role, as long as that holds up no other. */
+    boolean hasFailed(List<Open> all) {
+      return turn.state() == Turn.State.FAILED
+          && (!turn.isRemoval() || all.stream().anyMatch(each -> each.turn.isHeldBy(turn)));
+    }
+
+    long since() {
+      return turn.state().holds() ? turn.sinceMillis() : turn.admission().dueMillis();
+    }
+  }
+
+  private void addRollouts(List<Entry> all) {
+    Map<String, List<Open>> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (RollingState.NodeTurns own : state.rolling().nodes().values()) {
+      for (Turn turn : own.turns()) {
+        if (turn.state().isOpen()) {
+          Open open = new Open(own.node(), turn);
+          turn.instances().values().stream()
+              .distinct()
+              .forEach(each -> byService.computeIfAbsent(each, _ -> new ArrayList<>()).add(open));
+        }
+      }
+    }
+    byService.forEach((service, open) -> addRollout(all, service, open));
+  }
+
+  /** A failed turn is the cause of those that wait. */
+  private void addRollout(List<Entry> all, String service, List<Open> open) {
+    List<Open> failed = open.stream().filter(each -> each.hasFailed(open)).toList();
+    List<Open> stuck =
+        failed.isEmpty()
+            ? open.stream().filter(each -> each.turn().isOverdue(now)).toList()
+            : failed;
+    if (stuck.isEmpty()) {
+      return;
+    }
+    List<String> nodes = stuck.stream().map(Open::node).distinct().toList();
+    String named = Phrases.list(nodes, Entry.NAMED);
+    String summary =
+        failed.isEmpty()
+            ? "changes on " + named + " are held"
+            : "the turn of " + named + " has failed";
+    List<String> details =
+        failed.stream()
+            .limit(Entry.LINES)
+            .map(each -> each.node() + ": " + each.turn().request().problem())
+            .toList();
+    all.add(
+        new Entry(
+            Entry.Kind.ROLLOUT,
+            service,
+            Status.WARNING,
+            new Entry.Text(service + ": " + summary, details, "run: discovery rolling status"),
+            Entry.Affected.of(
+                List.of(service),
+                nodes,
+                stuck.stream().mapToLong(Open::since).min().orElseThrow())));
+  }
+
+  private void addMissing(List<Entry> all) {
+    Map<String, List<String>> missing = PuppetDeclarations.unregistered(state);
+    if (!missing.isEmpty()) {
+      List<String> ids = missing.values().stream().flatMap(List::stream).distinct().toList();
+      List<String> machines = List.copyOf(missing.keySet());
+      String summary =
+          "%s: declared by Puppet on %s, but not registered"
+              .formatted(Phrases.list(ids, Entry.NAMED), Phrases.list(machines, Entry.NAMED));
+      all.add(
+          new Entry(
+              Entry.Kind.MISSING,
+              "",
+              Status.WARNING,
+              new Entry.Text(summary, List.of(), "on the machine, run: discovery doctor"),
+              new Entry.Affected(ids, machines, 0, null)));
+    }
+  }
+}

@@ -1,0 +1,182 @@
+package io.discovery.web;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.alerts.MachineService;
+import io.discovery.catalog.expected.Absence;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.document.shell.ShellWords;
+import io.discovery.notify.core.Phrases;
+import io.discovery.web.HealthSummary.Cause;
+import io.discovery.web.HealthSummary.Problem;
+import io.discovery.web.HealthSummary.Status;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * One entry for all machines with the same failure, with the services that it affects.
+ *
+ * @param now ms since the epoch
+ */
+record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timeline, long now) {
+  private static final int SERVICES_LISTED = 10;
+
+  /** Fewer machines often have some metadata in common by chance. */
+  private static final int MANY = 3;
+
+  /**
+   * What machines have in common.
+   *
+   * @param one the predicate for one machine
+   * @param remedy empty if the outputs of the checks have to tell it
+   */
+  private record Failure(
+      Entry.Kind kind, Status status, String one, String several, String remedy) {}
+
+  Stream<Entry> all() {
+    Map<String, Failure> byNode = new HashMap<>();
+    Map<Failure, List<Problem>> nodes = new LinkedHashMap<>();
+    health.nodes.forEach(
+        (name, node) -> {
+          Failure failure = failure(node);
+          byNode.put(name, failure);
+          nodes.computeIfAbsent(failure, _ -> new ArrayList<>()).add(node);
+        });
+    Map<Failure, List<Problem>> services = new HashMap<>();
+    for (Problem service : health.services.values()) {
+      if (MachineService.of(service.name()).isEmpty()) {
+        service.causes().stream()
+            .filter(each -> each.check().serviceId().isEmpty())
+            .flatMap(each -> Stream.ofNullable(byNode.get(FoldedNames.fold(each.node()))))
+            .distinct()
+            .forEach(each -> services.computeIfAbsent(each, _ -> new ArrayList<>()).add(service));
+      }
+    }
+    return nodes.entrySet().stream()
+        .map(
+            it -> entry(it.getKey(), it.getValue(), services.getOrDefault(it.getKey(), List.of())));
+  }
+
+  private Failure failure(Problem node) {
+    Status status = node.status();
+    Cause first = node.causes().getFirst();
+    Absence absence = first.absence();
+    if (status == Status.CRITICAL && state.rolling().isRebooting(node.name(), now)) {
+      return new Failure(
+          Entry.Kind.MACHINES,
+          Status.MAINTENANCE,
+          "reboots in its turn",
+          "reboot in their turns",
+          "");
+    }
+    if (absence != null) {
+      String what =
+          (absence.cause() == Absence.Cause.SHUT_DOWN ? "shut down" : "absent")
+              + (status == Status.MAINTENANCE ? " in maintenance" : "");
+      return new Failure(
+          Entry.Kind.ABSENT, status, "is " + what, "are " + what, "start the machine");
+    }
+    if (status == Status.MAINTENANCE) {
+      return new Failure(
+          Entry.Kind.MACHINES, status, "is in maintenance", "are in maintenance", "");
+    }
+    if (node.causes().stream().anyMatch(each -> each.check().id().equals(Check.SERF_HEALTH))) {
+      return new Failure(
+          Entry.Kind.MACHINES,
+          status,
+          "is unreachable",
+          "are unreachable",
+          "check the machine, its network and its agent");
+    }
+    String check =
+        (status == Status.CRITICAL ? "the critical check " : "a warning of the check ")
+            + first.check().id();
+    return new Failure(Entry.Kind.MACHINES, status, "has " + check, "have " + check, "");
+  }
+
+  private Entry entry(Failure failure, List<Problem> nodes, List<Problem> affected) {
+    List<String> machines = nodes.stream().map(Problem::name).toList();
+    List<Cause> causes = nodes.stream().flatMap(each -> each.causes().stream()).toList();
+    List<Problem> services =
+        affected.stream()
+            .sorted(Comparator.comparingDouble(each -> (double) each.answered() / each.instances()))
+            .toList();
+    List<Problem> down =
+        services.stream().filter(each -> each.status() == Status.CRITICAL).toList();
+    boolean one = machines.size() == 1;
+    String summary =
+        one
+            ? "machine " + machines.getFirst() + " " + failure.one()
+            : machines.size() + " machines " + failure.several();
+    Status status = failure.status();
+    if (!down.isEmpty()) {
+      summary =
+          Phrases.list(names(down), Entry.NAMED)
+              + (down.size() == 1 ? " is" : " are")
+              + " down: "
+              + summary;
+      status = status == Status.MAINTENANCE ? status : Status.CRITICAL;
+    } else if (status == Status.CRITICAL) {
+      status = services.isEmpty() ? Status.WARNING : Status.DEGRADED;
+    }
+    List<String> details = new ArrayList<>();
+    if (!one) {
+      details.add("Machines: " + Phrases.list(machines, Entry.NAMED) + commonMeta(machines));
+    }
+    if (!services.isEmpty()) {
+      List<String> counts =
+          services.stream()
+              .map(it -> "%s %d of %d".formatted(it.name(), it.answered(), it.instances()))
+              .toList();
+      details.add("Instances in DNS: " + Phrases.list(counts, SERVICES_LISTED));
+    }
+    String remedy = failure.remedy();
+    if (remedy.isEmpty()) {
+      details.addAll(ServiceEntries.details(causes));
+    } else {
+      Stream<Cause> ofDown = down.stream().flatMap(each -> each.causes().stream());
+      ServiceEntries.notes(Stream.concat(ofDown, causes.stream()).toList()).forEach(details::add);
+      remedy +=
+          "; if it is gone for good, run: "
+              + ShellWords.of("discovery", "retire", one ? machines.getFirst() : "NODE");
+    }
+    double loss = services.stream().mapToDouble(ServiceEntries::loss).sum();
+    return new Entry(
+        failure.kind(),
+        failure.one(),
+        status,
+        new Entry.Text(summary, details, remedy),
+        new Entry.Affected(names(services), machines, loss, timeline.since(causes, false)));
+  }
+
+  private static List<String> names(List<Problem> all) {
+    return all.stream().map(Problem::name).toList();
+  }
+
+  /** Metadata that these machines have and no other, such as their rack; empty if there is none. */
+  private String commonMeta(List<String> machines) {
+    Registry registry = state.registry();
+    List<NodeEntry> failed =
+        machines.stream().flatMap(each -> registry.node(each).stream()).toList();
+    if (failed.size() < MANY) {
+      return "";
+    }
+    for (Map.Entry<String, String> meta : failed.getFirst().node().value().meta().entrySet()) {
+      Predicate<NodeEntry> has =
+          it -> meta.getValue().equals(it.node().value().meta().get(meta.getKey()));
+      if (failed.stream().allMatch(has)
+          && registry.nodes().values().stream().filter(has).count() == failed.size()) {
+        return "; all that have " + meta.getKey() + "=" + meta.getValue();
+      }
+    }
+    return "";
+  }
+}

@@ -1,0 +1,258 @@
+package io.discovery.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.api.FeatureAgent;
+import io.discovery.api.RunningApi;
+import io.discovery.catalog.AlertCommands;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.ExpectedCommands;
+import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.rolling.Turn;
+import io.discovery.command.VerbRun;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The list of problems, as {@code discovery status} prints it. */
+class StatusTest {
+  private final RunningApi api =
+      new RunningApi(RunningApi.ACCESS, (parts, _) -> List.of(new WebFeature.Page(parts)));
+
+  @AfterEach
+  void close() {
+    api.close();
+  }
+
+  /** The first letter of a node is its rack. */
+  private void register(String node, String members) {
+    String body =
+        "{'Node': '%s', 'Address': '192.0.2.1', 'NodeMeta': {'rack': '%s', 'os': 'linux'}, %s}"
+            .formatted(node, node.charAt(0), members);
+    assertEquals("true", api.put("/v1/catalog/register", body.replace('\'', '"')).body().strip());
+  }
+
+  private void instance(String node, String service, String status) {
+    register(node, "'Service': {'Service': '%s'}".formatted(service));
+    check(node, service, "c" + service, status, "it is " + status);
+  }
+
+  private void check(String node, String service, String id, String status, String output) {
+    register(
+        node,
+        "'Check': {'Name': '%s', 'ServiceID': '%s', 'Status': '%s', 'Output': '%s'}"
+            .formatted(id, service, status, output));
+  }
+
+  private void apply(Command command) {
+    assertTrue(
+        api.catalog.submit(command).toCompletableFuture().join().result()
+            instanceof Command.Result.Done,
+        command::toString);
+  }
+
+  private void shutDown(String node, String service) {
+    apply(new ExpectedCommands.Declare(node, List.of(service), /* autoscaled= */ false));
+    apply(new Command.DeregisterNode(node));
+  }
+
+  private String status(int expected, String... options) {
+    VerbRun run =
+        VerbRun.of(
+            new WebFeature(), "status -timeout=50s -http-addr=127.0.0.1:" + api.port(), options);
+    assertEquals(expected, run.status(), run::toString);
+    return run.out();
+  }
+
+  /** Compares the lines without details and marks. */
+  private void assertList(int exit, String... lines) {
+    assertEquals(
+        List.of(lines),
+        status(exit)
+            .lines()
+            .filter(each -> !each.startsWith(" "))
+            .map(each -> each.replaceAll(" \\[.*", "").replaceAll(" +", " "))
+            .toList());
+  }
+
+  private static void assertHas(String text, String part) {
+    assertTrue(text.contains(part), text);
+  }
+
+  @Test
+  void aDeadRackIsOneEntry_andTheServiceThatHasLostMostIsFirst() {
+    for (int i = 0; i < 8; i++) {
+      instance("a" + i, "web", i == 0 ? "critical" : "passing");
+      instance("b" + i, "web", "passing");
+      check("a" + i, "", "serfHealth", "critical", "");
+      instance("b" + i, "queue", i < 7 ? "critical" : "passing");
+      instance("b" + i, "cache", i < 1 ? "critical" : "passing");
+    }
+    assertList(
+        1,
+        "WARNING: 3 services are degraded, 8 machines are down",
+        "degraded queue is degraded: 1 of 8 instances in DNS",
+        "degraded 8 machines are unreachable",
+        "degraded cache is degraded: 7 of 8 instances in DNS");
+    assertHas(status(1), "a0, a1, a2 and 5 more; all that have rack=a");
+    instance("a1", "db", "passing");
+    assertHas(status(2), "machines are down\ncritical     db is down: 8 machines are unreachable");
+  }
+
+  @Test
+  void aMachineWithAFailingServiceIsNotHealthy() {
+    instance("a", "web", "critical");
+    assertHas(api.get("/v1/overview/nodes").body(), "\"a\",\"Status\":\"degraded\"");
+    assertHas(api.get("/v1/overview").body(), "\"Nodes\":{\"total\":2,\"passing\":1,");
+  }
+
+  @Test
+  void anAbsentInstanceIsAProblemUntilItIsRetired() {
+    instance("a", "db", "passing");
+    instance("b", "db", "passing");
+    assertList(0, "OK: All 2 services are healthy");
+    shutDown("a", "db");
+    assertList(
+        1, "WARNING: 1 service is degraded, 1 machine is down", "degraded machine a is shut down");
+    shutDown("b", "db");
+    apply(new ExpectedCommands.Retire("a", "kim"));
+    assertList(
+        2,
+        "CRITICAL: 1 service is down, 1 machine is down",
+        "critical db is down: machine b is shut down");
+    assertHas(api.get("/v1/overview/services").body(), "\"db\",\"Status\":\"critical\"");
+    assertHas(api.get("/v1/overview/nodes").body(), "\"Instances\":1,\"Absent\":true");
+    apply(new ExpectedCommands.Retire("b", "kim"));
+    assertList(0, "OK: The only service is healthy");
+  }
+
+  @Test
+  void aShutdownInMaintenanceIsPlanned() {
+    instance("a", "db", "passing");
+    register(
+        "a", "'Check': {'Name': '_node_maintenance', 'Type': 'maintenance', 'Status': 'critical'}");
+    assertHas(status(0), "machine a is in maintenance");
+    shutDown("a", "db");
+    assertHas(status(0), "machine a is shut down in maintenance");
+  }
+
+  @Test
+  void aProtectThresholdHidesNoOutage() {
+    register("a", "'Service': {'Service': 'web', 'Meta': {'protect_threshold': '50'}}");
+    check("a", "web", "c", "critical", "");
+    assertHas(status(2), "web is down: 1 of 1 instance in DNS, only because of protect_threshold");
+  }
+
+  @Test
+  void faultsOfDiscoveryAreNamedByWhatIsBroken() {
+    instance("a", "discovery-templates", "critical");
+    for (String node : List.of("a", "b")) {
+      instance(node, Risk.SERVICE, "passing");
+      check(node, Risk.SERVICE, Risk.DATACENTER.checkId(), "warning", "paris: Why.");
+    }
+    apply(
+        new AlertCommands.Delivery(
+            "m", "chat", false, new AlertState.Failure("chat", "refused", 1)));
+    assertEquals(200, api.put("/v1/kv/discovery/expected/b", "mail").statusCode());
+    assertList(
+        1,
+        "WARNING: 4 problems need attention",
+        "warning templates are stuck on a",
+        "warning notifications do not reach chat",
+        "warning mail: declared by Puppet on b, but not registered",
+        "warning another datacenter is unavailable (paris)");
+  }
+
+  @Test
+  void aFailedTurnIsAProblemAlthoughItsChecksPass() {
+    instance("a", "web", "passing");
+    for (Turn.State state : List.of(Turn.State.WAITING, Turn.State.FAILED)) {
+      assertList(0, "OK: All 2 services are healthy");
+      Turn.Request turn =
+          new Turn.Request("t", List.of("web"), false, state, "kim", "", 1, "exit 1");
+      apply(new RollingCommands.Declare("a", state().rolling().of("a").version(), List.of(turn)));
+    }
+    assertHas(status(1), "web: the turn of a has failed");
+  }
+
+  private Snapshot state() {
+    return api.catalog.published().snapshot();
+  }
+
+  @Test
+  void anOpenIncidentIsListedOnce_andItsAcknowledgementHidesNothing() {
+    instance("a", "web", "critical");
+    Incident open =
+        new Incident(
+            "1",
+            Incident.Kind.SERVICE,
+            List.of("a\tweb"),
+            List.of("web"),
+            List.of(),
+            1,
+            new Incident.LastMessage("web is flapping", false, 1, 1),
+            new Incident.Acknowledgement("kim", "known", 1));
+    apply(new AlertCommands.Decide(0, List.of(open), List.of(), List.of()));
+    assertList(2, "CRITICAL: 1 service is down", "critical web is down: 0 of 1 instance in DNS");
+    assertHas(status(2), ", acknowledged]");
+    instance("a", "web", "passing");
+    assertHas(status(1), "Last message: web is flapping");
+  }
+
+  @Test
+  void anyNumberOfProblemsFitsOneScreen_andHasNoPerformanceData() {
+    for (int i = 0; i < 23; i++) {
+      instance("a", "s" + i, "passing");
+      check("a", "s" + i, "c" + i, "critical", "slow\\n| time=9s");
+      assertTrue(status(2).lines().count() <= 22);
+    }
+    assertHas(status(2), "Not shown: 3 problems. Use -all.");
+    assertHas(status(2, "-all"), "a: slow / time=9s");
+    assertHas(status(2, "-format=json"), "\"Name\": \"s22\"");
+  }
+
+  @Test
+  void withoutALeaderNothingIsKnownToBeHealthy() {
+    ProblemList list =
+        ProblemList.of(
+            new ProblemList.View(state(), /* hasLeader= */ false, /* whole= */ true, 0),
+            new HealthSummary(state(), /* onlyPassing= */ false),
+            new HealthTimeline());
+    assertEquals(HealthSummary.Status.CRITICAL, list.status());
+  }
+
+  @Test
+  void aMistakeOrARefusalIsUnknown() {
+    assertEquals("", status(3, "-nonsense"));
+    assertHas(status(3, "-format=xml"), "UNKNOWN: Unknown format");
+    assertHas(status(3, "-datacenter=nowhere", "-format=json"), "\"Status\": \"unknown\"");
+  }
+
+  @Test
+  void aClientThatMayNotReadAllGetsNoOkAndNoHiddenName(@TempDir Path data) {
+    try (FeatureAgent agent = FeatureAgent.withAcls(new WebFeature(), data)) {
+      agent.put(
+          "/v1/catalog/register",
+          "{'Node': 'a', 'Address': '192.0.2.1', 'Service': {'Service': 'vault'}}");
+      FeatureAgent.join(
+          agent.api.catalog.submit(
+              new ExpectedCommands.Declare("a", List.of("vault"), /* autoscaled= */ false)));
+      FeatureAgent.join(agent.api.catalog.submit(new Command.DeregisterNode("a")));
+      String nodes = "node_prefix '' { policy = 'read' } ";
+      String all = agent.token(nodes + "service_prefix '' { policy = 'read' }");
+      assertHas(status(2, agent.addressOption(), "-token=" + all), "vault is down");
+      assertHas(status(3, agent.addressOption()), "you may not read all");
+      assertFalse(
+          status(3, agent.addressOption(), "-token=" + agent.token(nodes), "-format=json")
+              .contains("vault"));
+    }
+  }
+}
