@@ -109,9 +109,15 @@ final class LockOutSite implements AutoCloseable {
   List<PuppetRun> run(List<Node> nodes) {
     List<CompletableFuture<PuppetRun>> runs =
         nodes.stream()
-            .map(each -> CompletableFuture.supplyAsync(each::puppet, Thread::startVirtualThread))
+            .map(each -> CompletableFuture.supplyAsync(() -> puppet(each), Thread::startVirtualThread))
             .toList();
     return runs.stream().map(CompletableFuture::join).toList();
+  }
+
+  /** Runs Puppet with a copy of its output in the journal, which outlives the machine. */
+  static PuppetRun puppet(Node node) {
+    var run = node.shell("puppet agent -t --color=false 2>&1 | tee >(systemd-cat -t puppet)");
+    return new PuppetRun(run.status(), run.output());
   }
 
   /** Waits until all servers vote, and each machine finds Puppet and all instances. */

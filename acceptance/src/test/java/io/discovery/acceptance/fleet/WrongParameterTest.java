@@ -1,11 +1,16 @@
 package io.discovery.acceptance.fleet;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -17,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each parameter that affects joining or names gets a wrong value or loses its line, on three
  * servers and a client agent at once. The revert must arrive, and the quorum must hold. {@code
  * -Dlockout.changes=REGEX} selects changes, and {@code -Dlockout.sites} spreads them over sites.
+ * The journals in {@code target/acceptance/nodes} also have the output of the Puppet runs.
  */
 @Tag("container")
 @Tag("long")
@@ -56,6 +62,8 @@ class WrongParameterTest {
           .filter(each -> each.matches(System.getProperty("lockout.changes", ".*")))
           .toList();
 
+  private static final Queue<String> PENDING = new ConcurrentLinkedQueue<>(CHANGES);
+
   private static final int SITES = Integer.getInteger("lockout.sites", 2);
 
   /** Three servers try a change one after the other. */
@@ -75,6 +83,12 @@ class WrongParameterTest {
       done
       """;
 
+  private static final String EVIDENCE =
+      """
+      discovery members; discovery operator raft list-peers -stale
+      tail /var/lib/discovery/configuration-*
+      """;
+
   static Stream<Integer> sites() {
     return Stream.iterate(0, each -> each < Math.min(SITES, CHANGES.size()), each -> each + 1);
   }
@@ -83,15 +97,33 @@ class WrongParameterTest {
   @MethodSource("sites")
   @Execution(ExecutionMode.CONCURRENT)
   void theRevertArrivesAndTheQuorumHolds(int number) {
-    try (LockOutSite site = new LockOutSite("wrong" + (char) ('a' + number), 3)) {
-      for (Node each : site.servers) {
-        each.write("/run/writer", WRITER);
-        each.run("systemd-run", "sh", "/run/writer").requireSuccess();
-      }
-      for (int at = number; at < CHANGES.size(); at += SITES) {
-        commitAndRevert(site, CHANGES.get(at));
+    List<String> failures = new ArrayList<>();
+    while (!PENDING.isEmpty()) {
+      String name = "wrong" + (char) ('a' + number) + failures.size() + "n";
+      try (LockOutSite site = new LockOutSite(name, 3)) {
+        firstFailure(site).ifPresent(failures::add);
       }
     }
+    assertEquals(List.of(), failures);
+  }
+
+  /** After a failure the site may be broken, so the remaining changes need a new one. */
+  private static Optional<String> firstFailure(LockOutSite site) {
+    for (Node each : site.servers) {
+      each.write("/run/writer", WRITER);
+      each.run("systemd-run", "sh", "/run/writer").requireSuccess();
+    }
+    for (String change = PENDING.poll(); change != null; change = PENDING.poll()) {
+      try {
+        commitAndRevert(site, change);
+      } catch (AssertionError e) {
+        String failure = "%s: FAILED in the site of %s: %s".formatted(change, site.client.fqdn(), e);
+        System.out.println(failure);
+        site.all.forEach(each -> each.run("systemd-cat", "sh", "-c", EVIDENCE));
+        return Optional.of(failure);
+      }
+    }
+    return Optional.empty();
   }
 
   private static void commitAndRevert(LockOutSite site, String change) {
@@ -113,7 +145,7 @@ class WrongParameterTest {
         Eventually.await(
             "the revert of " + change + " arrives at " + node.fqdn(),
             QUEUE,
-            () -> node.puppet().errors(),
+            () -> LockOutSite.puppet(node).errors(),
             List::isEmpty);
       }
     }
