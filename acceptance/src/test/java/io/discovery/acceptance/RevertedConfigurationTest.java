@@ -70,6 +70,10 @@ class RevertedConfigurationTest extends Scenario {
                 "server3",
                 servers.all().getLast(),
                 new Mistake("server", "\"server\": true,\\s+\"bootstrap_expect\": 3,", ""),
+                new Mistake(
+                    "server, retry_join",
+                    "(?s)\"server\": true,\\s+\"bootstrap_expect\": 3,(.*\"retry_join\": )\\[.*?]",
+                    "$1[\"" + FOREIGN + "\"]"),
                 Mistake.changing("bootstrap_expect", "1")))
         .filter(each -> each.getDisplayName().matches(SELECTED));
   }
@@ -94,13 +98,13 @@ class RevertedConfigurationTest extends Scenario {
                 DynamicTest.dynamicTest(
                     node + " " + each.name(),
                     () -> {
-                      if (each.name().equals("retry_join")) {
+                      if (each.name().endsWith("retry_join")) {
                         try (Agent foreign = foreignServer()) {
                           runAndRevert(node, agent, each);
                           assertEquals(
                               List.of(),
                               alive(foreign).stream()
-                                  .filter(name -> name.startsWith("server"))
+                                  .filter(name -> name.matches("server[12]"))
                                   .toList());
                         }
                       } else {

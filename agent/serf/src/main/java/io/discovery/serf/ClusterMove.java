@@ -11,18 +11,22 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Keeps two clusters apart when a client agent moves from one to the other. A single exchange of
- * members with the old cluster would merge their gossip for good.
+ * Keeps two clusters apart when an agent moves from one to the other. A single exchange of members
+ * with the old cluster would merge their gossip for good.
  *
  * <p>A move begins when the agent starts with none of its former addresses to join, and ends when
  * it finds a server. Until then the stored members are neither joined nor replaced, so a revert
  * finds them. The old cluster does not learn of the move and tries to reconnect, so the agent
  * refuses it.
+ *
+ * <p>A server moves only when it has run as a client agent. It may be the first member of its
+ * cluster, so its move ends at once, and it refuses only members that know a server of the old one.
  *
  * <p>Only the gossip thread uses it after the start.
  */
@@ -53,6 +57,7 @@ final class ClusterMove {
   private final StoredMembers before;
   private List<String> servers;
   private List<Endpoint> former;
+  private List<String> formerServers;
   private long movedAt;
   private boolean moving;
   private boolean foundOthers;
@@ -61,11 +66,13 @@ final class ClusterMove {
   /**
    * @param clock ms since the epoch
    */
-  ClusterMove(GossipSettings settings, StoredMembers before, LongSupplier clock) {
+  ClusterMove(GossipSettings settings, StoredMembers stored, LongSupplier clock) {
     this.settings = settings;
-    this.before = before;
+    before =
+        Tags.isServer(settings.tags()) ? ofServer(settings, stored, clock.getAsLong()) : stored;
     this.clock = clock;
     servers = before.servers();
+    formerServers = before.formerServers();
     movedAt = before.movedAt();
     former = hasMovedWithin(REVERTIBLE) ? before.former() : List.of();
     List<String> joins = settings.joins().all();
@@ -78,6 +85,27 @@ final class ClusterMove {
           System.Logger.Level.INFO,
           "retry_join has changed, so the members of the last run are not joined");
     }
+  }
+
+  /** Drops the members that a server has found as a client agent of another cluster. */
+  private static StoredMembers ofServer(GossipSettings settings, StoredMembers stored, long now) {
+    String id = settings.tags().getOrDefault(Member.ID, "");
+    List<String> joins = settings.joins().all();
+    boolean returns = stored.formerServers().contains(id);
+    boolean joinsOthers = !joins.isEmpty() && Collections.disjoint(joins, stored.joins());
+    if (stored.servers().isEmpty() || stored.servers().contains(id) || !(returns || joinsOthers)) {
+      return stored;
+    }
+    LOG.log(
+        System.Logger.Level.INFO,
+        "server and retry_join have changed, so the members of the last run are not joined");
+    return new StoredMembers(
+        with(stored.snapshot(), returns ? stored.former() : List.of()),
+        joins,
+        List.of(id),
+        now,
+        stored.joins().isEmpty() ? stored.snapshot().others() : List.of(),
+        stored.servers());
   }
 
   /** Returns the snapshot with which the core starts. */
@@ -99,12 +127,18 @@ final class ClusterMove {
     if (!found.isEmpty()) {
       if (moving && Collections.disjoint(found, servers)) {
         movedAt = clock.getAsLong();
+        formerServers = servers;
         former = before.joins().isEmpty() ? before.snapshot().others() : List.of();
         LOG.log(
             System.Logger.Level.WARNING,
             "this agent has moved to another cluster, because retry_join has changed; if the old"
                 + " cluster still lists it, run `discovery force-leave -prune` with its node name"
                 + " there");
+      } else if (Tags.isServer(settings.tags()) && !Collections.disjoint(found, formerServers)) {
+        // A join of this agent has shown that the two clusters are one.
+        movedAt = 0;
+        formerServers = List.of();
+        former = List.of();
       }
       moving = false;
       servers = found;
@@ -132,7 +166,8 @@ final class ClusterMove {
         moving || !foundOthers ? before.joins() : settings.joins().all(),
         servers,
         movedAt,
-        left ? List.of() : former);
+        left ? List.of() : former,
+        formerServers);
   }
 
   private static GossipSnapshot with(GossipSnapshot clocks, List<Endpoint> others) {
@@ -150,11 +185,11 @@ final class ClusterMove {
   /** Whether a request on a stream may reach the core. */
   boolean admitsStream(InetAddress from, StreamMessage message) {
     if (message instanceof StreamMessage.PushPull state) {
+      if (Tags.isServer(settings.tags())) {
+        return !hasMovedWithin(REMEMBERED) || !hasAny(state, formerServers);
+      }
       // A state without a server may be that of a restarted member of the old cluster.
-      return !moving
-          && (Tags.isServer(settings.tags())
-              || !hasMovedWithin(REMEMBERED)
-              || state.members().stream().anyMatch(each -> isOwnServer(each.claim())));
+      return !moving && (!hasMovedWithin(REMEMBERED) || hasAny(state, servers));
     }
     if (message instanceof StreamMessage.StreamPing(Message.Ping ping) && ping.source() != null) {
       return admitsPacket(ping.source());
@@ -162,10 +197,14 @@ final class ClusterMove {
     return !isProbed() || running.stream().anyMatch(each -> each.address().equals(from));
   }
 
-  private boolean isOwnServer(Message.Alive member) {
+  private static boolean hasAny(StreamMessage.PushPull state, List<String> servers) {
+    return state.members().stream().anyMatch(each -> isOneOf(each.claim(), servers));
+  }
+
+  private static boolean isOneOf(Message.Alive member, List<String> servers) {
     try {
-      String id = Payloads.tags(member.meta()).get(Member.ID);
-      return id != null && servers.contains(id);
+      Map<String, String> tags = Payloads.tags(member.meta());
+      return Tags.isServer(tags) && servers.contains(tags.getOrDefault(Member.ID, ""));
     } catch (MalformedMessage e) {
       return false;
     }

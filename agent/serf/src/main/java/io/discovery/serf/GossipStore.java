@@ -121,7 +121,8 @@ final class GossipStore {
             fields.textList("joins"),
             fields.textList("servers"),
             fields.integer("moved_at", 0, 0, Long.MAX_VALUE),
-            endpoints(fields, "former_members"));
+            endpoints(fields, "former_members"),
+            fields.textList("former_servers"));
       }
     } catch (IOException | DocumentException | IllegalArgumentException e) {
       System.getLogger("io.discovery.gossip")
@@ -224,7 +225,7 @@ final class GossipStore {
         MEMBERS,
         ("{\"incarnation\": %d, \"time\": %d, \"event_time\": %d, \"query_time\": %d,"
                 + " \"members\": %s, \"joins\": %s, \"servers\": %s, \"moved_at\": %d,"
-                + " \"former_members\": %s}\n")
+                + " \"former_members\": %s, \"former_servers\": %s}\n")
             .formatted(
                 now.incarnation(),
                 now.time(),
@@ -234,7 +235,8 @@ final class GossipStore {
                 list(members.joins()),
                 list(members.servers()),
                 members.movedAt(),
-                list(members.former().stream().map(Endpoint::toString).toList())));
+                list(members.former().stream().map(Endpoint::toString).toList()),
+                list(members.formerServers())));
   }
 
   private static String list(Collection<String> texts) {

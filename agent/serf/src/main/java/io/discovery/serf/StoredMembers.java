@@ -11,13 +11,15 @@ import java.util.List;
  * @param servers node ids of that cluster's servers; empty in the files of versions before 0.5.0
  * @param movedAt when this agent came from another cluster, ms since the epoch; 0 for never
  * @param former members of that other cluster, if no configured address led to it
+ * @param formerServers node ids of the servers of that other cluster
  */
 record StoredMembers(
     GossipSnapshot snapshot,
     List<String> joins,
     List<String> servers,
     long movedAt,
-    List<Endpoint> former) {
+    List<Endpoint> former,
+    List<String> formerServers) {
   static final StoredMembers NOTHING =
-      new StoredMembers(GossipSnapshot.NOTHING, List.of(), List.of(), 0, List.of());
+      new StoredMembers(GossipSnapshot.NOTHING, List.of(), List.of(), 0, List.of(), List.of());
 }

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The client agent m3 and two clusters with the same datacenter name, whose servers are m1 and m2.
- */
+/** The agent m3 and two clusters with the same datacenter name, whose servers are m1 and m2. */
 class ClusterMoveTest {
   private Pool pool;
   private Gossip first;
@@ -35,6 +33,10 @@ class ClusterMoveTest {
 
   private Pool.Options joining(int number) {
     return new Pool.Options().retryJoin(pool.address(number));
+  }
+
+  private static Pool.Options asServer(Pool.Options options) {
+    return options.tags(Tags.server("home", "c", "1", 8300, 1, false));
   }
 
   private static Gossip seeing(Gossip member, String name) {
@@ -113,5 +115,43 @@ class ClusterMoveTest {
       pool.start(3, wrong).close();
     }
     seeing(pool.start(3), "m1");
+  }
+
+  @Test
+  void aServerReturnsAfterItWasAClientOfAnotherCluster() throws Exception {
+    seeing(pool.start(3, asServer(joining(1))), "m1").close();
+    seeing(pool.start(3, joining(2)), "m2").close();
+    for (int start = 0; start < 2; start++) {
+      Gossip server = seeing(pool.start(3, asServer(joining(1))), "m1");
+      assertMoved(second, first);
+      server.close();
+    }
+  }
+
+  @Test
+  void aSingleServerReturnsAndAdmitsNewMembers() throws Exception {
+    seeing(pool.start(3, asServer(new Pool.Options())), "m3").close();
+    seeing(pool.start(3, joining(2)), "m2").close();
+    Gossip server = pool.start(3, asServer(new Pool.Options()));
+    assertRefused(second);
+    pool.start(4, joining(3));
+    assertEquals(Set.of("m3", "m4"), Pool.seenBy(seeing(server, "m4")).keySet());
+  }
+
+  @Test
+  void aClientBecomesAServerOfAnotherClusterAndReturns() throws Exception {
+    seeing(pool.start(3, joining(1)), "m1").close();
+    Gossip server = seeing(pool.start(3, asServer(joining(2))), "m2");
+    assertMoved(first, second);
+    server.close();
+    seeing(pool.start(3, joining(1)), "m1");
+    assertMoved(second, first);
+  }
+
+  @Test
+  void aClientBecomesAServerOfItsOwnCluster() throws Exception {
+    joinByCommand();
+    seeing(pool.start(3, asServer(joining(1))), "m1");
+    assertEquals(1, Pool.get(first.join(pool.address(3))));
   }
 }
