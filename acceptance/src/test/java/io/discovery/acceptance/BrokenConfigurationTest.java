@@ -141,4 +141,43 @@ class BrokenConfigurationTest {
       assertTrue(refused.err().contains("did you mean datacenter?"), refused.err());
     }
   }
+
+  @Test
+  void aSingleServerTakesANewDataDirectoryOnlyWithItsData() throws IOException {
+    Path moved = directory.resolve("moved");
+    try (Agent agent = stoppedWithNewDataDirectory(moved)) {
+      agent.start().ready();
+      assertTrue(info(agent).contains("lacks the data of this single server"), agent::logged);
+      assertEquals("value", agent.http().get("/v1/kv/key?raw").body());
+
+      stop(agent);
+      Files.move(data, moved);
+      agent.start().ready();
+      assertFalse(info(agent).contains("refused"), agent::logged);
+      assertEquals("value", agent.http().get("/v1/kv/key?raw").body());
+    }
+  }
+
+  @Test
+  void aSingleServerBeginsAnewIfItsOldDataDirectoryIsUnusable() throws IOException {
+    try (Agent agent = stoppedWithNewDataDirectory(directory.resolve("new"))) {
+      Files.writeString(data.resolve("format"), "unknown");
+      agent.start().awaitEnd();
+      assertEquals(404, agent.start().ready().http().get("/v1/kv/key").status());
+    }
+  }
+
+  /** Returns a stopped server that has stored a key, and whose file names another directory. */
+  private Agent stoppedWithNewDataDirectory(Path other) throws IOException {
+    Files.writeString(file, configuration(""));
+    try (Agent agent = startWithGoodConfiguration()) {
+      agent.http().put("/v1/kv/key", "value").requireSuccess();
+      Eventually.awaitTrue(
+          "the agent has noted its leader",
+          () -> Files.readString(state.resolve("configuration-state.json")).contains("LEADER"));
+      stop(agent);
+      Files.writeString(file, configuration("").replace(data.toString(), other.toString()));
+      return agent;
+    }
+  }
 }

@@ -93,6 +93,7 @@ final class AgentStartup implements AutoCloseable {
 
   private void startParts(Consumer<AgentControl> beforeReady) throws IOException {
     logConfigurationProblems();
+    fallback.requireData();
     // Stopped last: a process that waits until the file is removed finds the ports free.
     parts.started(pid::remove);
     ClientListeners.bindDnsEarly(dnsSockets, config);

@@ -3,6 +3,7 @@ package io.discovery.agent.fallback;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.LastGoodConfiguration;
 import io.discovery.config.keys.NodeKeys;
+import io.discovery.config.keys.ServerKeys;
 import io.discovery.local.puppet.PuppetRuns;
 import io.discovery.os.FileFailure;
 import io.discovery.os.ServiceManager;
@@ -76,8 +77,43 @@ public final class ConfigFallback {
   /** If the last good configuration no longer starts, the next start tries the current one. */
   public static void forgetRefusal(AgentConfig failed) {
     if (!failed.refused().isEmpty()) {
-      boolean _ = new ConfigFallback(failed, null).release();
+      ConfigFallback fallback = new ConfigFallback(failed, null);
+      boolean _ = fallback.release();
+      // Otherwise requireData would refuse that start, too.
+      fallback.store(
+          fallback.baseline().stream().filter(each -> each != Condition.LEADER).toList(),
+          List.of());
     }
+  }
+
+  private List<Condition> baseline() {
+    return FallbackFiles.conditions(files.state().baseline());
+  }
+
+  /**
+   * Fails if the only server of a cluster would leave its data behind. There is no trial for this,
+   * because templates and catalogs would use the empty cluster meanwhile.
+   */
+  public synchronized void requireData() throws IOException {
+    if (lastGood == null
+        || !status.equals(FallbackFiles.PROVISIONAL)
+        || !lastGood.server()
+        || !config.server()
+        || config.get(ServerKeys.EXPECT) != 1
+        || hasLog(config)
+        || !hasLog(lastGood)) {
+      return;
+    }
+    List<Condition> before = baseline();
+    if (before.contains(Condition.LEADER) && !before.contains(Condition.SERVERS)) {
+      throw new IOException(
+          "the new data_dir %s lacks the data of this single server; revert the change, or stop the agent and move the contents of %s there; to begin with an empty cluster, set config_fallback to false"
+              .formatted(config.dataDirectory(), lastGood.dataDirectory()));
+    }
+  }
+
+  private static boolean hasLog(AgentConfig config) {
+    return Files.isDirectory(config.dataDirectory().resolve("raft"));
   }
 
   private boolean beginTrial() {
