@@ -175,9 +175,7 @@ module PuppetX
       def connect(candidates, seconds)
         first, *others = candidates
         deadline = now + seconds
-        http = connection(seconds)
-        # The Ruby of Debian 12's Puppet server lacks this method, and tries the addresses by itself.
-        http.ipaddr = first if http.respond_to?(:ipaddr=)
+        http = connection(first, seconds)
         http.open_timeout = seconds.fdiv(candidates.size) if others.any?
         http.start
       rescue Timeout::Error, SystemCallError
@@ -186,8 +184,10 @@ module PuppetX
         connect(others, deadline - now)
       end
 
-      def connection(seconds)
+      def connection(address, seconds)
         http = @tls ? @tls.connection(@address, @port) : Net::HTTP.new(@address, @port, nil)
+        # Debian 12's Puppet server lacks ipaddr=. It connects to `address`, and verifies the name given to `new`.
+        http.respond_to?(:ipaddr=) ? http.ipaddr = address : http.define_singleton_method(:address) { address }
         http.open_timeout = http.read_timeout = http.write_timeout = seconds + 1
         http.max_retries = 0
         http

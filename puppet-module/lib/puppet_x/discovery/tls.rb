@@ -27,10 +27,9 @@ module PuppetX
         raise ArgumentError, "the key_file #{given['key_file']} does not belong to #{given['cert_file']}: use the key of that certificate"
       end
 
-      # Returns a connection that is not yet open. The server name is verified, and never resolved.
-      def connection(address, port)
-        http = Net::HTTP.new(@server_name || address, port, nil)
-        http.ipaddr = address
+      # Returns a connection that is not yet open. The caller sets its address, because the server name is only verified.
+      def connection(host, port)
+        http = Net::HTTP.new(@server_name || host, port, nil)
         http.use_ssl = true
         http.verify_mode = OpenSSL::SSL::VERIFY_PEER
         http.cert_store = @store

@@ -116,7 +116,8 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
     return Net::HTTP.new(address, port, nil) unless tls
 
     http = Net::HTTP.new(tls['server_name'] || address, port, nil)
-    http.ipaddr = address
+    # Debian 12's Puppet server lacks ipaddr=. It connects to `address`, and verifies the name given to `new`.
+    http.respond_to?(:ipaddr=) ? http.ipaddr = address : http.define_singleton_method(:address) { address }
     http.use_ssl = true
     http.verify_mode = OpenSSL::SSL::VERIFY_PEER
     http.cert_store, http.cert, http.key = tls.values_at('store', 'certificate', 'key')
