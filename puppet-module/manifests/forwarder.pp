@@ -57,7 +57,8 @@ class discovery::forwarder (
   # Also after a change of the resolver, and after an upgrade of systemd.
   $obsolete = $fact.get('forwarding', []) - [$kind]
   discovery::forwarding { $obsolete:
-    ensure => absent,
+    ensure  => absent,
+    require => if $discovery::ensure == 'absent' { $discovery::removal::permitted },
   }
   $service = 'discovery-resolver'
   discovery_forwarding_undo { $service:

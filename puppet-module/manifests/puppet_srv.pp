@@ -122,7 +122,8 @@ class discovery::puppet_srv (
   }
   if $configure_agent and $fact['config'] {
     $changes = $wanted.filter |$setting, $value| { $current[$setting] != $value }
-    $changes.keys.reduce([]) |$earlier, $setting| {
+    $first = if $discovery::ensure == 'absent' { $discovery::removal::permitted } else { [] }
+    $changes.keys.reduce($first) |$earlier, $setting| {
       $verb = $changes[$setting] ? { undef => ['delete', $setting], default => ['set', $setting, $changes[$setting]] }
       exec { "discovery: ${setting} in puppet.conf":
         command => ['puppet', 'config'] + $verb + ['--section', 'agent', '--config', $fact['config']],

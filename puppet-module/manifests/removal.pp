@@ -8,14 +8,32 @@ class discovery::removal {
   $unit = $discovery::service_name
   $leave = 'discovery: the agent leaves its cluster'
 
-  discovery::puppet_dependency($facts.get('discovery_puppet', {}), $discovery::config).then |$dependency| {
-    # Without files of discovery::forwarder, the answers may come from the agent of another machine.
-    if $facts.get('discovery_resolvers.forwarding', []).empty or ! $discovery::falls_back {
-      warning("discovery: after ensure => absent, this node may get no further catalog. ${dependency}")
-    } else {
-      $otherwise = 'To remove the agent all the same, set config_fallback to false'
-      fail("discovery: ensure => absent is refused, because this node would get no further catalog. ${dependency}. ${otherwise}")
+  $dependency = discovery::puppet_dependency($facts.get('discovery_puppet', {}), $discovery::config)
+  # Without files of discovery::forwarder, the answers may come from the agent of another machine.
+  $kinds = $facts.get('discovery_resolvers.forwarding', [])
+  # Only the removal fails, because the same catalog may give Puppet another name. `puppet apply` needs no server.
+  $permitted = if $dependency and ! $kinds.empty and $discovery::falls_back and $trusted['authenticated'] != 'local' {
+    $check = 'discovery: Puppet finds its server without the agent'
+    $otherwise = 'To remove the agent all the same, set config_fallback to false'
+    $files = $kinds.map |$kind| { discovery::forwarding_files($kind, [], '127.0.0.1', 53).keys }.flatten
+    # A name may be in /etc/hosts, or in a domain that is forwarded to another program, such as Consul.
+    $other_ways = $facts['discovery_puppet']['servers'].reduce([]) |$ways, $host| {
+      $top_label = $host.split('[.]')[-1]
+      $ways + [['getent', '-s', 'files', 'hosts', '--', $host], ['sh', '-c', 'grep -qiwF -- "$@"; [ $? = 1 ]', 'sh', $top_label] + $files]
     }
+    exec { $check:
+      command     => ['sh', '-c', 'echo "$REFUSAL"; exit 1'],
+      environment => ["REFUSAL=ensure => absent is refused, because this node would get no further catalog. ${dependency}. ${otherwise}"],
+      unless      => $other_ways,
+      path        => ['/usr/bin', '/bin'],
+      logoutput   => 'on_failure',
+    }
+    [Exec[$check]]
+  } else {
+    if $dependency {
+      warning("discovery: after ensure => absent, this node may get no further catalog. ${dependency}")
+    }
+    []
   }
 
   $stopped = if $discovery::chosen['manage_service'] {
@@ -24,6 +42,7 @@ class discovery::removal {
       onlyif   => "systemctl --quiet is-active '${unit}'",
       provider => 'shell',
       path     => ['/usr/bin', '/bin'],
+      require  => $permitted,
     }
     # The package disables its units itself.
     service { $unit:
@@ -33,7 +52,7 @@ class discovery::removal {
     }
     [Service[$unit]]
   } else {
-    []
+    $permitted
   }
 
   $removed = if $discovery::packaged {

@@ -44,14 +44,20 @@ describe 'discovery' do
   end
 
   describe 'removal of the agent through which Puppet finds its server' do
+    check = 'discovery: Puppet finds its server without the agent'
     forwarded = { discovery_resolvers: { forwarding: ['dnsmasq'] } }
 
     with_params({ ensure: 'absent' }, forwarded.merge(discovery_puppet: { servers: ['p.service.consul'] })) do
-      it { is_expected.to compile.and_raise_error(/is refused.*server_list = p.service.consul,HOST/) }
+      let(:post_condition) { 'include discovery::forwarder' }
+
+      it { is_expected.to contain_exec(check).with_environment(/is refused.*server_list = p.service.consul,HOST/) }
+      it { is_expected.to contain_exec(check).with_unless(%r{hosts.*p.service.consul.*grep.*consul.*/dnsmasq.d/}) }
+      it { is_expected.to contain_exec('discovery: the agent leaves its cluster').that_requires("Exec[#{check}]") }
+      it { is_expected.to contain_discovery__forwarding('dnsmasq').that_requires("Exec[#{check}]") }
     end
 
     with_params({ ensure: 'absent' }, forwarded.merge(discovery_puppet: { servers: ['p.service.consul', 'p.lan'] })) do
-      it { is_expected.to contain_package('discovery').with_ensure('absent') }
+      it { is_expected.not_to contain_exec(check) }
     end
 
     with_params({ ensure: 'absent' }, discovery_puppet: { servers: ['p.service.consul'] }) do

@@ -63,6 +63,11 @@ class LockOutTest {
       node.shell(KILLED_RUN).requireSuccess();
       site.awaitHealth();
 
+      site.commit(List.of(node), "ensure: absent");
+      String removal = node.puppet().output();
+      assertTrue(removal.matches("(?s).*absent is refused.*Applied catalog.*"), removal);
+      site.awaitHealth();
+
       refused(site, "datacenter: away", "datacenter");
       List<String> before = starts(node);
       node.run("touch", "-d", "-2 hours", "/var/lib/discovery/configuration-refused")

@@ -117,7 +117,8 @@ class WrongParameterTest {
       try {
         commitAndRevert(site, change);
       } catch (AssertionError e) {
-        String failure = "%s: FAILED in the site of %s: %s".formatted(change, site.client.fqdn(), e);
+        String failure =
+            "%s: FAILED in the site of %s: %s".formatted(change, site.client.fqdn(), e);
         System.out.println(failure);
         site.all.forEach(each -> each.run("systemd-cat", "sh", "-c", EVIDENCE));
         return Optional.of(failure);
