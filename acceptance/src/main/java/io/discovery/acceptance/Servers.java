@@ -25,6 +25,7 @@ public final class Servers implements AutoCloseable {
   private HostNetwork network = HostNetwork.LOOPBACK;
   private int raftMultiplier = 1;
   private boolean withoutJoin;
+  private boolean units;
   private String javaOptions = "";
 
   /**
@@ -63,6 +64,12 @@ public final class Servers implements AutoCloseable {
     return this;
   }
 
+  /** Starts the servers as a service manager does; call before the first start. */
+  public Servers asUnits() {
+    units = true;
+    return this;
+  }
+
   /** Gives the servers options for the Java runtime; call before the first start. */
   public Servers withJavaOptions(String given) {
     javaOptions = given;
@@ -93,9 +100,11 @@ public final class Servers implements AutoCloseable {
     arguments.add("-config-file=" + own.resolve("agent.json"));
     String[] line = arguments.toArray(String[]::new);
     Agent started =
-        javaOptions.isEmpty()
-            ? Agent.of(there, own, http, dns, line)
-            : Agent.withJavaOptions(javaOptions, own, http, dns, line);
+        units
+            ? Agent.ofUnit(own, own, http, dns, line)
+            : javaOptions.isEmpty()
+                ? Agent.of(there, own, http, dns, line)
+                : Agent.withJavaOptions(javaOptions, own, http, dns, line);
     running.add(started);
     return started;
   }

@@ -1,6 +1,7 @@
 package io.discovery.agent;
 
 import io.discovery.config.AgentConfig;
+import io.discovery.config.LastGoodConfiguration;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.keys.TlsKeys;
 import io.discovery.os.FileFailure;
@@ -16,8 +17,9 @@ import java.time.Duration;
 
 /**
  * Asks the cluster to add a server again that has run with another identity, for example as a
- * client agent. The leader removes a server that the members no longer know. The server's own log
- * does not show that, so without this request it would wait for a leader for ever.
+ * client agent or with another data directory. The leader removes a server that the members no
+ * longer know. The server's own log does not show that, so without this request it would wait for a
+ * leader for ever.
  */
 final class ReturningServer {
   private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
@@ -37,13 +39,19 @@ final class ReturningServer {
 
   private ReturningServer(AgentConfig config, Path data, ServerCluster cluster) {
     this.cluster = cluster;
-    file = data.resolve(FILE);
+    file = file(config, data);
     identity =
         String.join(
             " ",
             config.datacenter(),
             config.get(NodeKeys.ID),
-            config.get(TlsKeys.SERVERS).isPresent() ? "tls" : "plain");
+            config.get(TlsKeys.SERVERS).isPresent() ? "tls" : "plain",
+            file.equals(data.resolve(FILE)) ? "" : data.toUri().toASCIIString());
+  }
+
+  /** If possible, it is in a directory that a run with another data_dir uses, too. */
+  private static Path file(AgentConfig config, Path data) {
+    return (config.temporary() ? data : LastGoodConfiguration.directory(config)).resolve(FILE);
   }
 
   /** Starts to ask if the identity has changed. Blocks. The caller closes the result. */
@@ -60,10 +68,11 @@ final class ReturningServer {
     return loop;
   }
 
-  /** Records that a client agent uses the data directory, if it is that of a server. Blocks. */
-  static void runsAsClient(Path data) {
-    if (Files.isDirectory(data.resolve("raft"))) {
-      store(data.resolve(FILE), "");
+  /** Records that a former server runs as a client agent. Blocks. */
+  static void runsAsClient(AgentConfig config, Path data) {
+    Path file = file(config, data);
+    if (Files.exists(file) || Files.isDirectory(data.resolve("raft"))) {
+      store(file, "");
     }
   }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The servers with which this server communicates, and which may connect to it: the members in its
  * log. The log of a server that has just joined begins with older configurations, which may lack
- * the leader. So until the log contains this server itself, the member list that the cluster sent
+ * the leader. So until the log contains this server and the leader, the list that the cluster sent
  * is used. If a server has moved, the members of the datacenter know its new address before the log
  * does, because a log entry needs a majority that can communicate.
  */
@@ -54,7 +54,7 @@ final class ClusterPeers implements LeaderProxy.Peers {
     if (status.configuration().equals(Configuration.NONE)) {
       return;
     }
-    if (containsSelf(status.configuration().members())) {
+    if (hasCurrentMembers(status)) {
       received = List.of();
     }
     use(containsSelf(received) ? received : status.reachable());
@@ -77,7 +77,7 @@ final class ClusterPeers implements LeaderProxy.Peers {
 
   /** Uses the member list that a member of the cluster sent. */
   synchronized void receivedMembers(Configuration members, @Nullable Status now) {
-    if (now == null || !containsSelf(now.configuration().members())) {
+    if (now == null || !hasCurrentMembers(now)) {
       received = members.members();
       use(received);
     }
@@ -89,6 +89,13 @@ final class ClusterPeers implements LeaderProxy.Peers {
       gossipAddresses = Map.copyOf(addresses);
       use(current);
     }
+  }
+
+  /** The log of a returning server contains that server, but all others may have been replaced. */
+  private boolean hasCurrentMembers(Status status) {
+    List<Member> members = status.configuration().members();
+    return containsSelf(members)
+        && members.stream().anyMatch(each -> each.id().equals(status.leader()));
   }
 
   private boolean containsSelf(List<Member> members) {
