@@ -93,7 +93,6 @@ final class AgentStartup implements AutoCloseable {
 
   private void startParts(Consumer<AgentControl> beforeReady) throws IOException {
     logConfigurationProblems();
-    fallback.requireData();
     // Stopped last: a process that waits until the file is removed finds the ports free.
     parts.started(pid::remove);
     ClientListeners.bindDnsEarly(dnsSockets, config);
@@ -370,6 +369,7 @@ final class AgentStartup implements AutoCloseable {
 
   private Path dataDirectory() throws IOException {
     if (!config.temporary()) {
+      fallback.requireData();
       // It may contain secrets. An existing directory keeps its mode.
       if (!Files.isDirectory(config.dataDirectory())) {
         PrivateFile.createDirectories(config.dataDirectory());
