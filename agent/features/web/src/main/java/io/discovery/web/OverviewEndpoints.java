@@ -57,12 +57,13 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
 
   @Override
   public void addTo(Routes routes) {
+    OverviewCache cache = new OverviewCache();
     routes
         .at("/v1/overview", Route.Scope.CLUSTER_OBJECTS)
         .read(
             "",
             Permission.SERVICE_READ,
-            exchange -> read(snapshot -> problems(snapshot, exchange)),
+            exchange -> read(snapshot -> problems(snapshot, exchange, cache)),
             "All that is wrong, worst first.")
         .read("/services", Permission.SERVICE_READ, this::services, "Services with their health.")
         .read("/nodes", Permission.NODE_READ, this::nodes, "Nodes with their health.");
@@ -99,8 +100,9 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
         body);
   }
 
-  /** The answer depends on the time and on the leader, so it must not be cached. */
-  private CatalogRead.Private problems(Snapshot visible, HttpExchange exchange) {
+  /** The answer depends on the time and on the leader, which the API's cache does not know. */
+  private CatalogRead.Private problems(
+      Snapshot visible, HttpExchange exchange, OverviewCache cache) {
     boolean whole =
         exchange
             .grant()
@@ -108,11 +110,14 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
             .allowsAll(
                 List.of(Requirement.readAll(Resource.NODE), Requirement.readAll(Resource.SERVICE)));
     boolean hasLeader = agent.catalog().published().knownLeader();
+    ProblemList.View view =
+        new ProblemList.View(visible, hasLeader, whole, System.currentTimeMillis());
     return new CatalogRead.Private(
-        OverviewJson.of(
-            new ProblemList.View(visible, hasLeader, whole, System.currentTimeMillis()),
-            new HealthSummary(visible, onlyPassing),
-            recorder.timeline()));
+        cache.get(
+            view,
+            () ->
+                OverviewJson.of(
+                    view, new HealthSummary(visible, onlyPassing), recorder.timeline())));
   }
 
   private Services services(Snapshot state, Selection wanted) {

@@ -15,6 +15,9 @@ const WAIT = 10_000;
 const PAUSE = 400;
 const SHORT_POLL = 1000;
 
+/** The same for each machine, ms, because the server looks at all of them for an overview. */
+const PAUSE_PER_MACHINE = 0.4;
+
 /** Time until the poll, and until another read, is repeated after a failure, ms. */
 const RETRY = 2000;
 const READ_RETRY = 5000;
@@ -48,7 +51,8 @@ async function poll(target, signal) {
       publish({ tick: state.tick + 1, watched: merged(target, answer), ...overviewState(overview) });
     }
     index = answer.index ?? 0;
-    await delay(answer.error ? RETRY : begun + (long ? PAUSE : SHORT_POLL) - performance.now());
+    const pause = Math.max(long ? PAUSE : SHORT_POLL, PAUSE_PER_MACHINE * (state.overview?.Nodes.total ?? 0));
+    await delay(answer.error ? RETRY : begun + pause - performance.now());
   }
 }
 
