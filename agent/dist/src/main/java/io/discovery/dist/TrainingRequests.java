@@ -78,6 +78,7 @@ final class TrainingRequests {
           "/v1/rolling/status",
           "/v1/expected/absent",
           "/v1/agent/rolling",
+          "/v1/agent/rolling/connect?of=training&id=web",
           "/v1/agent/templates",
           "/v1/external/services",
           "/v1/sd/prometheus",
@@ -135,6 +136,9 @@ final class TrainingRequests {
         """);
     agent.http("PUT", "/v1/agent/check/pass/service:api?note=well", "");
     agent.http("PUT", "/v1/notify/silence/service/api?reason=training", "");
+    agent.http("PUT", "/v1/rolling/accept?service=api", "");
+    agent.http("PUT", "/v1/rolling/permit/training?turn=none", "");
+    agent.http("DELETE", "/v1/rolling/permit/training", "");
     agent.http("PUT", "/v1/agent/check/fail/service:api?note=ill", "");
     agent.http("PUT", "/v1/agent/check/pass/service:api?note=well", "");
   }
