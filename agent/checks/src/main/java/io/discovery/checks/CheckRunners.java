@@ -112,6 +112,11 @@ public final class CheckRunners {
     return kill::run;
   }
 
+  /** The only runner of programs in this process. */
+  public ProcessRunner processes() {
+    return processes;
+  }
+
   /**
    * Sends a request, such as that of a watch handler.
    *

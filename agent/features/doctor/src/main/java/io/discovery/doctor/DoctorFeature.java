@@ -12,6 +12,6 @@ public final class DoctorFeature implements Feature {
 
   @Override
   public Running open(Host host) {
-    return new ProbeEndpoint(host.parts());
+    return new ProbeEndpoint(host);
   }
 }

@@ -40,12 +40,17 @@ record Machine(Path root, List<Path> path, ProcessRunner processes, Duration tim
 
   /** This host. Only root's PATH has the directories of the firewall's programs. */
   static Machine local(Duration timeout) {
+    return local(timeout, new ProcessRunner());
+  }
+
+  /** The same in a process that has a runner already; it must not have two. */
+  static Machine local(Duration timeout, ProcessRunner processes) {
     String path =
         Objects.requireNonNullElse(System.getenv("PATH"), "") + ":/usr/sbin:/usr/bin:/sbin:/bin";
     return new Machine(
         Path.of("/"),
         Stream.of(path.split(":", -1)).map(Path::of).filter(Path::isAbsolute).toList(),
-        new ProcessRunner(),
+        processes,
         timeout);
   }
 

@@ -8,25 +8,28 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.api.parts.ServerView;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.Output;
 import io.discovery.os.Failures;
+import io.discovery.runtime.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /v1/operator/probe}: each server tests whether it reaches a node. The request has only the
  * name of the node. The addresses are those of the member list and of the Raft configuration, to
  * which the servers send the same messages anyway.
  */
-record ProbeEndpoint(AgentParts agent) implements Feature.Running {
+final class ProbeEndpoint implements Feature.Running {
   static final String PATH = "/v1/operator/probe";
 
   /** Timeout of a call to the probed server, s. */
@@ -37,6 +40,48 @@ record ProbeEndpoint(AgentParts agent) implements Feature.Running {
 
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
+
+  /** {@link HostFaults} begins this long after the start, when the host has booted. */
+  private static final Duration BOOT = Duration.ofMinutes(5);
+
+  private final long started = System.nanoTime();
+  private final Feature.Host host;
+  private final AgentParts agent;
+  private @Nullable HostFaults faults;
+
+  ProbeEndpoint(Feature.Host host) {
+    this.host = host;
+    agent = host.parts();
+  }
+
+  @Override
+  public List<Fault> faults() {
+    long now = System.nanoTime();
+    if (now - started < BOOT.toNanos()) {
+      return List.of();
+    }
+    if (faults == null) {
+      faults =
+          new HostFaults(
+              Machine.local(HostFaults.TIMEOUT, host.runners().processes()),
+              this::ofOtherServers,
+              Threads.perTask("doctor"));
+    }
+    return faults.look(now);
+  }
+
+  /** Blocks. One at a time, because a slow answer would hide the offsets of the others. */
+  private List<ServerReports> ofOtherServers() {
+    List<ServerReports> all = new ArrayList<>();
+    if (host.server() != null) {
+      for (ServerView.Server server : agent.servers().others()) {
+        long asked = System.currentTimeMillis();
+        ProbeJson answer = from(server, agent.node()).join();
+        all.add(new ServerReports(List.of(answer), asked, System.currentTimeMillis(), ""));
+      }
+    }
+    return all;
+  }
 
   @Override
   public void addTo(Routes routes) {

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
  */
 final class PuppetProbe {
   /** The class writes Puppet's directories into it. Without it, the units try all layouts. */
-  private static final String SETTINGS = "/etc/default/discovery-puppet";
+  static final String SETTINGS = "/etc/default/discovery-puppet";
+
+  static final String CERTNAME = "/etc/discovery/tls/certname";
 
   private static final String COPY = "/etc/discovery/tls/cert.pem";
 
@@ -119,7 +121,7 @@ final class PuppetProbe {
   /** The agent's copy must be one of Puppet's certificates. */
   private Optional<Finding> outdatedCopy(Layout layout) throws IOException {
     // The class writes that file. Without it, the directory may hold certificates of any origin.
-    Optional<String> certname = machine.read("/etc/discovery/tls/certname").map(String::strip);
+    Optional<String> certname = machine.read(CERTNAME).map(String::strip);
     if (certname.isEmpty() || !certname.get().matches("[\\w.-]+")) {
       return Optional.empty();
     }

@@ -45,6 +45,26 @@ final class UnitProbe {
     return found.isEmpty() ? List.of(Finding.ok(AGENT + " is enabled and runs")) : found;
   }
 
+  /**
+   * Whether the running agent could not be started again, or no longer gets the files of Puppet
+   * that the class has set up. Needs no root.
+   */
+  static boolean isBroken(Machine machine) throws IOException {
+    boolean runsAsUnit =
+        machine
+            .read("/proc/self/cgroup")
+            .orElse("")
+            .lines()
+            .anyMatch(each -> each.endsWith("/system.slice/" + AGENT));
+    Map<String, String> unit = runsAsUnit ? show(machine, AGENT) : Map.of();
+    if (unit.isEmpty()) {
+      return false;
+    }
+    return !"loaded".equals(unit.get("LoadState"))
+        || (machine.exists(PuppetProbe.SETTINGS) && !copies(machine, "discovery-puppet").isEmpty())
+        || (machine.exists(PuppetProbe.CERTNAME) && !copies(machine, "discovery-tls").isEmpty());
+  }
+
   private static List<Finding> agent(Map<String, String> unit) {
     String load = unit.getOrDefault("LoadState", "");
     if (load.equals("masked")) {

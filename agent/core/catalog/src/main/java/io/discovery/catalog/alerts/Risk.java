@@ -12,6 +12,7 @@ import java.util.Locale;
  */
 public enum Risk {
   CERTIFICATES("certificates expire"),
+  CLOCKS("the clocks of the servers differ"),
   CONFIGURATION("a change of the configuration was undone"),
   DATACENTER("another datacenter is unavailable"),
   DEFINITIONS("definition files are refused"),
@@ -27,7 +28,8 @@ public enum Risk {
   QUOTA("the state is nearly full"),
   SILENT("agents do not reach the servers"),
   SNAPSHOTS("automatic snapshots are overdue"),
-  THREADS("an agent cannot start threads or programs");
+  THREADS("an agent cannot start threads or programs"),
+  UNITS("a systemd unit of discovery is broken");
 
   /** The service of the checks. */
   public static final String SERVICE = "discovery-risks";
@@ -73,7 +75,7 @@ public enum Risk {
   /** The feature level that its incident needs: an older leader would never end it. */
   public int level() {
     return switch (this) {
-      case DATACENTER, DEFINITIONS, EDITS, EXTERNAL, GIT, MIRROR, PEERS, SNAPSHOTS ->
+      case CLOCKS, DATACENTER, DEFINITIONS, EDITS, EXTERNAL, GIT, MIRROR, PEERS, SNAPSHOTS, UNITS ->
           FeatureLevel.FEATURE_RISKS;
       default -> FeatureLevel.RISKS;
     };
