@@ -15,7 +15,9 @@ public final class AlertCommands {
   static int since(Command.Alert command) {
     boolean isNewer =
         switch (command) {
-          case Decide c -> c.open().stream().anyMatch(each -> each.last().extent() != null);
+          case Decide c ->
+              !c.settled().isEmpty()
+                  || c.open().stream().anyMatch(each -> each.last().extent() != null);
           case Acknowledge c -> c.acknowledgement().untilMillis() != 0;
           case Delivery _ -> false;
           case Withdraw _, AddSilence _, EndSilences _ -> true;
@@ -31,14 +33,25 @@ public final class AlertCommands {
    *     it is a conflict
    * @param open new and changed incidents
    * @param closed ids of the incidents that have ended
+   * @param settled folded names of the services whose removal needs no further message
    */
   public record Decide(
-      long version, List<Incident> open, List<String> closed, List<AlertMessage> messages)
+      long version,
+      List<Incident> open,
+      List<String> closed,
+      List<AlertMessage> messages,
+      List<String> settled)
       implements Command.Alert {
     public Decide {
       open = List.copyOf(open);
       closed = List.copyOf(closed);
       messages = List.copyOf(messages);
+      settled = List.copyOf(settled);
+    }
+
+    public Decide(
+        long version, List<Incident> open, List<String> closed, List<AlertMessage> messages) {
+      this(version, open, closed, messages, List.of());
     }
   }
 

@@ -21,7 +21,7 @@ final class AlertmanagerPayload {
   private static final Duration REPEATED_LIFETIME = Duration.ofDays(1);
 
   private static final Duration UNREPEATED_LIFETIME = Duration.ofDays(365);
-  private static final Duration TEST_LIFETIME = Duration.ofMinutes(5);
+  private static final Duration SINGLE_LIFETIME = Duration.ofMinutes(5);
 
   /** Messages in one request; proxies such as nginx accept 1 MB by default. */
   private static final int BATCH = 16;
@@ -41,7 +41,8 @@ final class AlertmanagerPayload {
    */
   static String of(AlertMessage message, String datacenter, long now, boolean isRepeated) {
     Duration open = isRepeated ? REPEATED_LIFETIME : UNREPEATED_LIFETIME;
-    long end = now + (message.event().equals("test") ? TEST_LIFETIME : open).toMillis();
+    boolean isSingle = message.isNotice() || message.event().equals("test");
+    long end = now + (isSingle ? SINGLE_LIFETIME : open).toMillis();
     return Json.text(alerts(message, datacenter, end, message.isReply()));
   }
 

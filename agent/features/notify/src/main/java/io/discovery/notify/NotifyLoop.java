@@ -333,7 +333,9 @@ final class NotifyLoop {
             .map(each -> present.text().render(each, server.datacenter(), findings.of(each)))
             .toList();
     List<AlertMessage> before = server.catalog().published().snapshot().alerts().outbox();
-    if (submit(new AlertCommands.Decide(version, decisions.open(), decisions.closed(), messages))
+    if (submit(
+            new AlertCommands.Decide(
+                version, decisions.open(), decisions.closed(), messages, decisions.settled()))
         instanceof Command.Result.Done) {
       messages.forEach(NotifyLoop::logWritten);
       long added = messages.stream().filter(each -> !each.contacts().isEmpty()).count();

@@ -21,21 +21,27 @@ final class PagerDutyPayload {
   static List<String> of(AlertMessage message, String datacenter, Secret routingKey) {
     List<String> events = new ArrayList<>();
     for (String severity : Payloads.SEVERITIES) {
+      String key = String.join("/", datacenter, message.incident(), severity);
       boolean fires = severity.equals(message.severity());
-      if (!fires && !message.isReply()) {
-        continue;
-      }
-      Map<String, Object> event = new LinkedHashMap<>();
-      event.put("routing_key", routingKey.reveal());
-      event.put("event_action", fires ? "trigger" : "resolve");
-      event.put("dedup_key", String.join("/", datacenter, message.incident(), severity));
       if (fires) {
-        event.put("client", "discovery");
-        event.put("payload", payload(message, datacenter));
+        Map<String, Object> trigger = event("trigger", key, routingKey);
+        trigger.put("client", "discovery");
+        trigger.put("payload", payload(message, datacenter));
+        events.addFirst(Json.text(trigger));
       }
-      events.add(fires ? 0 : events.size(), Json.text(event));
+      if (fires ? message.isNotice() : message.isReply()) {
+        events.add(Json.text(event("resolve", key, routingKey)));
+      }
     }
     return events;
+  }
+
+  private static Map<String, Object> event(String action, String key, Secret routingKey) {
+    Map<String, Object> event = new LinkedHashMap<>();
+    event.put("routing_key", routingKey.reveal());
+    event.put("event_action", action);
+    event.put("dedup_key", key);
+    return event;
   }
 
   private static Map<String, Object> payload(AlertMessage message, String datacenter) {

@@ -1,6 +1,7 @@
 package io.discovery.notify;
 
 import io.discovery.api.json.Json;
+import io.discovery.api.json.Json.OmitEmpty;
 import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.notify.core.Phrases;
 import java.util.List;
@@ -20,7 +21,8 @@ final class Payloads {
       String since,
       String time,
       String subject,
-      String text) {}
+      String text,
+      @OmitEmpty boolean gone) {}
 
   private Payloads() {}
 
@@ -45,13 +47,15 @@ final class Payloads {
     return new Plain(
         message.id(),
         message.incident(),
-        message.event(),
+        // Receivers that were written for earlier releases close an incident on this event.
+        message.isGone() ? "recovery" : message.event(),
         message.severity(),
         datacenter,
         message.services(),
         Phrases.time(message.sinceMillis()),
         Phrases.time(message.timeMillis()),
         message.subject(),
-        message.text());
+        message.text(),
+        message.isGone());
   }
 }

@@ -9,6 +9,7 @@ import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Problems;
+import io.discovery.document.secret.Secret;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
@@ -29,6 +30,19 @@ class ReceiverRulesTest {
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1-2, gone, ok, resolve resolve", "1, notice, warning, trigger resolve"})
+  void aLastMessageLeavesNoAlertAtPagerDuty(
+      String id, String event, String severity, String actions) {
+    AlertMessage message =
+        new AlertMessage(id, "1", event, severity, List.of(), NOW, NOW, "s", "t", List.of());
+    assertEquals(
+        List.of(actions.split(" ", -1)),
+        PagerDutyPayload.of(message, "dc1", Secret.of("key")).stream()
+            .map(each -> each.replaceFirst("(?s).*\"event_action\":\"(\\w+).*", "$1"))
+            .toList());
   }
 
   @ParameterizedTest

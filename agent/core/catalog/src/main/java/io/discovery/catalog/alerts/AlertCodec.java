@@ -20,7 +20,7 @@ public final class AlertCodec {
             Alerts.Decide.newBuilder().setVersion(c.version()).addAllClosed(c.closed());
         c.open().forEach(each -> m.addOpen(encode(each)));
         c.messages().forEach(each -> m.addMessages(encode(each)));
-        change.setDecide(m);
+        change.setDecide(m.addAllSettled(c.settled()));
       }
       case AlertCommands.Acknowledge c ->
           change.setAcknowledge(
@@ -52,7 +52,8 @@ public final class AlertCodec {
               m.getDecide().getVersion(),
               m.getDecide().getOpenList().stream().map(AlertCodec::decode).toList(),
               m.getDecide().getClosedList(),
-              m.getDecide().getMessagesList().stream().map(AlertCodec::decode).toList());
+              m.getDecide().getMessagesList().stream().map(AlertCodec::decode).toList(),
+              m.getDecide().getSettledList());
       case ACKNOWLEDGE ->
           new AlertCommands.Acknowledge(
               m.getAcknowledge().getName(), decode(m.getAcknowledge().getAcknowledgement()));

@@ -7,8 +7,8 @@ import java.util.List;
  * one, under the same id.
  *
  * @param id unique; the first message of an incident has the incident's id
- * @param event "problem", "update", "reminder", "recovery" or "test"
- * @param severity {@code urgent}, {@code warning} or {@code ok}
+ * @param event "problem", "update", "reminder", "recovery", "gone", "notice" or "test"
+ * @param severity {@code urgent}, {@code warning} or, if it ends its incident, {@code ok}
  * @param sinceMillis when the failure began, ms since the epoch
  * @param timeMillis when the message was written
  * @param subject one line
@@ -33,6 +33,16 @@ public record AlertMessage(
   /** Whether it follows another message of its incident. */
   public boolean isReply() {
     return !id.equals(incident);
+  }
+
+  /** Whether it ends its incident without a recovery. */
+  public boolean isGone() {
+    return event.equals("gone");
+  }
+
+  /** Whether it opens no incident, so that no message will end it. */
+  public boolean isNotice() {
+    return event.equals("notice");
   }
 
   AlertMessage without(String contact) {

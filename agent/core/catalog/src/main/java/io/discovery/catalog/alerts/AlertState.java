@@ -8,6 +8,7 @@ import io.discovery.catalog.Snapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -60,6 +61,9 @@ public record AlertState(
           case AlertCommands.EndSilences c -> state.unsilenced(at.index(), c.target());
           case AlertCommands.Delivery c -> state.givenUp(at, c).delivered(c);
         };
+    if (next != null && command instanceof AlertCommands.Decide c && !c.settled().isEmpty()) {
+      return ApplyResult.done(at.with(next).with(at.expected().settled(Set.copyOf(c.settled()))));
+    }
     return next == null ? ApplyResult.conflict(at) : ApplyResult.done(at.with(next));
   }
 

@@ -172,9 +172,7 @@ public final class ExpectedChange {
 
   private void addAbsences(NodeEntry old, Cause cause, boolean stopped) {
     Node node = old.node().value();
-    Set<String> ids = new HashSet<>(next.plan(node.name()).declared().keySet());
-    PuppetDeclarations.keys(at, node.name())
-        .forEach(key -> ids.addAll(PuppetDeclarations.ids(at, key)));
+    Set<String> ids = PuppetDeclarations.declared(at, node.name(), next.plan(node.name()));
     for (Versioned<Service> each : old.services().values()) {
       String id = each.value().id();
       boolean declared = ids.contains(id);
@@ -258,9 +256,7 @@ public final class ExpectedChange {
     PSortedMap<String, String> declared = plan.declared();
     for (Map.Entry<String, String> old : plan.declared().entrySet()) {
       if (!ids.contains(old.getKey())) {
-        next =
-            next.plus(
-                new Removal(node.name(), old.getKey(), old.getValue(), Reason.WITHDRAWN, "", now));
+        record(node.name(), old.getKey(), old.getValue(), Reason.WITHDRAWN, "", true);
       }
       if (!ids.contains(old.getKey()) || !entry.services().containsKey(old.getKey())) {
         declared = declared.minus(old.getKey());
@@ -378,7 +374,7 @@ public final class ExpectedChange {
     next = next.withoutAbsence(absence.key());
     if (absence.declared() || reason == Reason.RETIRED) {
       Service of = absence.service();
-      next = next.plus(new Removal(absence.node().name(), of.id(), of.name(), reason, author, now));
+      record(absence.node().name(), of.id(), of.name(), reason, author, absence.declared());
     }
   }
 
@@ -396,16 +392,21 @@ public final class ExpectedChange {
   private void endMachine(String name, @Nullable NodeEntry old, Reason reason, String author) {
     next.absencesOn(name).forEach(each -> end(each, reason, author));
     if (old != null) {
+      Set<String> declared = PuppetDeclarations.declared(at, name, next.plan(name));
       for (Versioned<Service> each : old.services().values()) {
-        next =
-            next.plus(
-                new Removal(name, each.value().id(), each.value().name(), reason, author, now));
+        String id = each.value().id();
+        record(name, id, each.value().name(), reason, author, declared.contains(id));
       }
     }
     next = next.plus(new Removal(name, "", "", reason, author, now));
     for (String key : PuppetDeclarations.keys(at, name)) {
       include(KvChange.delete(at, new Command.KvDelete(key, OptionalLong.empty())));
     }
+  }
+
+  private void record(
+      String node, String id, String service, Reason reason, String author, boolean declared) {
+    next = next.plus(new Removal(node, id, service, reason, author, now).declared(declared));
   }
 
   private void include(ApplyResult applied) {

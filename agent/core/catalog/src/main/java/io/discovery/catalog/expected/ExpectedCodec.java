@@ -101,7 +101,8 @@ public final class ExpectedCodec {
             .setService(of.service())
             .setReason(of.reason().name())
             .setAuthor(of.author())
-            .setMillis(of.millis());
+            .setMillis(of.millis())
+            .setUnreported(of.unreported());
     return record(ExpectedWire.Stored.newBuilder().setRemoval(m));
   }
 
@@ -137,7 +138,8 @@ public final class ExpectedCodec {
         m.getService(),
         Removal.Reason.valueOf(m.getReason()),
         m.getAuthor(),
-        m.getMillis());
+        m.getMillis(),
+        m.getUnreported());
   }
 
   private static Absence absence(ExpectedWire.Absence m) {

@@ -6,6 +6,7 @@ import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.invariant.Invariant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -63,6 +64,17 @@ public record ExpectedState(
       kept = kept.plus(each);
     }
     return kept;
+  }
+
+  /** The same record, in which no removal of these services is unreported. */
+  public ExpectedState settled(Set<String> services) {
+    ExpectedState next = this;
+    for (Removal each : removals.values()) {
+      if (each.unreported() && services.contains(FoldedNames.fold(each.service()))) {
+        next = next.plus(each.settled());
+      }
+    }
+    return next;
   }
 
   /** The cluster time at which the next entry expires; {@link Long#MAX_VALUE} without any. */

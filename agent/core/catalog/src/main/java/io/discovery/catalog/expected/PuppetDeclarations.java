@@ -68,6 +68,13 @@ public final class PuppetDeclarations {
     return known ? certname : hostName(certname);
   }
 
+  /** The ids that Puppet or the node's agent has declared. */
+  static Set<String> declared(Snapshot state, String node, MachinePlan plan) {
+    Set<String> ids = new HashSet<>(plan.declared().keySet());
+    keys(state, node).forEach(key -> ids.addAll(ids(state, key)));
+    return ids;
+  }
+
   /** The keys about a node. */
   static List<String> keys(Snapshot state, String node) {
     String folded = FoldedNames.fold(node);

@@ -9,9 +9,17 @@ import io.discovery.catalog.registry.InstanceKey;
  * @param serviceId empty for the machine itself, and so is {@code service}
  * @param author who or what has retired it; empty for other reasons
  * @param millis cluster time
+ * @param unreported whether a declared instance was retired or withdrawn, and the leader has not
+ *     dealt with the loss of its service since
  */
 public record Removal(
-    String node, String serviceId, String service, Reason reason, String author, long millis) {
+    String node,
+    String serviceId,
+    String service,
+    Reason reason,
+    String author,
+    long millis,
+    boolean unreported) {
   /** How long it is kept: longer than an outage of the servers delays a notification, ms. */
   static final long KEPT_MILLIS = 86_400_000;
 
@@ -25,6 +33,21 @@ public record Removal(
     EXPIRED,
     /** The machine runs under another name. */
     RENAMED
+  }
+
+  Removal(
+      String node, String serviceId, String service, Reason reason, String author, long millis) {
+    this(node, serviceId, service, reason, author, millis, false);
+  }
+
+  /** The same removal, which is unreported if it is wanted and of a declared instance. */
+  Removal declared(boolean isDeclared) {
+    boolean isWanted = reason == Reason.RETIRED || reason == Reason.WITHDRAWN;
+    return new Removal(node, serviceId, service, reason, author, millis, isDeclared && isWanted);
+  }
+
+  Removal settled() {
+    return new Removal(node, serviceId, service, reason, author, millis);
   }
 
   public InstanceKey key() {

@@ -155,6 +155,11 @@ final class CatalogView {
         .getOrDefault(serviceId, List.of());
   }
 
+  /** Whether the service has a registered or an absent instance. */
+  boolean has(String service) {
+    return state.registry().services().containsKey(service) || absentByService.containsKey(service);
+  }
+
   /** The instances of a service, in any case of its name. */
   List<Service> instances(String service) {
     return Stream.concat(

@@ -8,6 +8,7 @@ import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.Silences;
 import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.expected.Removal;
+import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The changes of incidents, and their messages, that one step of {@link Notifier} decides on. */
 public final class Decisions {
@@ -47,6 +49,7 @@ public final class Decisions {
   private final Map<Incident.Kind, List<Incident>> incidents = new EnumMap<>(Incident.Kind.class);
   private final List<Incident> open = new ArrayList<>();
   private final List<String> closed = new ArrayList<>();
+  private final List<String> settled = new ArrayList<>();
   private final List<Notification> notifications = new ArrayList<>();
   private final Map<String, PresentState> presentStates = new HashMap<>();
 
@@ -99,12 +102,17 @@ public final class Decisions {
     return List.copyOf(closed);
   }
 
+  /** Folded names of the services whose removal needs no further message. */
+  public List<String> settled() {
+    return List.copyOf(settled);
+  }
+
   public List<Notification> notifications() {
     return List.copyOf(notifications);
   }
 
   public boolean isEmpty() {
-    return open.isEmpty() && closed.isEmpty();
+    return open.isEmpty() && closed.isEmpty() && settled.isEmpty();
   }
 
   boolean isFull() {
@@ -199,16 +207,48 @@ public final class Decisions {
         "%s did not return within %s; no further message follows"
             .formatted(
                 Phrases.list(machines, NAMED), Phrases.duration(now - incident.sinceMillis()));
-    String note = "No longer expected there: " + Phrases.list(incident.services(), NAMED) + ".";
-    if (!silences.cover(incident)) {
-      close(
-          incident.withMembers(List.of()),
-          Event.UPDATE,
-          new Report(
-              summary, incident.last().urgent(), incident.services(), List.of(), List.of(note)));
-    } else if (!isFull()) {
-      closed.add(incident.id());
+    endAsGone(incident, summary);
+  }
+
+  /** Ends an incident without a recovery. This resolves the alerts of the receivers, too. */
+  void endAsGone(Incident incident, String summary) {
+    String note =
+        "This is no recovery. The incident is closed, because discovery can no longer observe what"
+            + " has failed.";
+    close(
+        incident,
+        Event.GONE,
+        new Report(summary, false, incident.services(), List.of(), List.of(note)));
+  }
+
+  /** Sends the only message about something that opens no incident; at most one in a step. */
+  void notice(long since, Report report, List<String> contacts) {
+    String id = now + "." + state.index() + "." + MAX_CHANGES;
+    Incident.LastMessage none = new Incident.LastMessage("", false, now, 0);
+    Incident unstored =
+        new Incident(
+            id, Incident.Kind.SERVICE, List.of(), report.services(), contacts, since, none, null);
+    notifications.add(
+        new Notification(after(unstored, report), Event.NOTICE, List.of(), report.notes()));
+  }
+
+  /** Notes that the removal of a service needs no further message. */
+  void settle(String service) {
+    settled.add(service);
+  }
+
+  /**
+   * Whether an instance, or with an empty id its machine, is neither registered nor absent,
+   * although nobody is known to have retired or withdrawn it.
+   */
+  boolean isGone(String node, String serviceId) {
+    NodeEntry entry = signals.view().nodes().get(FoldedNames.fold(node));
+    if (entry != null && (serviceId.isEmpty() || entry.services().containsKey(serviceId))) {
+      return false;
     }
+    return Stream.of(serviceId, "")
+        .allMatch(
+            each -> Expectations.removal(state, node, each) == null || hasExpired(node, each));
   }
 
   private void close(Incident incident, Event event, Report report) {

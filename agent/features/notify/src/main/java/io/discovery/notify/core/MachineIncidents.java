@@ -191,6 +191,14 @@ final class MachineIncidents {
       }
     }
     String after = Phrases.duration(back - incident.sinceMillis());
+    List<String> gone = incident.members().stream().filter(it -> out.isGone(it, "")).toList();
+    if (!gone.isEmpty()) {
+      out.endAsGone(
+          incident,
+          "%s left the cluster after %s".formatted(Phrases.list(gone, NAMED), after)
+              + (present.isEmpty() ? "" : "; back: " + Phrases.list(present, NAMED)));
+      return;
+    }
     List<String> names = present.isEmpty() ? incident.members() : present;
     String verb =
         present.isEmpty()

@@ -78,14 +78,15 @@ public record MessageText(String subject, String body) {
     Incident.LastMessage last = incident.last();
     String event = notification.event().name().toLowerCase(Locale.ROOT);
     String severity =
-        notification.event() == Event.RECOVERY ? "ok" : last.urgent() ? "urgent" : "warning";
+        notification.event().endsIncident() ? "ok" : last.urgent() ? "urgent" : "warning";
     List<String> services =
         incident.services().stream().limit(SERVICES_NAMED).map(MessageText::line).toList();
     Map<String, String> values =
         Map.of(
             "summary",
                 (notification.event() == Event.REMINDER ? "reminder: " : "") + line(last.summary()),
-            "severity", severity.toUpperCase(Locale.ROOT),
+            "severity",
+                notification.event() == Event.GONE ? "GONE" : severity.toUpperCase(Locale.ROOT),
             "event", event,
             "services", String.join(", ", services),
             "since", Phrases.time(incident.sinceMillis()),
@@ -169,7 +170,7 @@ public record MessageText(String subject, String body) {
 
   private static String commands(Notification notification) {
     Incident incident = notification.incident();
-    if (notification.event() == Event.RECOVERY || incident.members().isEmpty()) {
+    if (notification.event().endsIncident() || incident.members().isEmpty()) {
       return "";
     }
     boolean ofService =

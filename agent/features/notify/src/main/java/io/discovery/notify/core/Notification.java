@@ -18,7 +18,15 @@ public record Notification(Incident incident, Event event, List<Item> items, Lis
     /** The incident has grown, or has become more or less severe. */
     UPDATE,
     REMINDER,
-    RECOVERY
+    RECOVERY,
+    /** The incident ends without a recovery, because what has failed can no longer be observed. */
+    GONE,
+    /** A single message, which opens no incident. */
+    NOTICE;
+
+    boolean endsIncident() {
+      return this == RECOVERY || this == GONE;
+    }
   }
 
   /**

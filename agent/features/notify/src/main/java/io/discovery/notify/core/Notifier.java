@@ -12,6 +12,7 @@ public final class Notifier {
   private final Signals signals = new Signals();
   private final MissingServices missing = new MissingServices();
   private final RiskIncidents risks = new RiskIncidents();
+  private final RemovedServices removed = new RemovedServices();
   private boolean started;
   private long startedAt;
   private long leadingSince;
@@ -34,6 +35,7 @@ public final class Notifier {
     }
     signals.observe(now, state, timing);
     missing.observe(now, state, timing);
+    removed.observe(now, state, signals.view());
     leadingSince = leads ? leadingSince : now;
     Decisions out = new Decisions(now, state, signals, timing, contacts);
     // Before it has observed for the hold time, it cannot tell whether something has recovered.
@@ -43,6 +45,7 @@ public final class Notifier {
       missing.decide(out);
       new RolloutIncidents(out).decide();
       risks.decide(out);
+      removed.decide(out, signals);
     }
     unreported =
         out.notifications().stream()

@@ -8,6 +8,7 @@ import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.NodeEntry;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 final class RiskIncidents {
   private static final int NAMED = 3;
   private static final int TEXTS = 10;
+  private static final String REPORTED_BY = ", reported by ";
 
   /**
    * Puppet's runs are spread over half an hour, so a commit or its revert causes about three
@@ -51,8 +53,6 @@ final class RiskIncidents {
             .orElse(null);
     if (!found.isEmpty()) {
       lastReporters.put(risk, found.values().stream().flatMap(List::stream).toList());
-    } else if (open != null && !risk.namesObjects() && isReporterAbsent(out, risk)) {
-      signal.explain(out.now);
     }
     if (open == null) {
       if (signal.isSteady(out.now, out.timing)
@@ -61,21 +61,60 @@ final class RiskIncidents {
         out.begin(
             Incident.Kind.RISK, List.of(risk.label()), signal.changedAt(), report(risk, found));
       }
+    } else if (signal.isFailing()) {
+      follow(out, risk, open, found);
+    } else {
+      awaitEnd(out, risk, open, signal);
+    }
+  }
+
+  /** A shutdown or a crash removes the report, but not its cause. */
+  private void awaitEnd(Decisions out, Risk risk, Incident open, Signal signal) {
+    List<String> reporters = lastReporters.computeIfAbsent(risk, _ -> namedReporters(open));
+    List<String> lost = reporters.stream().filter(each -> isLost(out, each)).toList();
+    if (!lost.isEmpty()) {
+      signal.explain(out.now);
+      boolean isExpected =
+          !risk.namesObjects() && lost.stream().anyMatch(each -> isAbsent(out, each));
+      if (!isExpected && out.now - signal.changedAt() >= out.timing.grace()) {
+        out.endAsGone(
+            open,
+            "discovery: \"%s\" may persist; %s can no longer report it"
+                .formatted(risk.summary(), Phrases.list(lost, NAMED)));
+      }
     } else if (signal.isClear(out.now, out.timing) && !signal.isExplained(out.now, out.timing)) {
       out.end(
           open,
           "discovery: \"%s\" is over after %s"
               .formatted(risk.summary(), Phrases.duration(out.now - open.sinceMillis())),
           List.of());
-    } else if (signal.isFailing()) {
-      follow(out, risk, open, found);
     }
   }
 
-  /** A shutdown removes the report, but not its cause. */
-  private boolean isReporterAbsent(Decisions out, Risk risk) {
-    return lastReporters.getOrDefault(risk, List.of()).stream()
-        .anyMatch(each -> !Expectations.absentOn(out.state, each).isEmpty());
+  /** A server that has started since the last report knows only the incident's last message. */
+  private static List<String> namedReporters(Incident open) {
+    String summary = open.last().summary();
+    int at = summary.lastIndexOf(REPORTED_BY);
+    return at < 0
+        ? List.of()
+        : List.of(
+            summary
+                .substring(at + REPORTED_BY.length())
+                .replaceFirst(",? and \\d+ more$", "")
+                .split(", ", -1));
+  }
+
+  private static boolean isLost(Decisions out, String node) {
+    NodeEntry entry = out.state.registry().findNode(node);
+    if (entry == null) {
+      return isAbsent(out, node) || out.isGone(node, "");
+    }
+    Versioned<Check> health = entry.checks().get(Check.SERF_HEALTH);
+    return health != null && health.value().status() == CheckStatus.CRITICAL;
+  }
+
+  private static boolean isAbsent(Decisions out, String node) {
+    return !Expectations.absentOn(out.state, node).isEmpty();
   }
 
   private static void follow(
@@ -136,8 +175,7 @@ final class RiskIncidents {
   private static Decisions.Report report(Risk risk, Map<String, List<String>> found) {
     List<String> nodes = found.values().stream().flatMap(List::stream).sorted().toList();
     return new Decisions.Report(
-        "discovery: %s, reported by %s"
-            .formatted(risk.summary(found.keySet()), Phrases.list(nodes, NAMED)),
+        "discovery: " + risk.summary(found.keySet()) + REPORTED_BY + Phrases.list(nodes, NAMED),
         false,
         List.of(Risk.SERVICE),
         List.of(),

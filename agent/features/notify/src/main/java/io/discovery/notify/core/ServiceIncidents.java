@@ -190,6 +190,25 @@ final class ServiceIncidents {
     String name = incident.services().getFirst();
     CatalogView.Count count = view.count(name);
     String after = Phrases.duration(now - timing.hold() - incident.sinceMillis());
+    // An agent removes such a service itself when it has nothing to report.
+    boolean ofMachine = MachineService.of(name).isPresent();
+    List<String> gone =
+        members.stream()
+            .filter(it -> out.isGone(it.node(), ofMachine ? "" : it.id()))
+            .map(InstanceId::node)
+            .distinct()
+            .toList();
+    if (!gone.isEmpty()) {
+      String left =
+          count.all() == 0
+              ? "no instance is in service"
+              : "%d of %d answer".formatted(count.answering(), count.all());
+      out.endAsGone(
+          incident,
+          "%s is no longer registered on %s after %s: %s"
+              .formatted(name, Phrases.list(gone, NODES_NAMED), after, left));
+      return;
+    }
     String summary;
     if (view.instances(name).isEmpty()) {
       summary = "%s was removed after %s".formatted(name, after);

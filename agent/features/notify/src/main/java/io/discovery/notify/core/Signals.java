@@ -2,13 +2,19 @@ package io.discovery.notify.core;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Versioned;
+import io.discovery.catalog.alerts.Contacts;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +53,9 @@ final class Signals {
   /** By folded name of a service: that nobody answers for it. */
   private final Map<String, Signal> outages = new HashMap<>();
 
+  /** By folded name of a service whose machine has changed, the latest last. */
+  private final SequencedMap<String, List<String>> formerContacts = new LinkedHashMap<>();
+
   private final Map<String, NodeEntry> seen = new HashMap<>();
   private CatalogView view = new CatalogView(Snapshot.EMPTY);
 
@@ -63,7 +72,11 @@ final class Signals {
       view.nodes()
           .forEach(
               (name, node) -> {
-                if (seen.put(name, node) != node) {
+                NodeEntry old = seen.put(name, node);
+                if (old != node) {
+                  if (old != null && old.services() != node.services()) {
+                    rememberContacts(old);
+                  }
                   update(now, name, node, timing);
                 }
               });
@@ -71,13 +84,30 @@ final class Signals {
         Set<String> removed = new HashSet<>(seen.keySet());
         removed.removeIf(view.nodes()::containsKey);
         removed.forEach(name -> update(now, name, null, timing));
-        seen.keySet().removeAll(removed);
+        removed.forEach(name -> rememberContacts(Objects.requireNonNull(seen.remove(name))));
       }
       observeOutages(now, timing);
     }
     outages.values().removeIf(signal -> signal.isExpired(now, timing));
     machines.values().removeIf(signal -> signal.isExpired(now, timing));
     instances.values().removeIf(signal -> signal.isExpired(now, timing));
+  }
+
+  private void rememberContacts(NodeEntry old) {
+    for (Versioned<Service> each : old.services().values()) {
+      List<String> contacts = Contacts.of(each.value());
+      if (!contacts.isEmpty()) {
+        formerContacts.putLast(FoldedNames.fold(each.value().name()), contacts);
+      }
+    }
+    while (formerContacts.size() > Decisions.MAX_MEMBERS) {
+      formerContacts.pollFirstEntry();
+    }
+  }
+
+  /** The contacts that a removed service had, if this server has seen them. */
+  List<String> formerContacts(String service) {
+    return formerContacts.getOrDefault(service, List.of());
   }
 
   private void observeOutages(long now, Timing timing) {

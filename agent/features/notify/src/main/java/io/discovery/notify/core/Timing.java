@@ -39,6 +39,13 @@ public record Timing(long hold, long remind, long missing) {
     return 120 * hold;
   }
 
+  /**
+   * Least time between two messages about removed services: a commit reaches machines one by one.
+   */
+  long betweenNotices() {
+    return 20 * hold;
+  }
+
   /** Failures within this time count for flapping. */
   long flapWindow() {
     return 20 * hold;

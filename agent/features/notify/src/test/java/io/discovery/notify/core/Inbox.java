@@ -37,6 +37,7 @@ final class Inbox {
   /** Checks a message at the time at which it is written. */
   void written(AlertMessage message) {
     String subject = message.subject();
+
     if (!subject.startsWith("[OK] ")) {
       assertFalse(
           message.services().stream().allMatch(truth::isSilenced), SILENCED + ": " + subject);
@@ -65,7 +66,7 @@ final class Inbox {
 
   void received(AlertMessage message) {
     open.put(message.incident(), message);
-    open.values().removeIf(each -> each.severity().equals("ok"));
+    open.values().removeIf(each -> each.severity().equals("ok") || each.isNotice());
   }
 
   /**

@@ -48,7 +48,8 @@ enum NotifierBug {
                     && it.incident().equals(each.id())
                     && it.event().equals("update"));
       }
-      return List.of(new AlertCommands.Decide(c.version(), c.open(), c.closed(), sent));
+      return List.of(
+          new AlertCommands.Decide(c.version(), c.open(), c.closed(), sent, c.settled()));
     }
   },
   SILENCE_NEVER_ENDS(Inbox.UNREPORTED) {

@@ -184,7 +184,7 @@ class NotifierSimulationTest {
         if (happens(2)) {
           site.acknowledge(message.services().getFirst(), 0);
         }
-        if (message.event().equals("recovery")) {
+        if (message.severity().equals("ok")) {
           ended.add(message.incident());
         }
         if (happens(8)) {

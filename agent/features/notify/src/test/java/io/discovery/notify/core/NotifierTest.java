@@ -197,7 +197,7 @@ class NotifierTest {
     assertEquals(
         List.of("[WARNING] 16 of 17 machines are back; n0 is unreachable"), site.pass(HOUR));
     site.apply(new Command.DeregisterNode("n0"));
-    assertTrue(site.pass(HOUR).getFirst().startsWith("[OK] n0 was removed after"));
+    assertTrue(site.pass(HOUR).getFirst().startsWith("[GONE] n0 left the cluster after"));
   }
 
   @Test

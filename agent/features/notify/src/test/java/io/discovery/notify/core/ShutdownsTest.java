@@ -91,7 +91,7 @@ class ShutdownsTest {
     site.expect(60, LOST);
     site.now += Absence.MAX_MILLIS;
     site.apply(new ExpectedCommands.Expire());
-    site.expect(HOUR, "[URGENT] a did not return within 7d 0h; no further message follows");
+    site.expect(HOUR, "[GONE] a did not return within 7d 0h; no further message follows");
     assertTrue(site.state.alerts().incidents().isEmpty());
   }
 

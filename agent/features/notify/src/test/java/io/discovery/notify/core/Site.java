@@ -12,6 +12,7 @@ import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.alerts.Silence;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -32,7 +33,7 @@ final class Site {
   Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
   long now = 1_700_000_000_000L;
   final List<AlertMessage> messages = new ArrayList<>();
-  private final Notifier notifier = new Notifier();
+  private Notifier notifier = new Notifier();
   private int taken;
   @Nullable NotifierBug bug;
 
@@ -76,6 +77,27 @@ final class Site {
 
   void service(String node, String name, boolean passing) {
     register(node, List.of(Service.of(name, name, 80)), "check:" + name, name, passing, "tcp");
+  }
+
+  void risk(String node, Risk risk) {
+    Check check =
+        new Check(
+            risk.checkId(),
+            "",
+            CheckStatus.WARNING,
+            "",
+            "text",
+            Risk.SERVICE,
+            Risk.SERVICE,
+            List.of(),
+            "ttl",
+            0);
+    apply(
+        new Command.Register(
+            Node.ofAgent(node, "", "192.0.2.1"),
+            true,
+            List.of(Service.of(Risk.SERVICE, Risk.SERVICE, 0)),
+            List.of(check)));
   }
 
   void puppetRun(String node, boolean passing) {
@@ -124,6 +146,11 @@ final class Site {
     apply(new ExpectedCommands.Declare(node, List.of(services), false));
   }
 
+  /** Replaces the leader by one that knows only the log. */
+  void restartServer() {
+    notifier = new Notifier();
+  }
+
   void shutDown(String node) {
     apply(new Command.DeregisterNode(node));
   }
@@ -164,7 +191,8 @@ final class Site {
         decisions.closed(),
         decisions.notifications().stream()
             .map(each -> MessageText.DEFAULT.render(each, "home", Map.of()))
-            .toList());
+            .toList(),
+        decisions.settled());
   }
 
   /** Lets the time pass, and requires messages with exactly these subjects. */
