@@ -16,7 +16,7 @@ module PuppetX
           @unit = unit
           @services = services.reject { |service| service.stopped? || service.noop? }
           @state = state
-          settings = unit.instances.map(&:validate).compact.uniq
+          settings = unit.instances.map(&:validation).compact.uniq
           @commands = settings.reject(&:empty?).map { |argv| Validators.command(argv) }
           @wanted = settings.empty?
           @started = []

@@ -18,7 +18,10 @@ module PuppetX
         def read(stored)
           declared = of_type(:discovery_rolling_restart).map { |resource| from_catalog(resource) }
           gone = stored.reject { |id, _| declared.any? { |instance| instance.id == id } }
-          declared + gone.map { |id, old| from_state(id, old) }
+          all = declared + gone.map { |id, old| from_state(id, old) }
+          # A program that has left the catalog may be gone, with its command.
+          all.select(&:ensure).each { |instance| instance.earlier_validate = stored.dig(instance.id, 'validate') }
+          all
         end
 
         # The resource under which Puppet reports on a unit.

@@ -52,7 +52,8 @@ module PuppetX
         def await(unit)
           failure = @turns[unit].result
           @conclusion.proved(unit, failure.nil?)
-          fail_run(unit, failure) if failure
+          remedy = " If the stop is intended, run 'discovery rolling allow -service NAME'." if @conclusion.stopped?(unit)
+          fail_run(unit, "#{failure}#{remedy}") if failure
         end
 
         def name_leftovers(unit)

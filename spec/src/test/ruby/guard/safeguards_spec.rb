@@ -49,6 +49,13 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
       expect(machine.read('warnings')).to be_empty
     end
 
+    it 'validates the commit that loses the command, and no later one' do
+      run(1, no_turn, validated)
+      run('bad', no_turn, instance, **reload)
+      2.times { expect(run('bad', turn, instance, **reload)).to include(/is not valid/) }
+      [2, 'bad'].each { |version| expect(run(version, turn, instance, **reload)).to include(/"Outcome":"succeeded"/) }
+    end
+
     it 'says that a reload without a validation is unproved' do
       run(2, turn, instance, **reload)
       expect(machine.read('warnings')).to include 'The reload of web is unproved'
@@ -62,6 +69,16 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
       machine.write('meanwhile', "echo 'discovery: proved: #{journal.join[/"Digest":"(\h+)"/, 1]}'")
       expect(run(2, turn, first, **reload)).not_to include 'stop app'
     end
+  end
+
+  it 'guards the commit that adds an exemption, and no later one' do
+    exempt = ["File <| tag == 'configuration' |> { tag +> 'discovery_unguarded' }", "Service <| |> { tag => 'discovery_unguarded' }"]
+    run(1, no_turn, instance)
+    run(2, no_turn, instance, *exempt)
+    expect(versions).to eq %w[1 1]
+    run(2, turn, instance, *exempt)
+    run(3, no_turn, instance, *exempt)
+    expect(versions).to eq %w[3 3]
   end
 
   it 'names a file that the failed turn has created and the revert has left' do

@@ -72,10 +72,17 @@ module PuppetX
         # @param registered the ids of the instances that have a definition now
         def remember_instances(registered)
           kept = @units.flat_map do |unit|
-            unfinished = held?(unit) || unit.among?(@state.open | @unsettled)
-            unit.instances.select { |one| registered.include?(one.id) && (one.declared || unfinished || !settled_definition?(one)) }
+            finished = !held?(unit) && !unit.among?(@state.open | @unsettled)
+            unit.instances.select { |one| registered.include?(one.id) && (one.declared || !finished || !settled_definition?(one)) }
+                .map { |one| [one.id, one.to_stored(finished: finished)] }
           end
-          @state.instances.replace(kept.to_h { |one| [one.id, one.to_stored] })
+          @state.instances.replace(kept.to_h)
+        end
+
+        # Whether the catalog stops the unit's services.
+        def stopped?(unit)
+          services = unit.manages.map { |ref| @catalog[ref] }.select { |one| one&.type == :service }
+          services.any? && services.all?(&:stopped?)
         end
 
         private
@@ -98,11 +105,6 @@ module PuppetX
 
         def held?(unit)
           @state.of(@state.held, unit).any?
-        end
-
-        def stopped?(unit)
-          services = unit.manages.map { |ref| @catalog[ref] }.select { |one| one&.type == :service }
-          services.any? && services.all?(&:stopped?)
         end
 
         def resources(table, unit)

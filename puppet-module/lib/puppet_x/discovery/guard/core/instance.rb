@@ -17,13 +17,21 @@ module PuppetX
       #   references of the containers of its declaration, the nearest first
       # @!attribute place
       #   the path of its declaration
+      # @!attribute validate
+      #   the command that validates the configuration; empty for none, nil for the built-in one
       #
       # @api private
       Instance = Struct.new(:id, :definition, :declared, :registered, :ensure, :manages, :containers, :place, :whole_run, :port, :old_port,
-                            :command, :options, :validate, :restart_first, keyword_init: true) do
+                            :command, :options, :validate, :earlier_validate, :restart_first, keyword_init: true) do
         # What a later run needs to recognize the instance under another name, or to guard it without a declaration.
-        def to_stored
-          { 'definition' => definition, 'manages' => manages, 'class' => place, 'options' => options }
+        def to_stored(finished: false)
+          { 'definition' => definition, 'manages' => manages, 'class' => place, 'options' => options,
+            'validate' => finished ? validate : validation }
+        end
+
+        # A commit that loses the command is still judged by it.
+        def validation
+          validate || earlier_validate
         end
 
         def shares_resource?(other)

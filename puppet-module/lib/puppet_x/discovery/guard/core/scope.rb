@@ -26,7 +26,7 @@ module PuppetX
 
         def owners(resource)
           @owners[resource] ||= if exempt?(resource)
-                                  []
+                                  of_last_run(resource)
                                 elsif agent?(resource) || definition?(resource)
                                   of_definition(resource) | listing(resource)
                                 elsif resource.rule_file?

@@ -258,7 +258,9 @@ final class TimedTurn {
             turn.order(),
             checkedFrom,
             machine,
-            seen == null ? turn.order().serviceIds() : seen.alone());
+            turn.alone().stream()
+                .filter(id -> seen != null && !seen.alone().contains(id))
+                .toList());
     long proof = proofMillis(seen) * MILLI;
     boolean late = now - since >= turn.order().timeoutMillis() * MILLI + (wasHealthy ? proof : 0);
     if (turn.isUnfinished()) {

@@ -16,9 +16,9 @@ record Verdict(String problem, boolean worse, boolean critical, long probedAt) {
    * Judges the instances that the order awaits.
    *
    * @param from results up to this time do not count
-   * @param alone ids of the instances whose service has no other that serves clients
+   * @param replaced ids of the instances that served alone, and from which another has taken over
    */
-  static Verdict of(Order order, long from, Observations machine, List<String> alone) {
+  static Verdict of(Order order, long from, Observations machine, List<String> replaced) {
     Verdict verdict = new Verdict("", false, false, Long.MAX_VALUE);
     InstanceHealth node = order.awaited().isEmpty() ? null : machine.health(InstanceHealth.NODE);
     if (node != null) {
@@ -32,7 +32,7 @@ record Verdict(String problem, boolean worse, boolean critical, long probedAt) {
         // A primary may come back as a standby, if another instance has taken over.
         boolean standby =
             found.traits().standby()
-                && (order.proof().was(id) == CheckStatus.CRITICAL || !alone.contains(id));
+                && (order.proof().was(id) == CheckStatus.CRITICAL || replaced.contains(id));
         verdict =
             found.measuredAt() <= from
                 ? verdict.lacking("a check of " + id + " has no new result")

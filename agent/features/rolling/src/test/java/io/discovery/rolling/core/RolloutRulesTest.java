@@ -300,6 +300,18 @@ class RolloutRulesTest {
   }
 
   @Test
+  void anInstanceThatServedBesideOthersDoesNotPassAsAStandby() {
+    makePrimary();
+    b.set(PASSING);
+    c.set(PASSING);
+    a.change();
+    a.set(CRITICAL);
+    a.report("1");
+    settle();
+    assertEquals(Phase.FAILED, a.phase());
+  }
+
+  @Test
   void aChangeOfOnlyThePrimaryWaits35Minutes_andMustLeaveAPrimary() {
     makePrimary();
     a.ask(0);
