@@ -167,14 +167,55 @@ class BrokenConfigurationTest {
     }
   }
 
+  @Test
+  void aSingleServerReturnsAfterItWasAClientOfAnotherCluster() throws IOException {
+    try (Servers others = new Servers("other-cluster", 1, 1)) {
+      String address =
+          others
+              .start()
+              .ready()
+              .http()
+              .get("/v1/agent/self")
+              .json()
+              .get("Member")
+              .get("Addr")
+              .text();
+      String common =
+          """
+          "datacenter": "home", "bind_addr": "127.0.0.9", "data_dir": "%s",
+          "ports": {"http": %d, "dns": -1, "server": %d, "serf_lan": %d}}
+          """
+              .formatted(data, http, others.serverPort(), others.gossipPort());
+      String single = "{\"server\": true, \"bootstrap_expect\": 1, " + common;
+      Files.writeString(file, single);
+      try (Agent agent = startWithGoodConfiguration()) {
+        awaitState("LEADER");
+        stop(agent);
+        Files.writeString(file, "{\"retry_join\": [\"" + address + "\"], " + common);
+        agent.start();
+        awaitState("confirmed.*SERVERS.*GOSSIP");
+        stop(agent);
+        Files.writeString(file, single);
+        agent.start();
+        awaitState("confirmed(?!.*SERVERS)");
+        assertEquals(1, agent.http().get("/v1/agent/members").json().elements().size());
+      }
+    }
+  }
+
+  private void awaitState(String pattern) {
+    Eventually.await(
+        "the state of the configuration has " + pattern,
+        () -> Files.readString(state.resolve("configuration-state.json")),
+        text -> text.matches("(?s).*" + pattern + ".*"));
+  }
+
   /** Returns a stopped server that has stored a key, and whose file names another directory. */
   private Agent stoppedWithNewDataDirectory(Path other) throws IOException {
     Files.writeString(file, configuration(""));
     try (Agent agent = startWithGoodConfiguration()) {
       agent.http().put("/v1/kv/key", "value").requireSuccess();
-      Eventually.awaitTrue(
-          "the agent has noted its leader",
-          () -> Files.readString(state.resolve("configuration-state.json")).contains("LEADER"));
+      awaitState("LEADER");
       stop(agent);
       Files.writeString(file, configuration("").replace(data.toString(), other.toString()));
       return agent;

@@ -10,6 +10,7 @@ import io.discovery.os.ServiceManager;
 import io.discovery.runtime.Loop;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,8 +87,20 @@ public final class ConfigFallback {
     }
   }
 
-  private List<Condition> baseline() {
-    return FallbackFiles.conditions(files.state().baseline());
+  /** The conditions of the last run. A revert to a single server needs no other members. */
+  synchronized List<Condition> baseline() {
+    List<Condition> all = new ArrayList<>(FallbackFiles.conditions(files.state().baseline()));
+    if (lastGood != null
+        && !lastGood.server()
+        && hasLog(config)
+        && files.wasSingleServer(LastGoodConfiguration.digest(config))) {
+      all.removeAll(List.of(Condition.SERVERS, Condition.GOSSIP, Condition.ADDRESS));
+    }
+    return all;
+  }
+
+  private static boolean formsOwnCluster(AgentConfig config) {
+    return config.server() && config.get(ServerKeys.EXPECT) == 1;
   }
 
   /**
@@ -98,8 +111,7 @@ public final class ConfigFallback {
     if (lastGood == null
         || !status.equals(FallbackFiles.PROVISIONAL)
         || !lastGood.server()
-        || !config.server()
-        || config.get(ServerKeys.EXPECT) != 1
+        || !formsOwnCluster(config)
         || hasLog(config)
         || !hasLog(lastGood)) {
       return;
@@ -180,6 +192,13 @@ public final class ConfigFallback {
     }
     if (status.equals(FallbackFiles.PROVISIONAL)) {
       LOG.log(System.Logger.Level.INFO, "changed configuration confirmed keys=" + changedKeys);
+    }
+    if (lastGood != null && formsOwnCluster(lastGood) && !config.server()) {
+      try {
+        files.storeSingleServer(LastGoodConfiguration.digest(lastGood));
+      } catch (IOException e) {
+        warn(e);
+      }
     }
     LastGoodConfiguration.keep(config);
     // An empty file is the Puppet module's, for a change of the forwarder alone.

@@ -77,6 +77,19 @@ record FallbackFiles(Path directory) {
     PrivateFile.replace(hold(), digest.getBytes(StandardCharsets.US_ASCII));
   }
 
+  /** Has the digest of the configuration with which a client agent was a single server. */
+  private Path singleServer() {
+    return directory.resolve("configuration-single-server");
+  }
+
+  boolean wasSingleServer(String digest) {
+    return new String(bytes(singleServer()), StandardCharsets.US_ASCII).equals(digest);
+  }
+
+  void storeSingleServer(String digest) throws IOException {
+    PrivateFile.replace(singleServer(), digest.getBytes(StandardCharsets.US_ASCII));
+  }
+
   private <T> Optional<T> read(String name, Class<T> type) {
     byte[] json = bytes(directory.resolve(name));
     try {

@@ -53,7 +53,7 @@ final class TrialLoop implements Loop.Step {
     FallbackFiles.State before = files.state();
     host = new HostProbe(cluster.config(), before.domains());
     lock = new QuorumLock(cluster.config());
-    trial = new Trial(now(), FallbackFiles.conditions(before.baseline()));
+    trial = new Trial(now(), fallback.baseline());
     // Only a restart that this class began leaves lost conditions.
     mayHoldLock = !before.lost().isEmpty();
     if (!cluster.config().refused().isEmpty()) {
