@@ -43,7 +43,10 @@ class Plan
   # The programs whose refused turn may delay this one.
   def related(name)
     pairs = parts.select { |part| Shapes::JOINING.include?(part.shape) }.map { |part| [part.program, part.other] }
-    pairs << in_ruleset
+    pairs << having(:port_in_ruleset)
+    # Only guarded programs are independent of a shared command that a held change notifies.
+    unguarded = programs.reject(&:guarded).map(&:name)
+    pairs += %i[drop_in upgrade].map { |shape| having(shape) }.reject { |sharing| (sharing & unguarded).empty? }
     names.reduce([name]) { |found, _| found | pairs.reject { |pair| (pair & found).empty? }.flatten.compact }
   end
 
@@ -56,9 +59,8 @@ class Plan
 
   private
 
-  # The programs that share a file of firewall rules.
-  def in_ruleset
-    parts.select { |part| part.shape == :port_in_ruleset }.map(&:program)
+  def having(shape)
+    parts.select { |part| part.shape == shape }.map(&:program)
   end
 
   def remove(part)
