@@ -257,7 +257,7 @@ final class AgentStartup implements AutoCloseable {
             config.get(NodeKeys.SETTLE_REMOVED),
             puppetRuns::live,
             definitions -> {
-              local.inEffect(definitions.inEffect());
+              local.inEffect(definitions.inEffect(), definitions.incomplete());
               stored.keep(definitions.lastGood());
               features.use(definitions.followed());
               policies.use(definitions.policies());

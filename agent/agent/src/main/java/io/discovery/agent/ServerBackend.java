@@ -62,6 +62,7 @@ import io.discovery.tls.Tls;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -367,7 +368,8 @@ final class ServerBackend implements AgentBackend {
             self,
             config.datacenter(),
             config.get(MemberKeys.RECONNECT_TIMEOUT),
-            Scheduler.SYSTEM::nanos);
+            Scheduler.SYSTEM::nanos,
+            InstantSource.system());
     parts.started(reconciler::close);
     reconciler.verifyFailures(cluster.heard()::everywhere, () -> gossipIsolated.getAsBoolean());
     reconciler.start(peers);

@@ -51,7 +51,8 @@ final class FakeLocalAgent implements LocalAgent {
         List.copyOf(interventions.values()),
         Set.of(),
         Map.of(),
-        null);
+        null,
+        false);
   }
 
   @Override

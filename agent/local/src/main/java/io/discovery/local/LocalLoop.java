@@ -136,7 +136,13 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
    */
   public CompletionStage<@Nullable Void> definitionsInEffect(
       SortedMap<String, Declaration> byPath) {
-    return processed(new Input.FilesInEffect(byPath));
+    return definitionsInEffect(byPath, /* incomplete= */ false);
+  }
+
+  /** The same while a refused file may declare more. */
+  public CompletionStage<@Nullable Void> definitionsInEffect(
+      SortedMap<String, Declaration> byPath, boolean incomplete) {
+    return processed(new Input.FilesInEffect(byPath, incomplete));
   }
 
   /** Sets the number of agents and servers; in a larger cluster anti-entropy runs less often. */

@@ -22,6 +22,7 @@ public final class LocalViews {
   public void publish(LocalView next) {
     boolean changed =
         !next.services().equals(now.services())
+            || next.filesIncomplete() != now.filesIncomplete()
             || !Objects.equals(next.fromFiles(), now.fromFiles());
     now = next;
     if (changed) {

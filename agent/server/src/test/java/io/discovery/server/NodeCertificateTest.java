@@ -117,6 +117,7 @@ class NodeCertificateTest {
         new ExpectedCommands.Declare(OTHER, List.of(), false),
         new ExpectedCommands.Leave(OTHER),
         new ExpectedCommands.Retire(OTHER, ""),
+        new ExpectedCommands.EndMaintenance(1),
         new ExpectedCommands.Expire(),
         new RollingCommands.Accept(new RollingCommands.Decision("web", "", "")),
         new RollingCommands.Allow(new RollingCommands.Decision("", "", ""), 1),

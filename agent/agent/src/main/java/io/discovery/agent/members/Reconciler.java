@@ -9,6 +9,7 @@ import io.discovery.backend.TopicWakeup;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.expected.TimedMaintenance;
 import io.discovery.catalog.leader.AbandonedRestore;
 import io.discovery.catalog.leader.ExpiryTimer;
 import io.discovery.catalog.leader.GossipOutage;
@@ -19,7 +20,9 @@ import io.discovery.os.Failures;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,8 +33,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs {@link Reconciliation} whenever the members, the nodes or the leader change, and writes its
- * commands to the catalog. {@link AbandonedRestore} and {@link ExpiryTimer} run with it. Any
- * thread; idle while nothing changes.
+ * commands to the catalog. {@link AbandonedRestore}, {@link TimedMaintenance} and {@link
+ * ExpiryTimer} run with it. Any thread; idle while nothing changes.
  */
 public final class Reconciler implements LeaderTask.Work, AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.members");
@@ -52,6 +55,7 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
   private final ExpiryTimer expiry = new ExpiryTimer();
   private final AbandonedRestore abandoned = new AbandonedRestore();
   private final LongSupplier clock;
+  private final InstantSource wallClock;
   private final LeaderTask task;
   private final TopicWakeup nodes;
   private boolean failing;
@@ -75,7 +79,9 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
       Node self,
       String datacenter,
       Duration reconnect,
-      LongSupplier clock) {
+      LongSupplier clock,
+      InstantSource wallClock) {
+    this.wallClock = wallClock;
     this.clock = clock;
 
     this.catalog = catalog;
@@ -130,6 +136,11 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
     if (expiry.isDue(now, state.snapshot())) {
       commands.add(new ExpectedCommands.Expire());
     }
+    long time = wallClock.millis();
+    long maintenanceEnd = TimedMaintenance.nextEnd(state.snapshot());
+    if (maintenanceEnd <= time) {
+      commands.add(new ExpectedCommands.EndMaintenance(time));
+    }
     if (!commands.isEmpty()) {
       write(commands);
       return Duration.ZERO;
@@ -138,9 +149,11 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
     if (outage.isActive()) {
       return Duration.ofNanos(GossipOutage.STEP_NANOS);
     }
-    return output.wakeAt() == Scheduler.NEVER
-        ? Loop.UNTIL_WOKEN
-        : Duration.ofNanos(output.wakeAt() - now);
+    Duration pause =
+        output.wakeAt() == Scheduler.NEVER
+            ? Loop.UNTIL_WOKEN
+            : Duration.ofNanos(output.wakeAt() - now);
+    return Collections.min(List.of(pause, Duration.ofMillis(maintenanceEnd - time)));
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -83,7 +84,8 @@ class ReconcilerTest {
             Node.ofAgent("m1", "id1", "127.0.0.1"),
             "home",
             Duration.ofDays(3),
-            () -> Scheduler.SYSTEM.nanos() + ahead.get());
+            () -> Scheduler.SYSTEM.nanos() + ahead.get(),
+            InstantSource.system());
   }
 
   @AfterEach

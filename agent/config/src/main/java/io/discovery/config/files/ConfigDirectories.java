@@ -75,7 +75,8 @@ public final class ConfigDirectories implements AutoCloseable {
       SortedMap<String, Declaration> inEffect,
       SortedMap<String, List<Problem>> quarantined,
       FollowedValues followed,
-      List<ConfigFile> lastGood) {
+      List<ConfigFile> lastGood,
+      boolean incomplete) {
     /** The policies that the files declare. */
     public PolicyFiles.Declared policies() {
       return get(AccessKeys.POLICIES);
@@ -143,7 +144,8 @@ public final class ConfigDirectories implements AutoCloseable {
     this.followed = new FollowedFiles(schema, WatchedPath.order(roots));
     this.states = new FileStates(roots, schema, format);
     this.latest =
-        new Definitions(Collections.emptySortedMap(), quarantined, followed.inEffect(), List.of());
+        new Definitions(
+            Collections.emptySortedMap(), quarantined, followed.inEffect(), List.of(), false);
   }
 
   /**
@@ -344,7 +346,7 @@ public final class ConfigDirectories implements AutoCloseable {
     PolicyFiles.Declared policies =
         values.get(AccessKeys.POLICIES).without(states.missingDirectories());
     values = values.with(AccessKeys.POLICIES, policies);
-    changed |= !values.equals(latest.followed());
+    changed |= !values.equals(latest.followed()) || set.isIncomplete() != latest.incomplete();
 
     quarantined = output.quarantined();
     if (!changed) {
@@ -353,7 +355,8 @@ public final class ConfigDirectories implements AutoCloseable {
     DefinitionChanges.between(notified ? latest.inEffect() : null, output.inEffect())
         .forEach(DefinitionLog::log);
     notified = true;
-    latest = new Definitions(output.inEffect(), quarantined, values, lastGood());
+    latest =
+        new Definitions(output.inEffect(), quarantined, values, lastGood(), set.isIncomplete());
     try {
       listener.changed(latest);
     } catch (RuntimeException e) {

@@ -123,7 +123,10 @@ public record AuditedChange(String action, String object, long oldIndex) {
     return switch (command) {
       case ExpectedCommands.Retire c -> one("node.retire", c.node(), Optional.empty());
       case ExpectedCommands.Leave c -> one("node.retire", c.node(), Optional.empty());
-      case ExpectedCommands.Declare _, ExpectedCommands.Expire _ -> List.of();
+      case ExpectedCommands.Declare _,
+          ExpectedCommands.Expire _,
+          ExpectedCommands.EndMaintenance _ ->
+          List.of();
     };
   }
 

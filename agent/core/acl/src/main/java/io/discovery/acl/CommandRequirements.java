@@ -96,7 +96,10 @@ public final class CommandRequirements {
           write(Resource.OPERATOR, "");
       case ExpectedCommands.Declare c -> write(Resource.NODE, c.node());
       case ExpectedCommands.Leave c -> write(Resource.NODE, c.node());
-      case ExpectedCommands.Retire _, ExpectedCommands.Expire _ -> write(Resource.OPERATOR, "");
+      case ExpectedCommands.Retire _,
+          ExpectedCommands.Expire _,
+          ExpectedCommands.EndMaintenance _ ->
+          write(Resource.OPERATOR, "");
       case Command.External c -> external(c);
       case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
       case Command.AutopilotSet _, Command.Alert _ -> write(Resource.OPERATOR, "");

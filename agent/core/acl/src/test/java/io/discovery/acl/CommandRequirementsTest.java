@@ -116,6 +116,7 @@ class CommandRequirementsTest {
         needs(new ExpectedCommands.Declare("n", List.of(), false), WRITE_NODE),
         needs(new ExpectedCommands.Leave("n"), WRITE_NODE),
         needs(new ExpectedCommands.Retire("n", ""), OPERATOR),
+        needs(new ExpectedCommands.EndMaintenance(1), OPERATOR),
         needs(new ExpectedCommands.Expire(), OPERATOR),
         needs(new RollingCommands.Pause(DECISION), OPERATOR),
         needs(new RollingCommands.Resume(DECISION), OPERATOR),

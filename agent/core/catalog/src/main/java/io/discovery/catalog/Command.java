@@ -263,6 +263,7 @@ public sealed interface Command {
       permits ExpectedCommands.Declare,
           ExpectedCommands.Leave,
           ExpectedCommands.Retire,
+          ExpectedCommands.EndMaintenance,
           ExpectedCommands.Expire {}
 
   /** A change of {@link AclState}. No such command contains a secret. */

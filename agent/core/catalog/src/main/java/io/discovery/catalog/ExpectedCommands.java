@@ -10,11 +10,23 @@ public interface ExpectedCommands {
    *
    * @param serviceIds those that are neither registered nor absent have no effect
    * @param autoscaled whether the removal of the node retires the machine
+   * @param incomplete whether a file is refused, and may declare further instances
+   * @param withdrawn if incomplete, the ids that the agent has seen disappear from its files
    */
-  record Declare(String node, List<String> serviceIds, boolean autoscaled)
+  record Declare(
+      String node,
+      List<String> serviceIds,
+      boolean autoscaled,
+      boolean incomplete,
+      List<String> withdrawn)
       implements Command.Expected {
     public Declare {
       serviceIds = List.copyOf(serviceIds);
+      withdrawn = List.copyOf(withdrawn);
+    }
+
+    public Declare(String node, List<String> serviceIds, boolean autoscaled) {
+      this(node, serviceIds, autoscaled, /* incomplete= */ false, List.of());
     }
   }
 
@@ -35,6 +47,13 @@ public interface ExpectedCommands {
       this(node, author, /* alsoRunning= */ false);
     }
   }
+
+  /**
+   * Ends the timed maintenance of absent instances and failed machines that is over.
+   *
+   * @param wallClock of the leader, ms since the epoch. The cluster time lags after an outage.
+   */
+  record EndMaintenance(long wallClock) implements Command.Expected {}
 
   /** Removes what has expired at the cluster time of this command. */
   record Expire() implements Command.Expected {}

@@ -16,8 +16,16 @@ import java.util.SortedMap;
  * is useless.
  */
 public sealed interface Input {
-  /** The declarations in effect of all definition files, by path. They replace all earlier ones. */
-  record FilesInEffect(SortedMap<String, Declaration> byPath) implements Input {}
+  /**
+   * The declarations in effect of all definition files, by path. They replace all earlier ones.
+   *
+   * @param incomplete whether a file is refused, and no version of it is in effect
+   */
+  record FilesInEffect(SortedMap<String, Declaration> byPath, boolean incomplete) implements Input {
+    public FilesInEffect(SortedMap<String, Declaration> byPath) {
+      this(byPath, /* incomplete= */ false);
+    }
+  }
 
   /**
    * The API registrations and interventions that were stored before the restart. The caller passes

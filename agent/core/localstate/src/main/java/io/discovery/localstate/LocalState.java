@@ -41,6 +41,7 @@ public final class LocalState {
   private PSortedMap<String, String> pending = TreePMap.empty();
   private PSortedSet<String> fromFiles = TreePSet.empty();
   private boolean filesRead;
+  private boolean filesIncomplete;
   private boolean storeRead;
   private boolean begun;
   private long last = Long.MIN_VALUE;
@@ -109,7 +110,8 @@ public final class LocalState {
             active,
             checks.flapping(),
             checks.definitions(),
-            filesRead ? fromFiles : null);
+            filesRead ? fromFiles : null,
+            filesIncomplete);
     return step.output(view, watchRun(), aliases.nodes(), timers.next());
   }
 
@@ -154,6 +156,7 @@ public final class LocalState {
       case Input.FilesInEffect files -> {
         ownership.files(files.byPath(), step);
         filesRead = true;
+        filesIncomplete = files.incomplete();
         nowComplete(step.now);
       }
       case Input.Restored restored -> {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param flapping ids of the checks that are flapping
  * @param definitions of the declared checks, by id
  * @param fromFiles ids of the services that files declare; null until the files have been read
+ * @param filesIncomplete whether a refused file may declare further services
  */
 public record LocalView(
     SortedMap<String, Service> services,
@@ -31,10 +32,12 @@ public record LocalView(
     List<Intervention> interventions,
     Set<String> flapping,
     Map<String, CheckDefinition> definitions,
-    @Nullable Set<String> fromFiles) {
+    @Nullable Set<String> fromFiles,
+    boolean filesIncomplete) {
 
   /** A view with only services and checks. */
   public LocalView(SortedMap<String, Service> services, SortedMap<String, Check> checks) {
-    this(services, checks, Collections.emptySortedMap(), List.of(), Set.of(), Map.of(), null);
+    this(
+        services, checks, Collections.emptySortedMap(), List.of(), Set.of(), Map.of(), null, false);
   }
 }

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.expected.TimedMaintenance;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
@@ -91,6 +92,15 @@ class InterventionsTest {
     m.take(new Input.Restored(List.of(), List.of(), stored(m), wallClock));
     m.take(new Input.TimePassed());
     m.commit();
+  }
+
+  @Test
+  void serversCanReadTheEndOfAMaintenanceFromItsCheck() {
+    Intervention.Key key = new Intervention.Key(Intervention.Kind.MAINTENANCE, "");
+    for (long until : List.of(20_000L, Intervention.NO_EXPIRY)) {
+      assertEquals(
+          until, TimedMaintenance.endOf(new Intervention(key, 0, "", "ann", 0, until).check(null)));
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.expected.Expectations;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.explanation.Explanation;
@@ -94,14 +95,18 @@ record AbsenceExplainer(AgentParts agent, RequestForwarder api) {
   }
 
   private static InstanceExplanation explain(AbsenceJson of) {
+    String remedy =
+        of.cause().equals(Absence.Cause.REFUSED.text())
+            ? "correct or remove the file that \"discovery doctor\" names there"
+            : "start the machine and its agent, or run Puppet there";
     ExplanationStep step =
         new ExplanationStep(
             ExplanationStep.Link.NODE,
             ExplanationStep.Finding.STOPS,
             "%s %s, so this instance has been absent since %s"
                 .formatted(of.node(), of.cause(), of.since()),
-            "start the machine and its agent, or run Puppet there; if the instance will not return,"
-                + " run: "
+            remedy
+                + "; if the instance will not return, run: "
                 + ShellWords.of("discovery", "retire", of.node()),
             Instant.parse(of.since()).toEpochMilli());
     return new InstanceExplanation(of.node(), "", of.id(), "", /* whole= */ false, List.of(step));

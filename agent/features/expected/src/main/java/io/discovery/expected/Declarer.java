@@ -10,6 +10,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.expected.ExpectedChange;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.document.shell.ShellWords;
+import io.discovery.localstate.LocalView;
 import io.discovery.runtime.Scheduler;
 import io.vertx.core.Context;
 import java.time.Duration;
@@ -43,7 +44,8 @@ final class Declarer {
    *
    * @param nodeCreated changes when the node is removed or restored
    */
-  private record Basis(Set<String> declared, List<String> registered, long nodeCreated) {}
+  private record Basis(
+      Set<String> declared, List<String> registered, long nodeCreated, boolean incomplete) {}
 
   private final AgentParts agent;
   private final boolean autoscaled;
@@ -59,6 +61,9 @@ final class Declarer {
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
   private Duration pause = FIRST_PAUSE;
   private boolean paused;
+
+  /** The last ids that the servers have from this process. A refusal leaves them in effect. */
+  private Set<String> recorded = Set.of();
 
   Declarer(AgentParts agent, boolean autoscaled, Context loop, Scheduler scheduler) {
     this.agent = agent;
@@ -96,7 +101,8 @@ final class Declarer {
 
   /** Null until the files are read, and while the node is missing or that of another machine. */
   private @Nullable Basis basis() {
-    Set<String> declared = agent.local().view().fromFiles();
+    LocalView view = agent.local().view();
+    Set<String> declared = view.fromFiles();
     NodeEntry node = agent.state().registry().findNode(agent.node());
     if (declared == null
         || node == null
@@ -107,13 +113,15 @@ final class Declarer {
     if (basis == null
         || compared == null
         || basis.declared() != declared
+        || basis.incomplete() != view.filesIncomplete()
         || compared.node() != node.node()
         || compared.services() != node.services()) {
       basis =
           new Basis(
               declared,
               declared.stream().filter(node.services()::containsKey).toList(),
-              node.node().createIndex());
+              node.node().createIndex(),
+              view.filesIncomplete());
       compared = node;
     }
     return basis;
@@ -125,16 +133,21 @@ final class Declarer {
     if (due == null || due.equals(accepted)) {
       return inFlight;
     }
+    List<String> withdrawn =
+        recorded.stream().filter(id -> due.incomplete() && !due.declared().contains(id)).toList();
     ExpectedCommands.Declare command =
-        new ExpectedCommands.Declare(agent.node(), List.copyOf(due.declared()), autoscaled);
+        new ExpectedCommands.Declare(
+            agent.node(), List.copyOf(due.declared()), autoscaled, due.incomplete(), withdrawn);
     accepted = due;
-    if (!isKnownToHaveNoEffect(command)) {
+    if (isKnownToHaveNoEffect(command)) {
+      recorded = due.declared();
+    } else {
       inFlight =
           agent
               .catalog()
               .submit(command)
               .toCompletableFuture()
-              .handleAsync(this::settled, this::onLoop);
+              .handleAsync((applied, failure) -> settled(due, applied, failure), this::onLoop);
     }
     return inFlight;
   }
@@ -145,8 +158,10 @@ final class Declarer {
         && ExpectedChange.apply(state, command).next().expected() == state.expected();
   }
 
-  private boolean settled(CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
+  private boolean settled(
+      Basis sent, CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
     if (applied != null && applied.result() instanceof Command.Result.Done) {
+      recorded = sent.declared();
       pause = FIRST_PAUSE;
       wake();
       return true;

@@ -11,15 +11,17 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * An instance that has left the catalog with its node, as it was last registered. The times are
- * cluster times.
+ * An instance that has left the catalog without being withdrawn, as it was last registered. The
+ * times are cluster times.
  *
  * @param untilMillis when it expires
- * @param checks those of the instance and its node that have notes, without their outputs
- * @param declared whether a file declares it. If not, only the restart budget counts it.
+ * @param checks those of the instance and its node that have notes; only maintenance has an output
+ * @param declared whether a file declares it. If not, only the restart budget and {@link
+ *     RefusedFiles} read it.
  * @param stopped whether a signal has stopped its agent, and no operator has released it since
  */
 public record Absence(
@@ -48,7 +50,8 @@ public record Absence(
   public enum Cause {
     SHUT_DOWN("is shut down"),
     FAILED("has failed"),
-    REINSTALLED("was reinstalled");
+    REINSTALLED("was reinstalled"),
+    REFUSED("has refused a definition file");
 
     private final String text;
 
@@ -71,7 +74,7 @@ public record Absence(
     return checks.stream().anyMatch(Absence::isMaintenance);
   }
 
-  private static boolean isMaintenance(Check check) {
+  static boolean isMaintenance(Check check) {
     return check.id().equals(Check.NODE_MAINTENANCE)
         || check.id().startsWith(Check.SERVICE_MAINTENANCE);
   }
@@ -110,7 +113,7 @@ public record Absence(
                     c.name(),
                     c.status(),
                     c.notes(),
-                    "",
+                    isMaintenance(c) ? c.output() : "",
                     c.serviceId(),
                     "",
                     List.of(),
@@ -129,6 +132,32 @@ public record Absence(
         checks,
         declared,
         stopped);
+  }
+
+  Absence withoutChecks(Predicate<Check> dropped) {
+    return new Absence(
+        node,
+        service,
+        cause,
+        sinceMillis,
+        untilMillis,
+        checks.stream().filter(dropped.negate()).toList(),
+        declared,
+        stopped);
+  }
+
+  /** Its agent runs again, so the maintenance from before no longer says anything. */
+  Absence refused() {
+    return new Absence(
+            node,
+            service,
+            Cause.REFUSED,
+            sinceMillis,
+            sinceMillis + MAX_MILLIS,
+            checks,
+            /* declared= */ true,
+            stopped)
+        .withoutChecks(Absence::isMaintenance);
   }
 
   Absence released() {

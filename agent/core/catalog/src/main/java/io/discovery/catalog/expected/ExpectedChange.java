@@ -1,5 +1,10 @@
 package io.discovery.catalog.expected;
 
+import static io.discovery.catalog.expected.NodeChanges.hasFailed;
+import static io.discovery.catalog.expected.NodeChanges.isReinstalled;
+import static io.discovery.catalog.expected.NodeChanges.isRenamed;
+import static io.discovery.catalog.expected.NodeChanges.onlyChecksDiffer;
+
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
@@ -13,7 +18,6 @@ import io.discovery.catalog.expected.Absence.Cause;
 import io.discovery.catalog.expected.Removal.Reason;
 import io.discovery.catalog.kv.KvChange;
 import io.discovery.catalog.registry.Check;
-import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
@@ -63,6 +67,7 @@ public final class ExpectedChange {
               change.retireAtRemoval(c.node(), LEAVING_MILLIS, "discovery leave");
           case ExpectedCommands.Retire c -> change.retire(c);
           case ExpectedCommands.Expire _ -> change.expire();
+          case ExpectedCommands.EndMaintenance c -> change.endMaintenance(c.wallClock());
         });
   }
 
@@ -110,15 +115,6 @@ public final class ExpectedChange {
     return change.finish(applied.result());
   }
 
-  private static boolean onlyChecksDiffer(Snapshot before, Snapshot after, String name) {
-    NodeEntry old = before.registry().findNode(name);
-    NodeEntry node = after.registry().findNode(name);
-    return old != null
-        && node != null
-        && old.node() == node.node()
-        && old.services() == node.services();
-  }
-
   private void followNode(String name, @Nullable NodeEntry old) {
     NodeEntry node = at.registry().findNode(name);
     if (node != null) {
@@ -147,27 +143,10 @@ public final class ExpectedChange {
     next = next.with(name, MachinePlan.NONE);
   }
 
-  private static boolean hasFailed(NodeEntry node) {
-    Versioned<Check> health = node.checks().get(Check.SERF_HEALTH);
-    return health != null && health.value().status() == CheckStatus.CRITICAL;
-  }
-
   private boolean hasOtherName(Node old) {
     return at.registry().nodeAt(old.address()) != null
         && at.registry().nodes().values().stream()
             .anyMatch(each -> isRenamed(old, each.node().value()) && !hasFailed(each));
-  }
-
-  /** The id alone does not show it: the clones of one image have the same. */
-  private static boolean isRenamed(Node old, Node node) {
-    return !old.id().isEmpty()
-        && old.id().equals(node.id())
-        && old.address().equals(node.address())
-        && !old.name().equalsIgnoreCase(node.name());
-  }
-
-  private static boolean isReinstalled(Node old, Node node) {
-    return !old.id().isEmpty() && !node.id().isEmpty() && !old.id().equals(node.id());
   }
 
   private void addAbsences(NodeEntry old, Cause cause, boolean stopped) {
@@ -200,6 +179,8 @@ public final class ExpectedChange {
         addAbsences(old, Cause.FAILED, /* stopped= */ false);
       }
       next = next.with(name, MachinePlan.NONE);
+    } else if (old != null && node.services().size() < old.services().size()) {
+      next = RefusedFiles.remember(next, old, id -> !node.services().containsKey(id), now);
     }
     Predicate<String> isNew =
         id -> node.services().containsKey(id) && (old == null || !old.services().containsKey(id));
@@ -252,10 +233,12 @@ public final class ExpectedChange {
     }
     Node node = entry.node().value();
     Set<String> ids = new HashSet<>(c.serviceIds());
+    Predicate<String> mayBeRefused = RefusedFiles.mayDeclare(c);
+    next = RefusedFiles.keep(next, entry, mayBeRefused, now);
     MachinePlan plan = next.plan(c.node());
     PSortedMap<String, String> declared = plan.declared();
     for (Map.Entry<String, String> old : plan.declared().entrySet()) {
-      if (!ids.contains(old.getKey())) {
+      if (!ids.contains(old.getKey()) && !mayBeRefused.test(old.getKey())) {
         record(node.name(), old.getKey(), old.getValue(), Reason.WITHDRAWN, "", true);
       }
       if (!ids.contains(old.getKey()) || !entry.services().containsKey(old.getKey())) {
@@ -276,6 +259,7 @@ public final class ExpectedChange {
     for (Absence each : next.absencesOn(folded)) {
       if (each.declared()
           && each.cause() != Cause.REINSTALLED
+          && !mayBeRefused.test(each.service().id())
           && !ids.contains(each.service().id())) {
         end(each, Reason.WITHDRAWN, "");
       }
@@ -355,6 +339,12 @@ public final class ExpectedChange {
     return Apply.DONE;
   }
 
+  private Command.Result endMaintenance(long wallClock) {
+    next = TimedMaintenance.endOfAbsent(next, wallClock);
+    include(Apply.registry(at, change -> TimedMaintenance.endOfFailed(at, change, wallClock)));
+    return Apply.DONE;
+  }
+
   private Command.Result expire() {
     for (Removal each : next.removals().values()) {
       if (now - each.millis() >= Removal.KEPT_MILLIS) {
@@ -364,7 +354,8 @@ public final class ExpectedChange {
     for (Absence each : next.absences().values()) {
       if (now >= each.untilMillis()) {
         boolean runs = at.registry().findNode(each.node().name()) != null;
-        endAndForgetMachine(each, runs ? Reason.WITHDRAWN : Reason.EXPIRED);
+        boolean withdrawn = runs && each.cause() != Cause.REFUSED;
+        endAndForgetMachine(each, withdrawn ? Reason.WITHDRAWN : Reason.EXPIRED);
       }
     }
     return Apply.DONE;

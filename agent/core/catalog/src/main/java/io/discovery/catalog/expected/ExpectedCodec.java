@@ -25,7 +25,9 @@ public final class ExpectedCodec {
               ExpectedWire.Declare.newBuilder()
                   .setNode(c.node())
                   .addAllServiceIds(c.serviceIds())
-                  .setAutoscaled(c.autoscaled()));
+                  .setAutoscaled(c.autoscaled())
+                  .setIncomplete(c.incomplete())
+                  .addAllWithdrawn(c.withdrawn()));
       case ExpectedCommands.Leave c -> m.setLeave(c.node());
       case ExpectedCommands.Retire c ->
           m.setRetire(
@@ -34,6 +36,7 @@ public final class ExpectedCodec {
                   .setAuthor(c.author())
                   .setAlsoRunning(c.alsoRunning()));
       case ExpectedCommands.Expire _ -> m.setExpire(true);
+      case ExpectedCommands.EndMaintenance c -> m.setEndMaintenance(c.wallClock());
     }
     return m.build();
   }
@@ -44,11 +47,14 @@ public final class ExpectedCodec {
           new ExpectedCommands.Declare(
               m.getDeclare().getNode(),
               m.getDeclare().getServiceIdsList(),
-              m.getDeclare().getAutoscaled());
+              m.getDeclare().getAutoscaled(),
+              m.getDeclare().getIncomplete(),
+              m.getDeclare().getWithdrawnList());
       case LEAVE -> new ExpectedCommands.Leave(m.getLeave());
       case RETIRE ->
           new ExpectedCommands.Retire(
               m.getRetire().getNode(), m.getRetire().getAuthor(), m.getRetire().getAlsoRunning());
+      case END_MAINTENANCE -> new ExpectedCommands.EndMaintenance(m.getEndMaintenance());
       case EXPIRE -> new ExpectedCommands.Expire();
       case KIND_NOT_SET ->
           throw new IllegalArgumentException(

@@ -142,6 +142,75 @@ class ExpectedChangeTest {
     assertEquals("WITHDRAWN", removal("a", "web"));
   }
 
+  private void declareWithRefusedFile(String... withdrawn) {
+    apply(new ExpectedCommands.Declare("a", List.of(), false, true, List.of(withdrawn)));
+  }
+
+  @Test
+  void aRefusedFileWithdrawsNothingUntilItIsRemoved() {
+    start(node("a"), "web");
+    remove("a");
+    register(node("a"), CheckStatus.PASSING);
+    declareWithRefusedFile();
+    assertAbsent("a/web REFUSED");
+    assertEquals("", removal("a", "web"));
+    start(node("a"));
+    assertAbsent();
+    assertEquals("WITHDRAWN", removal("a", "web"));
+  }
+
+  @Test
+  void afterACrashARefusedFileWithdrawsNothingInEitherOrderOfCommands() {
+    start(node("a"), "db", "web");
+    apply(new Command.DeregisterService("a", "db"));
+    assertAbsent();
+    declareWithRefusedFile();
+    apply(new Command.DeregisterService("a", "web"));
+    assertAbsent("a/db REFUSED", "a/web REFUSED");
+    apply(new ExpectedCommands.Retire("a", "ann"));
+    declareWithRefusedFile();
+    assertAbsent();
+  }
+
+  @Test
+  void aRefusedFileDoesNotKeepWhatAnotherFileHasWithdrawn() {
+    start(node("a"), "db", "web");
+    apply(new Command.DeregisterService("a", "db"));
+    apply(new Command.DeregisterService("a", "web"));
+    declareWithRefusedFile("db");
+    assertAbsent("a/web REFUSED");
+    assertEquals("WITHDRAWN", removal("a", "db"));
+    expireAfter(Absence.MAX_MILLIS);
+    assertEquals("EXPIRED", removal("a", "web"));
+  }
+
+  @Test
+  void timedMaintenanceEndsWhileTheAgentIsDown() {
+    for (String name : List.of("crashed", "endless", "off", "running")) {
+      start(node(name), "web");
+      String end = name.equals("endless") ? "it is ended" : "1970-01-01T00:00:20Z";
+      Check check =
+          History.check(Check.NODE_MAINTENANCE, "", CheckStatus.CRITICAL)
+              .withResult(CheckStatus.CRITICAL, "under maintenance until " + end);
+      apply(new Command.Register(node(name), false, List.of(), List.of(check)));
+    }
+    register(node("crashed"), CheckStatus.CRITICAL);
+    remove("endless");
+    remove("off");
+    apply(new ExpectedCommands.EndMaintenance(19_999));
+    assertEquals(20_000, TimedMaintenance.nextEnd(state));
+    apply(new ExpectedCommands.EndMaintenance(20_000));
+    assertEquals(Long.MAX_VALUE, TimedMaintenance.nextEnd(state));
+    assertEquals(
+        List.of(true, false),
+        Expectations.absent(state).stream().map(Absence::inMaintenance).toList());
+    assertEquals(
+        List.of(false, true),
+        state.registry().nodes().values().stream()
+            .map(each -> each.checks().containsKey(Check.NODE_MAINTENANCE))
+            .toList());
+  }
+
   @Test
   void aReapedMachineIsAbsentUntilTheLeaderOfAnIdleClusterExpiresIt() {
     start(node("a"), "web");

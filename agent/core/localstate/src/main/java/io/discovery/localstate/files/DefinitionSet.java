@@ -249,6 +249,16 @@ public final class DefinitionSet {
         Math.min(wakeAt, claims.wakeAt()));
   }
 
+  /** Whether the content of a file is unknown, also before that is reported. */
+  public boolean isIncomplete() {
+    return files.entrySet().stream()
+        .anyMatch(
+            each ->
+                each.getValue().partial
+                    && !each.getValue().bad.isEmpty()
+                    && !claims.holdsAny(each.getKey()));
+  }
+
   /** The last good contents of the files that are refused now, by path. */
   public SortedMap<String, PathState.Contents> lastGood() {
     SortedMap<String, PathState.Contents> found = new TreeMap<>();

@@ -33,6 +33,21 @@ class DefinitionSetTest {
   }
 
   @Test
+  void theSetIsIncompleteAtOnceWhileAFileHasNeverBeenUnderstood() {
+    Problem denied = new Problem("a.json", Position.START, "", "", "denied", "chmod");
+    for (PathState bad :
+        List.of(text("{"), text("{\"servce\": {}}"), new PathState.Unreadable(denied))) {
+      observe(0, "a.json", bad);
+      assertTrue(set.isIncomplete());
+      observe(0, "a.json", GONE);
+      assertFalse(set.isIncomplete());
+    }
+    observe(0, "a.json", service("web", 80));
+    observe(0, "a.json", text("{"));
+    assertFalse(set.isIncomplete());
+  }
+
+  @Test
   void definitionsAreInEffectWhileTheirFileExists() {
     Output there = observe(0, "a.json", service("web", 80));
     assertTrue(there.changed());
