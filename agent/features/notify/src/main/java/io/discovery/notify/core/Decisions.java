@@ -119,6 +119,12 @@ public final class Decisions {
     return open.size() + closed.size() >= MAX_CHANGES;
   }
 
+  /** Whether this step has already changed or ended the incident. */
+  boolean hasChanged(Incident incident) {
+    return closed.contains(incident.id())
+        || open.stream().anyMatch(each -> each.id().equals(incident.id()));
+  }
+
   List<Incident> incidents(Incident.Kind kind) {
     return incidents.getOrDefault(kind, List.of());
   }

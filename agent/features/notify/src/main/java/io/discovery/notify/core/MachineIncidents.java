@@ -102,11 +102,15 @@ final class MachineIncidents {
     }
     Report report = reports.of(bad, "");
     out.show(incident, report);
+    List<String> remaining = unrecovered.stream().filter(each -> !isLeftToServices(each)).toList();
     if (out.hasUnreportedOutage(next, report, timing.batched())) {
       out.worsen(next.withMembers(unrecovered), report);
-    } else if (unrecovered.size() < incident.members().size() && isSettled(incident)) {
+    } else if (remaining.size() < incident.members().size() && isSettled(incident)) {
       // Those that are back leave the incident, so that their next failure is reported.
-      out.report(next.withMembers(unrecovered), Event.UPDATE, reports.of(bad, returned(incident)));
+      out.report(
+          next.withMembers(remaining),
+          Event.UPDATE,
+          reports.of(bad, returned(incident, remaining)));
     } else if (out.isNoLongerUrgent(next, report) && isSettled(incident)) {
       out.report(next, Event.UPDATE, report);
     } else if (out.isReminderDue(next)) {
@@ -116,8 +120,20 @@ final class MachineIncidents {
     }
   }
 
-  private String returned(Incident incident) {
-    List<String> over = incident.members().stream().filter(this::hasRecovered).toList();
+  /** Whether the machine is back, and the incidents of its services report their outages. */
+  private boolean isLeftToServices(String name) {
+    List<String> unanswered = view.servicesOn(name).stream().filter(view::isUnanswered).toList();
+    return signals.isBack(now, name, timing)
+        && !unanswered.isEmpty()
+        && out.incidents(Incident.Kind.SERVICE).stream()
+            .flatMap(each -> each.reported().unanswered().stream())
+            .toList()
+            .containsAll(unanswered);
+  }
+
+  private String returned(Incident incident, List<String> remaining) {
+    List<String> over =
+        incident.members().stream().filter(each -> !remaining.contains(each)).toList();
     boolean areBack = over.stream().allMatch(view.nodes()::containsKey);
     return "%d of %d machines are %s; "
         .formatted(

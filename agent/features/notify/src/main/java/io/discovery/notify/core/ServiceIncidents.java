@@ -67,13 +67,35 @@ final class ServiceIncidents {
                     .mapToLong(each -> each.since(now, timing))
                     .min()
                     .orElse(now);
-            out.begin(
-                Incident.Kind.SERVICE,
-                due.stream().map(InstanceId::member).toList(),
-                since,
-                report(service, reported));
+            begin(due, since, report(service, reported));
           }
         });
+  }
+
+  /** An outage that outlasts the return of its machines continues their incident. */
+  private void begin(List<InstanceId> due, long since, Report report) {
+    List<String> members = due.stream().map(InstanceId::member).toList();
+    for (Incident each : out.incidents(Incident.Kind.MACHINES)) {
+      if (report.urgent()
+          && !out.hasChanged(each)
+          && each.reported().unanswered().containsAll(report.services())
+          && due.stream().anyMatch(key -> each.members().contains(key.node()))
+          && each.members().stream().allMatch(name -> signals.isBack(now, name, timing))) {
+        out.worsen(
+            new Incident(
+                each.id(),
+                Incident.Kind.SERVICE,
+                members,
+                report.services(),
+                each.contacts(),
+                each.sinceMillis(),
+                each.last(),
+                null),
+            report);
+        return;
+      }
+    }
+    out.begin(Incident.Kind.SERVICE, members, since, report);
   }
 
   /** A restart that fails makes its Puppet run fail. The message about the service covers both. */
@@ -94,11 +116,28 @@ final class ServiceIncidents {
   private List<InstanceId> due(Map<InstanceId, Signal> failing) {
     Map<InstanceId, Long> since = new LinkedHashMap<>();
     failing.forEach((key, signal) -> since.put(key, signal.since(now, timing)));
-    since
-        .keySet()
-        .removeIf(
-            key -> out.silences.hasNode(key.node()) || out.silences.hasService(key.service()));
+    since.keySet().removeIf(this::isSilenced);
     return Batch.due(now, since, timing.hold(), timing);
+  }
+
+  private boolean isSilenced(InstanceId key) {
+    return out.silences.hasNode(key.node()) || out.silences.hasService(key.service());
+  }
+
+  /** Whether a message about a further instance, or about its failed machine, may soon be due. */
+  private boolean hasPendingFailure(String service, Map<InstanceId, Signal> further) {
+    return !further.keySet().stream().allMatch(this::isSilenced)
+        || view.count(service).downOn().stream()
+            .map(FoldedNames::fold)
+            .anyMatch(this::hasJustFailed);
+  }
+
+  private boolean hasJustFailed(String node) {
+    Signal machine = signals.machines.get(node);
+    return machine != null
+        && machine.isFailing()
+        && view.absence(node) == null
+        && now - machine.changedAt() < timing.batched();
   }
 
   private void follow(Incident incident, String service, Map<InstanceId, Signal> bad) {
@@ -113,7 +152,7 @@ final class ServiceIncidents {
             .limit(Decisions.MAX_MEMBERS)
             .map(InstanceId::member)
             .toList();
-    if (wanted.isEmpty() && !view.isUnanswered(service)) {
+    if (wanted.isEmpty() && !view.isUnanswered(service) && !hasPendingFailure(service, further)) {
       end(incident, members);
       return;
     }
@@ -127,7 +166,9 @@ final class ServiceIncidents {
     }
     Report report = report(service, bad);
     out.show(incident, report);
-    if (isWorse(next, report, grows)) {
+    // Without a message, the contacts would know only instances that have recovered.
+    boolean hasMoved = grows && unrecovered.isEmpty();
+    if (hasMoved || isWorse(next, report, grows)) {
       out.worsen(next, report);
     } else if (out.isNoLongerUrgent(next, report) && isSettled(bad, unrecovered)) {
       out.report(next, Event.UPDATE, report);
@@ -242,6 +283,10 @@ final class ServiceIncidents {
           .formatted(name, count.all());
     }
     String down = "%d of %d down (%s)".formatted(count.down(), count.all(), nodes);
+    int excluded = view.instances(service).size() - count.all();
+    if (excluded > 0 && count.answering() == 0) {
+      down += ", " + excluded + " more out of service";
+    }
     return MachineService.of(service)
         .map(it -> it.failure(nodes))
         .orElse(

@@ -149,6 +149,15 @@ final class Signals {
     on(name).forEach((key, signal) -> signal.set(now, failing.contains(key), timing));
   }
 
+  /** Whether the machine itself works and is not in maintenance, whatever its services do. */
+  boolean isBack(long now, String name, Timing timing) {
+    Signal machine = machines.get(name);
+    NodeEntry node = view.nodes().get(name);
+    return node != null
+        && !Health.isInMaintenance(node)
+        && (machine == null || machine.isClear(now, timing));
+  }
+
   /** The signals of the instances on a machine. */
   Map<InstanceId, Signal> on(String node) {
     return instances.subMap(new InstanceId(node, "", ""), new InstanceId(node + '\0', "", ""));

@@ -1,5 +1,6 @@
 package io.discovery.notify.core;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.ExpectedCommands;
@@ -48,6 +49,33 @@ class ShutdownsTest {
     site.machine("a", true);
     site.service("a", "web", true);
     site.expect(HOUR, "[URGENT] db: nobody answers, 1 of 1 down (a)");
+  }
+
+  @Test
+  void anOutageThatOutlastsTheReturnOfItsMachineStaysOneIncident() {
+    site.shutDown("a");
+    site.expect(60, LOST);
+    site.machine("a", true);
+    site.service("a", "web", true);
+    site.apply(new ExpectedCommands.Declare("a", List.of("web"), false, true, List.of()));
+    site.expect(600, "[URGENT] db: nobody answers, 1 of 1 down (a)");
+    assertEquals(List.of("db: nobody answers, 1 of 1 down (a)"), site.present());
+    site.boot("a", true, "db", "web");
+    site.expect(HOUR, "[OK] db has recovered after 11m 0s: 1 of 1 answer");
+    assertEquals(site.messages.getFirst().incident(), site.messages.getLast().incident());
+  }
+
+  @Test
+  void aReturnedMachineLeavesTheIncidentOfOthersOnceItsServiceHasOne() {
+    site.shutDown("a");
+    site.machine("b", false);
+    site.expect(60, "[URGENT] a, b are down; nobody answers for db");
+    site.machine("a", true);
+    site.service("a", "web", true);
+    site.expect(
+        HOUR,
+        "[URGENT] db: nobody answers, 1 of 1 down (a)",
+        "[WARNING] 1 of 2 machines are back; b is unreachable; web (2 still answer)");
   }
 
   @Test
