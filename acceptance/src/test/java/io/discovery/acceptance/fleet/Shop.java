@@ -78,14 +78,20 @@ final class Shop implements AutoCloseable {
     return run.output().contains("Changes are held for");
   }
 
-  /** Runs Puppet on each machine, the first one last, and once more where a change was held. */
+  /**
+   * Brings the commit to all machines, by runs that wait for their turns. A catalog from before a
+   * repair gets none, so a machine may need a second run.
+   */
   void converge() {
-    List<Node> held =
-        nodes.reversed().stream().filter(node -> isHeld(run(node).requireSuccess())).toList();
-    for (Node node : held) {
-      PuppetRun run = run(node).requireSuccess();
-      assertFalse(isHeld(run), run::output);
-    }
+    List<PuppetRun> runs =
+        onAll(
+            node -> {
+              String code = node.read("/srv/site.pp");
+              node.write("/srv/site.pp", code.replace("wait => '4s'", "wait => '3m'"));
+              PuppetRun first = run(node).requireSuccess();
+              return isHeld(first) ? run(node).requireSuccess() : first;
+            });
+    runs.forEach(run -> assertFalse(isHeld(run), run::output));
     nodes.getFirst().shell("discovery rolling status -wait 2m").requireSuccess();
   }
 
