@@ -24,7 +24,7 @@ module PuppetX
           @names |= [resource.label] if @names.size < MOST_NAMES
           # The digest leaves the machine, so a secret must not be part of it.
           secret = resource.puppet.parameters.values.any?(&:sensitive)
-          text = secret ? SecureRandom.hex : "#{resource.text}\n#{param&.should_to_s(param.should).to_s.b}"
+          text = secret ? SecureRandom.hex : "#{resource.text}\n#{wanted(param)}"
           @texts[[resource.ref, param&.name]] = Digest::SHA256.hexdigest(text.gsub(own_names, '*'))
         end
 
@@ -37,6 +37,13 @@ module PuppetX
         end
 
         private
+
+        # The resource's text has a file's content already, in whose checksum the machine's names cannot be replaced.
+        def wanted(param)
+          return '' if param.nil? || (param.respond_to?(:actual_content) && param.actual_content)
+
+          param.should_to_s(param.should).to_s.b
+        end
 
         def own_names
           @own_names ||= begin

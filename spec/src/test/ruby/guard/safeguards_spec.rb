@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require 'socket'
 require_relative 'guarded_machine'
 
 RSpec.describe 'the guard, when a commit would be its own judge' do
@@ -69,6 +70,13 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
       machine.write('meanwhile', "echo 'discovery: proved: #{journal.join[/"Digest":"(\h+)"/, 1]}'")
       expect(run(2, turn, first, **reload)).not_to include 'stop app'
     end
+  end
+
+  it 'gives one digest to contents that differ only in the names and addresses of the machine' do
+    run(1, no_turn, instance)
+    named, numbered, other = [Socket.gethostname, '127.0.0.1', 'other'].map { |text| run(text, turn, instance).join[/"Digest":"\h+"/] }
+    expect(named).to eq numbered
+    expect(named).not_to eq other
   end
 
   it 'guards the commit that adds an exemption, and no later one' do
