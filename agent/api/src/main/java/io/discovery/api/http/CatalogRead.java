@@ -105,7 +105,7 @@ public record CatalogRead(List<Topic> topics, Part part, Body body) {
       // What is hidden of other services must not mark this answer as filtered.
       Snapshot read =
           topics.getFirst() instanceof Topic.OfService service
-              ? TopicView.of(snapshot, service).with(snapshot.expected().ofService(service.name()))
+              ? TopicView.withAbsent(snapshot, service)
               : snapshot;
       return Visibility.of(read, new Topic.Expected(), permissions);
     }

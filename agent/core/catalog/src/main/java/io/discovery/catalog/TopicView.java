@@ -177,6 +177,11 @@ public final class TopicView {
     return at(with(view, withIndexOffset).with(view.queries()), view.index() + by);
   }
 
+  /** The view of a service, with its absent instances. */
+  public static Snapshot withAbsent(Snapshot snapshot, Topic.OfService service) {
+    return of(snapshot, service).with(snapshot.expected().ofService(service.name()));
+  }
+
   private static Snapshot with(Snapshot of, Registry registry) {
     return new Snapshot(
         of.index(),

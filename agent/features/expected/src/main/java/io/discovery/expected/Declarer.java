@@ -5,7 +5,6 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.expected.ExpectedChange;
 import io.discovery.catalog.registry.NodeEntry;
@@ -153,9 +152,7 @@ final class Declarer {
   }
 
   private boolean isKnownToHaveNoEffect(ExpectedCommands.Declare command) {
-    Snapshot state = agent.state();
-    return agent.info().identity().server()
-        && ExpectedChange.apply(state, command).next().expected() == state.expected();
+    return agent.info().identity().server() && ExpectedChange.isRecorded(agent.state(), command);
   }
 
   private boolean settled(

@@ -60,8 +60,8 @@ class DependencyTest {
   }
 
   @Test
-  void catalogDependsOnlyOnInvariant() {
-    dependsOnlyOn(ModuleClasses.CATALOG, ModuleClasses.INVARIANT);
+  void catalogDependsOnlyOnInvariantAndShellWords() {
+    dependsOnlyOn(ModuleClasses.CATALOG, ModuleClasses.INVARIANT, "io.discovery.document.shell");
   }
 
   @Test

@@ -71,6 +71,11 @@ public final class ExpectedChange {
         });
   }
 
+  /** Whether a declaration would leave the record as it is. */
+  public static boolean isRecorded(Snapshot at, ExpectedCommands.Declare command) {
+    return apply(at, command).next().expected() == at.expected();
+  }
+
   /** Notes that a signal stops the agent of a registered node. */
   public static Snapshot stopping(Snapshot at, String node) {
     ExpectedState old = at.expected();

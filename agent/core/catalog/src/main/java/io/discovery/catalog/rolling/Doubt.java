@@ -1,5 +1,6 @@
 package io.discovery.catalog.rolling;
 
+import io.discovery.document.shell.ShellWords;
 import java.util.Collection;
 
 /**
@@ -23,12 +24,8 @@ public enum Doubt {
     return !all.isEmpty() && all.stream().allMatch(it -> it == REMOVED || it == FEWER_CHECKS);
   }
 
-  /**
-   * The command that accepts the doubts about a service. It has no name that a shell would
-   * interpret.
-   */
+  /** The command that accepts the doubts about a service. */
   public static String remedy(String service) {
-    return "discovery rolling accept -service "
-        + (service.matches("\\w[\\w.-]*") ? service : "NAME");
+    return ShellWords.of("discovery", "rolling", "accept", "-service", service);
   }
 }
