@@ -207,7 +207,7 @@ class VerbsTest extends FakeAgent {
   @Test
   void optionsInFrontOfASubcommandApply_andARolloutWithoutOpenTurnsIsOver() {
     String status = "{\"Rollouts\": [{\"Service\": \"web\", \"Summary\": \"1 of 2 restarted\"}]}";
-    answers.put("GET /v1/rolling/status?pretty", new Recorded(200, status));
+    answers.put("GET /v1/rolling/status", new Recorded(200, status));
     assertEquals(0, run("rolling", "status"), err::toString);
     assertEquals("web: 1 of 2 restarted\nNo restart is in progress or pending.\n", out.toString());
   }
