@@ -254,7 +254,7 @@ class TurnEndpointsTest {
   @Test
   void anAgentConnectsOnlyToAnInstanceInATurn() throws IOException {
     String connect = ConnectEndpoint.PATH + "?of=web2&id=web";
-    try (ServerSocket program = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket program = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       agent.put(
           "/v1/catalog/register",
           "{'Node': 'web2', 'Address': '127.0.0.1', 'Service': {'Service': 'web', 'Port': %d}}"

@@ -171,7 +171,7 @@ class RolloutSimulationTest {
   }
 
   /** Bugs in the order of a rollout, each planted in what an agent declares. */
-  private enum OrderBug {
+  enum OrderBug {
     /** A change gets the whole budget at once, as a restart does. */
     BEGINS_WIDE,
     /** A failed turn counts as one of an instance that was broken before. */
