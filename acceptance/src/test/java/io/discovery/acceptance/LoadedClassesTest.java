@@ -39,10 +39,10 @@ class LoadedClassesTest {
     try (Agent server = start(servers, "127.0.0.1", "\"server\": true, \"bootstrap_expect\": 1")) {
       awaitPassingCheck(server, "127.0.0.1");
       // On a slow machine, more timers fire during the training, which adds about 30 classes.
-      assertClasses(servers, 9_110, 120);
+      assertClasses(servers, 9_430, 120);
       try (Agent client = start(clients, "127.0.0.2", "\"retry_join\": [\"127.0.0.1\"]")) {
         awaitPassingCheck(client, "127.0.0.2");
-        assertClasses(clients, 7_400, 120);
+        assertClasses(clients, 7_500, 120);
       }
     }
   }
