@@ -127,7 +127,10 @@ class NotifierSimulationTest {
       inbox.checkAllHaveEnded();
       assertEquals(Map.of(), site.state.alerts().incidents(), seed);
       assertEquals(List.of(), site.state.alerts().outbox(), seed);
-      received.values().forEach(each -> assertTrue(ended.contains(each.incident()), seed));
+      // A notice opens no incident, and so has no recovery.
+      received.values().stream()
+          .filter(each -> !each.event().equals("notice"))
+          .forEach(each -> assertTrue(ended.contains(each.incident()), () -> seed + ": " + each));
     }
 
     private boolean happens(int oneIn) {
