@@ -265,6 +265,8 @@ public record LocalTurn(
 
   Turn.Assessment assessment() {
     Order.PuppetRun run = order.run();
-    return new Turn.Assessment(run != null && run.keeps(), evidence.wasDown(), evidence.doubts());
+    // The evidence may be that of an earlier turn, which has brought the instances back.
+    boolean wasDown = evidence.wasDown() && (run == null || run.served().isEmpty());
+    return new Turn.Assessment(run != null && run.keeps(), wasDown, evidence.doubts());
   }
 }
