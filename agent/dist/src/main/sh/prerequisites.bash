@@ -119,7 +119,7 @@ need_build_tools() { # [why [command:]package...]
 up_to_date() {
     [ -x "$DISTRIBUTION/bin/discovery" ] && [ -e "$BUILT" ] &&
         [ -z "$(find pom.xml LICENSE agent \
-            \( -name target -o -path '*/src/test' -o -path '*/src/main/deb' \) -prune -o \
+            \( -name target -o -path '*/src/test' -o -path '*/src/main/deb' -o -path '*/src/main/helper' \) -prune -o \
             \( -type f -o -path '*/src/*' \) -newer "$BUILT" -print -quit)" ] &&
         [ -z "$(changed_page)" ]
 }

@@ -6,7 +6,7 @@ require 'socket'
 
 # The real `apply-templates`, started as by its socket unit, with all its directories below one.
 class HelperProcess
-  SCRIPT = File.expand_path('../../../../../../agent/dist/src/main/deb/apply-templates', __dir__)
+  SCRIPT = File.expand_path('../../../../../../agent/features/templates/src/main/helper/apply-templates', __dir__)
 
   # Ruby starts several times faster without RubyGems.
   RUBY = [RbConfig.ruby, '--disable-gems'].freeze

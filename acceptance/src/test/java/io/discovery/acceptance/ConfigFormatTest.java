@@ -53,7 +53,7 @@ class ConfigFormatTest {
     String planned =
         Command.of(
                 "ruby",
-                "-r../agent/dist/src/main/deb/templates/plans",
+                "-r../agent/features/templates/src/main/helper/templates/plans",
                 "-e",
                 "plans = Discovery::Plans.new(ARGV.shift, ARGV); plans.update {}; puts"
                     + " plans.all.map(&:path)",

@@ -52,7 +52,8 @@ class TemplateHelperTest {
     for (String each : List.of("puppet.d", "conf.d", "rendered", "state", "out")) {
       Files.createDirectory(home.resolve(each));
     }
-    Path script = Path.of("../agent/dist/src/main/deb/apply-templates").toAbsolutePath();
+    Path script =
+        Path.of("../agent/features/templates/src/main/helper/apply-templates").toAbsolutePath();
     ProcessBuilder builder =
         new ProcessBuilder(
             "ruby",

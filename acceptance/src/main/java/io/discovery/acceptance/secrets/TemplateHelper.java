@@ -23,7 +23,7 @@ final class TemplateHelper implements AutoCloseable {
             "-e",
             "socket = UNIXServer.new(ARGV.shift); exec('ruby', *ARGV, 3 => socket)",
             home.resolve("socket").toString(),
-            "../agent/dist/src/main/deb/apply-templates",
+            "../agent/features/templates/src/main/helper/apply-templates",
             Files.createDirectory(declarations()).toString());
     Map<String, String> environment = builder.environment();
     environment.put("DISCOVERY_COMMAND", Distribution.BUILT.launcher().toString());

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The units of the packages on systemd 239, the version of RHEL 8. */
@@ -25,12 +26,23 @@ class UnitsTest {
       Set.of(
           "OOMPolicy", "ProtectClock", "ProtectHostname", "ProtectKernelLogs", "RestrictSUIDSGID");
 
+  private static List<Path> directories() throws IOException {
+    try (Stream<Path> features = Files.list(Path.of("../features"))) {
+      return Stream.concat(
+              Stream.of(Path.of("src/main/deb")),
+              features.map(each -> each.resolve("src/main/helper")).filter(Files::isDirectory))
+          .toList();
+    }
+  }
+
   private static List<String> settings() throws IOException {
     List<String> lines = new ArrayList<>();
-    try (DirectoryStream<Path> units =
-        Files.newDirectoryStream(Path.of("src/main/deb"), "*.{service,path,timer,conf}")) {
-      for (Path unit : units) {
-        lines.addAll(Files.readAllLines(unit));
+    for (Path directory : directories()) {
+      try (DirectoryStream<Path> units =
+          Files.newDirectoryStream(directory, "*.{service,path,timer,conf}")) {
+        for (Path unit : units) {
+          lines.addAll(Files.readAllLines(unit));
+        }
       }
     }
     return lines.stream().filter(line -> line.matches("\\w+=.*")).toList();

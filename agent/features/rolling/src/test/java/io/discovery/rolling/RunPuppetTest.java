@@ -1,4 +1,4 @@
-package io.discovery.dist;
+package io.discovery.rolling;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -45,7 +45,13 @@ class RunPuppetTest {
   private String ask() throws Exception {
     Map<String, String> places =
         Map.of("DISCOVERY_PUPPET_PIDFILE", dir + "/pid", "DISCOVERY_PUPPET_OUT", dir.toString());
-    return Command.run(places, List.of("src/main/deb/run-puppet")).text();
+    Path answer = dir.resolve("answer");
+    ProcessBuilder builder = new ProcessBuilder("src/main/helper/run-puppet");
+    builder.environment().putAll(places);
+    Process helper = builder.redirectErrorStream(true).redirectOutput(answer.toFile()).start();
+    processes.add(helper);
+    assertEquals(0, end(helper), Files.readString(answer));
+    return Files.readString(answer);
   }
 
   @Test
