@@ -21,6 +21,10 @@
       <artifactId>discovery-document</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-runtime</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>

@@ -55,6 +55,11 @@ class DependencyTest {
   }
 
   @Test
+  void retriesDependOnNoOtherPackage() {
+    dependsOnlyOn(ModuleClasses.RETRY);
+  }
+
+  @Test
   void gossipDependsOnlyOnInvariant() {
     dependsOnlyOn(ModuleClasses.GOSSIP, ModuleClasses.INVARIANT);
   }
@@ -70,8 +75,12 @@ class DependencyTest {
   }
 
   @Test
-  void localStateDependsOnlyOnTheCatalogAndDocuments() {
-    dependsOnlyOn(ModuleClasses.LOCALSTATE, ModuleClasses.CATALOG, ModuleClasses.DOCUMENT);
+  void localStateDependsOnlyOnTheCatalogDocumentsAndRetries() {
+    dependsOnlyOn(
+        ModuleClasses.LOCALSTATE,
+        ModuleClasses.CATALOG,
+        ModuleClasses.DOCUMENT,
+        ModuleClasses.RETRY);
   }
 
   @Test
@@ -85,8 +94,12 @@ class DependencyTest {
   }
 
   @Test
-  void theCoreOfNotificationsDependsOnlyOnTheCatalogAndShellWords() {
-    dependsOnlyOn(ModuleClasses.NOTIFY, ModuleClasses.CATALOG, "io.discovery.document.shell");
+  void theCoreOfNotificationsDependsOnlyOnTheCatalogRetriesAndShellWords() {
+    dependsOnlyOn(
+        ModuleClasses.NOTIFY,
+        ModuleClasses.CATALOG,
+        ModuleClasses.RETRY,
+        "io.discovery.document.shell");
   }
 
   @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class DeterministicCoreTest {
   private static final String[] CORES = {
     ModuleClasses.INVARIANT,
+    ModuleClasses.RETRY,
     ModuleClasses.RAFT,
     ModuleClasses.GOSSIP,
     ModuleClasses.CATALOG,

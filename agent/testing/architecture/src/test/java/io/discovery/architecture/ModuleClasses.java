@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 /** The compiled classes of the product and the simulator, without tests. */
 final class ModuleClasses {
   static final String INVARIANT = "io.discovery.invariant..";
+  static final String RETRY = "io.discovery.runtime.retry..";
   static final String RAFT = "io.discovery.raft..";
   static final String RAFT_LOG = "io.discovery.raft.log..";
   static final String GOSSIP = "io.discovery.gossip..";
