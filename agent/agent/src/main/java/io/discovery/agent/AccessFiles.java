@@ -6,6 +6,7 @@ import io.discovery.backend.access.AccessMode;
 import io.discovery.backend.access.AgentTokens;
 import io.discovery.backend.access.AuditLog;
 import io.discovery.backend.access.IdentitySource;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -13,7 +14,7 @@ import java.nio.file.Path;
 record AccessFiles(AccessConfig config, AccessMode mode, AgentTokens tokens, AuditLog audit) {
   /** Must run before the catalog is opened: an empty directory shows a new installation. */
   static AccessFiles open(AccessConfig config, Path data, ShutdownStack parts) throws IOException {
-    AuditLog audit = new AuditLog(config.audit(), data);
+    AuditLog audit = new AuditLog(Scheduler.SYSTEM, config.audit(), data);
     parts.started(audit::close);
     return new AccessFiles(
         config,

@@ -26,8 +26,10 @@ import io.discovery.config.schema.FollowedValues;
 import io.discovery.datacenters.ClientDatacenters;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.raft.log.DataDirectory;
+import io.discovery.rpc.ContextExecutor;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
+import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricsCollector;
@@ -85,7 +87,8 @@ final class ClientBackend implements AgentBackend {
     directory = new KnownServers(named, config.datacenter());
     catalog =
         new RemoteCatalog(
-            vertx,
+            Scheduler.SYSTEM,
+            ContextExecutor.of(vertx),
             connections,
             directory,
             config.nodeName(),

@@ -396,7 +396,13 @@ final class ServerBackend implements AgentBackend {
         new ServerStatusReporter(cluster, catalog, config.get(ServerKeys.SERVICE));
     ClientRpcHandler clients =
         new ClientRpcHandler(
-            catalog, authorization, status, api, agents::answer, members::connectionLost);
+            Scheduler.SYSTEM,
+            catalog,
+            authorization,
+            status,
+            api,
+            agents::answer,
+            members::connectionLost);
     distributor = new KeyDistributor(catalog, members);
     cluster.admitWith(distributor);
     datacenters.start(clients);

@@ -191,7 +191,7 @@ public final class RunningApi implements AutoCloseable {
           new ServerIdentities(
               catalog, "home", config, new AccessMode(config.enforcing(), data), tokens),
           tokens,
-          new AuditLog(config.audit(), data));
+          new AuditLog(Scheduler.SYSTEM, config.audit(), data));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

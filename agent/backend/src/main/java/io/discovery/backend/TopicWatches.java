@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Watches on topics. They are level-triggered: a watch consists of a topic and the last index that
@@ -25,6 +27,8 @@ public final class TopicWatches {
 
   /** Watches on key prefixes. Each changed key is compared with all of them. */
   private final Set<Waiter> onPrefixes = ConcurrentHashMap.newKeySet();
+
+  private final AtomicInteger added = new AtomicInteger();
 
   /**
    * Calls {@code wake} once when the topic's index exceeds {@code index}.
@@ -98,6 +102,7 @@ public final class TopicWatches {
     private final Topic topic;
     private final long index;
     private final Runnable wake;
+    private final int number = added.incrementAndGet();
     private final AtomicBoolean done = new AtomicBoolean();
 
     Waiter(Topic topic, long index, Runnable wake) {
@@ -111,6 +116,17 @@ public final class TopicWatches {
         remove(this);
         wake.run();
       }
+    }
+
+    /** Not the identity's hash, so that a simulation wakes the watches in the same order again. */
+    @Override
+    public int hashCode() {
+      return number;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return this == other;
     }
 
     @Override

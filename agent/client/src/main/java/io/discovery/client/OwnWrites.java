@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /** Makes commands wait until the data about this agent's node shows their effect. */
 final class OwnWrites {
@@ -21,6 +20,7 @@ final class OwnWrites {
 
   private record Waiting(long index, CompletableFuture<Boolean> done) {}
 
+  private final Scheduler scheduler;
   private final TopicFollower follower;
   private final Executor thread;
   private final Topic own;
@@ -30,7 +30,8 @@ final class OwnWrites {
   /**
    * @param thread that of the follower
    */
-  OwnWrites(TopicFollower follower, Executor thread, Topic own) {
+  OwnWrites(Scheduler scheduler, TopicFollower follower, Executor thread, Topic own) {
+    this.scheduler = scheduler;
     this.follower = follower;
     this.thread = thread;
     this.own = own;
@@ -48,7 +49,7 @@ final class OwnWrites {
           waiting.add(new Waiting(index, done));
           check();
         });
-    return done.completeOnTimeout(false, AWAIT_MILLIS, TimeUnit.MILLISECONDS);
+    return scheduler.completeOnTimeout(done, false, Duration.ofMillis(AWAIT_MILLIS));
   }
 
   private void check() {
@@ -56,7 +57,7 @@ final class OwnWrites {
     release();
     if (!waiting.isEmpty()) {
       follower.confirm(own);
-      next = Scheduler.SYSTEM.after(CHECK, () -> thread.execute(this::check));
+      next = scheduler.after(CHECK, thread, this::check);
     }
   }
 

@@ -24,6 +24,7 @@ final class PollSender implements TopicFollower.Sender {
   /** Time for which a poll waits for a change before it is repeated, ms. */
   private static final int CALL_MILLIS = 300_000;
 
+  private final Scheduler scheduler;
   private final ServerClient servers;
   private final NewCluster newCluster = new NewCluster();
 
@@ -33,7 +34,8 @@ final class PollSender implements TopicFollower.Sender {
   /** The cluster of the last answer to FOLLOW. */
   private volatile @Nullable UUID cluster;
 
-  PollSender(ServerClient servers) {
+  PollSender(Scheduler scheduler, ServerClient servers) {
+    this.scheduler = scheduler;
     this.servers = servers;
   }
 
@@ -94,12 +96,12 @@ final class PollSender implements TopicFollower.Sender {
   }
 
   private void deliver(Poll poll, List<Update> updates, CompletableFuture<List<Update>> result) {
-    Duration wait = newCluster.delay(Scheduler.SYSTEM.nanos(), poll, updates);
+    Duration wait = newCluster.delay(scheduler.nanos(), poll, updates);
     if (wait.isZero()) {
       result.complete(updates);
       return;
     }
-    Scheduler.Timer again = Scheduler.SYSTEM.after(wait, () -> send(poll, older, result));
+    Scheduler.Timer again = scheduler.after(wait, () -> send(poll, older, result));
     var _ = result.whenComplete((_, _) -> again.cancel());
   }
 

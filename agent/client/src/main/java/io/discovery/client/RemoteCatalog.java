@@ -25,12 +25,10 @@ import io.discovery.federation.TopicCache;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Ids;
-import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.rpc.ServerConnections;
 import io.discovery.rpc.wire.ServerStatus;
 import io.discovery.runtime.Scheduler;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -64,6 +62,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   /** This agent's own access settings, which hold until a server has answered, and its tokens. */
   public record Access(AccessSettings settings, AccessMode mode, AgentTokens tokens) {}
 
+  private final Scheduler scheduler;
   private final ServerDirectory directory;
   private final RemoteIdentities identities;
   private final ServerClient servers;
@@ -71,13 +70,12 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private final PollSender polls;
   private final TopicFollower follower;
   private final OwnWrites writes;
-  private final LeaderRetry retry = new LeaderRetry(Scheduler.SYSTEM);
-  private final Context loop;
+  private final LeaderRetry retry;
+  private final Executor thread;
   private final Topic.OfNode own;
   private final long maxStaleNanos;
   private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
-  private volatile Contact contact =
-      new Contact(ServerStatus.getDefaultInstance(), null, System.nanoTime(), false);
+  private volatile Contact contact;
   private volatile Consumer<@Nullable List<Reachability>> datacenters = _ -> {};
   private String server = "";
   private volatile boolean closed;
@@ -89,31 +87,37 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   /**
    * Starts to search for servers.
    *
+   * @param thread runs one task at a time
    * @param connections connections to the servers
    * @param node name of this agent's node
    * @param maxStale age beyond which outdated data is no longer used to answer DNS queries
    */
   public RemoteCatalog(
-      Vertx vertx,
-      PeerConnections connections,
+      Scheduler scheduler,
+      Executor thread,
+      ServerConnections connections,
       ServerDirectory directory,
       String node,
       Duration maxStale,
       Access access) {
+    this.scheduler = scheduler;
+    retry = new LeaderRetry(scheduler);
+    contact = new Contact(ServerStatus.getDefaultInstance(), null, scheduler.nanos(), false);
     this.directory = directory;
-    loop = vertx.getOrCreateContext();
+    this.thread = thread;
     own = new Topic.OfNode(node);
     maxStaleNanos = maxStale.toNanos();
-    servers = new ServerClient(connections, directory, access.tokens());
-    Executor thread = task -> loop.runOnContext(_ -> task.run());
-    polls = new PollSender(servers);
-    follower = new TopicFollower(Scope.LOCAL, thread, polls, () -> contact.reachable());
+    servers = new ServerClient(scheduler, connections, directory, access.tokens());
+
+    polls = new PollSender(scheduler, servers);
+    follower = new TopicFollower(scheduler, Scope.LOCAL, thread, polls, () -> contact.reachable());
     follower.cache().pin(own);
-    writes = new OwnWrites(follower, thread, own);
+    writes = new OwnWrites(scheduler, follower, thread, own);
     identities =
-        new RemoteIdentities(servers, node, access, this::lastContactMillis, follower::refresh);
+        new RemoteIdentities(
+            scheduler, servers, node, access, this::lastContactMillis, follower::refresh);
     access.tokens().onChange(() -> identities.resume(true));
-    search = new ServerSearch(loop, servers, this::reached, this::unreachable);
+    search = new ServerSearch(scheduler, thread, servers, this::reached, this::unreachable);
     directory.onChange(search::askNow);
     search.askNow();
     fetchOwnNode();
@@ -129,7 +133,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
                   if (failure == null) {
                     ready.complete(null);
                   } else if (!closed) {
-                    Scheduler.SYSTEM.after(Duration.ofMillis(RETRY_MILLIS), this::fetchOwnNode);
+                    scheduler.after(Duration.ofMillis(RETRY_MILLIS), this::fetchOwnNode);
                   }
                 });
   }
@@ -153,7 +157,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   public void onDatacenters(Consumer<@Nullable List<Reachability>> listener) {
     datacenters = listener;
     // A server may have answered already.
-    loop.runOnContext(_ -> listener.accept(ForwardingCodec.datacenters(contact.status())));
+    thread.execute(() -> listener.accept(ForwardingCodec.datacenters(contact.status())));
   }
 
   /** Returns what the servers say about policies and tokens. */
@@ -177,7 +181,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     }
     // In this order, so that an agent that has joined knows the datacenters.
     datacenters.accept(ForwardingCodec.datacenters(status));
-    contact = new Contact(status, cluster, System.nanoTime(), true);
+    contact = new Contact(status, cluster, scheduler.nanos(), true);
     servers.unreachable(false);
     servers.setMembers(status.getServersList());
     if (!status.getLeader().isEmpty()) {
@@ -264,7 +268,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   public @Nullable Registry registry(Topic topic) {
     Snapshot known = follower.viewForDns(topic);
     Contact last = contact;
-    return known == null || (!last.reachable() && System.nanoTime() - last.at() > maxStaleNanos)
+    return known == null || (!last.reachable() && scheduler.nanos() - last.at() > maxStaleNanos)
         ? null
         : known.registry();
   }
@@ -316,7 +320,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
    */
   private long age() {
     Contact last = contact;
-    long silent = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last.at());
+    long silent = TimeUnit.NANOSECONDS.toMillis(scheduler.nanos() - last.at());
     // A server that is late may have failed, although no other one has been tried yet.
     long late = (long) servers.pacing().stateMillis() + servers.pacing().answerMillis();
     return last.reachable() && silent <= late ? 0 : silent;
@@ -384,6 +388,6 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     closed = true;
     search.close();
     retry.end();
-    loop.runOnContext(_ -> follower.close("this agent is stopping"));
+    thread.execute(() -> follower.close("this agent is stopping"));
   }
 }

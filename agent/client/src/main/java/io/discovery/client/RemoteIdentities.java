@@ -12,6 +12,7 @@ import io.discovery.backend.forwarding.AccessCodec;
 import io.discovery.backend.forwarding.AgentAccess;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +37,7 @@ final class RemoteIdentities implements IdentitySource {
 
   private record Known(AgentAccess access, Identity self, Map<Credential, Identity> cache) {}
 
+  private final Scheduler scheduler;
   private final ServerClient servers;
   private final AccessMode mode;
   private final AgentTokens tokens;
@@ -51,11 +53,13 @@ final class RemoteIdentities implements IdentitySource {
    *     before
    */
   RemoteIdentities(
+      Scheduler scheduler,
       ServerClient servers,
       String node,
       RemoteCatalog.Access local,
       LongSupplier age,
       Runnable visibilityChanged) {
+    this.scheduler = scheduler;
     this.servers = servers;
     this.age = age;
     this.visibilityChanged = visibilityChanged;
@@ -159,9 +163,7 @@ final class RemoteIdentities implements IdentitySource {
   @Override
   public @Nullable Identity find(Credential credential) {
     Identity cached = known.cache().get(credential);
-    return cached == null || System.currentTimeMillis() < cached.expiresAt()
-        ? cached
-        : Identity.UNKNOWN;
+    return cached == null || scheduler.millis() < cached.expiresAt() ? cached : Identity.UNKNOWN;
   }
 
   @Override

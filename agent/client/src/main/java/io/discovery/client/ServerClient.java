@@ -10,16 +10,16 @@ import io.discovery.os.Failures;
 import io.discovery.raft.retry.RetryPolicy;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.CallFailure;
-import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.rpc.ServerConnections;
 import io.discovery.rpc.wire.AgentStatus;
+import io.discovery.runtime.Scheduler;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Sends calls to a server that answers. Any thread; returns at once. */
@@ -58,11 +58,12 @@ final class ServerClient {
    */
   record Answer(String server, Reply reply) {}
 
-  private final PeerConnections connections;
+  private final Scheduler scheduler;
+  private final ServerConnections connections;
   private final ServerDirectory directory;
   private final ServerSelection selection;
   private final AgentTokens tokens;
-  private final CurrentServer current = new CurrentServer(System::nanoTime);
+  private final CurrentServer current;
   private final Stalls stalls = new Stalls();
   private volatile Pacing pacing = new Pacing(0);
   private volatile Runnable failed = () -> {};
@@ -72,13 +73,20 @@ final class ServerClient {
   private volatile boolean unreachable;
 
   /** Time of the last answer of a server, ns. */
-  private volatile long answeredAt = System.nanoTime() - RetryPolicy.NANOS;
+  private volatile long answeredAt;
 
-  ServerClient(PeerConnections connections, ServerDirectory directory, AgentTokens tokens) {
+  ServerClient(
+      Scheduler scheduler,
+      ServerConnections connections,
+      ServerDirectory directory,
+      AgentTokens tokens) {
+    this.scheduler = scheduler;
+    current = new CurrentServer(scheduler::nanos);
+    answeredAt = scheduler.nanos() - RetryPolicy.NANOS;
     this.tokens = tokens;
     this.connections = connections;
     this.directory = directory;
-    selection = new ServerSelection(RandomGenerator.getDefault().nextLong(), System.nanoTime());
+    selection = new ServerSelection(scheduler.random().nextLong(), scheduler.nanos());
     connections.setPatienceMillis(pacing.patienceMillis());
   }
 
@@ -121,7 +129,7 @@ final class ServerClient {
   }
 
   long stallingMillis() {
-    return stalls.millis(System.nanoTime());
+    return stalls.millis(scheduler.nanos());
   }
 
   /** Adds this agent's tokens to that of the call. */
@@ -145,7 +153,7 @@ final class ServerClient {
     synchronized (selection) {
       selection.setServers(members, directory.servers());
       if (mayMove) {
-        selection.timePassed(System.nanoTime());
+        selection.timePassed(scheduler.nanos());
       }
       return selection.order();
     }
@@ -175,7 +183,7 @@ final class ServerClient {
    * Returns whether a server has answered recently, so that it is worth waiting for another one.
    */
   private boolean answeredRecently() {
-    return System.nanoTime() - answeredAt < RetryPolicy.NANOS;
+    return scheduler.nanos() - answeredAt < RetryPolicy.NANOS;
   }
 
   /** Returns the rest of a response whose beginning that server has sent. */
@@ -210,7 +218,7 @@ final class ServerClient {
     return HedgedCall.start(order, (server, onLate) -> askState(server, call, onLate))
         .thenApply(
             answer -> {
-              answeredAt = System.nanoTime();
+              answeredAt = scheduler.nanos();
               stalls.answered();
               order.subList(0, order.indexOf(answer.server())).forEach(this::avoid);
               return answer;
@@ -231,7 +239,7 @@ final class ServerClient {
         reply.whenComplete(
             (_, failure) -> {
               if (failure != null && late.get()) {
-                stalls.late(System.nanoTime());
+                stalls.late(scheduler.nanos());
               }
             });
     return reply;
@@ -316,7 +324,7 @@ final class ServerClient {
     void awaitServer() {
       CompletableFuture<String> server = current.get(this::keepsWaiting);
       await(
-          server.orTimeout(call.timeoutMillis(), TimeUnit.MILLISECONDS),
+          scheduler.orTimeout(server, Duration.ofMillis(call.timeoutMillis())),
           (found, _) -> {
             if (found == null) {
               answer.completeExceptionally(noServer());
@@ -359,7 +367,7 @@ final class ServerClient {
     }
 
     private void answered(String server, Reply reply) {
-      answeredAt = System.nanoTime();
+      answeredAt = scheduler.nanos();
       if (reply.isForAnotherServer() && mayMove()) {
         for (String other : order()) {
           if (!tried.contains(other)) {

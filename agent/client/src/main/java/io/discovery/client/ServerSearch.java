@@ -4,25 +4,27 @@ import io.discovery.os.Failures;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.ServerStatus;
 import io.discovery.runtime.Scheduler;
-import io.vertx.core.Context;
+import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Asks for the state of a server: regularly, and soon after a call has failed. The server that
- * answers becomes the {@link CurrentServer}. Any thread; the listeners run on the event loop.
+ * answers becomes the {@link CurrentServer}. Any thread; the listeners run on the given one.
  */
 final class ServerSearch {
-  private final Context loop;
+  private final Scheduler scheduler;
+  private final Executor thread;
   private final ServerClient servers;
   private final BiConsumer<String, ServerStatus> reached;
   private final Consumer<String> unreachable;
   private volatile boolean closed;
   private volatile String refusal = "";
 
-  /** Timer of the next request; -1 if there is none. */
-  private long timer = -1;
+  /** Timer of the next request. */
+  private Scheduler.Timer timer = () -> {};
 
   private boolean asking;
 
@@ -31,26 +33,28 @@ final class ServerSearch {
    * @param unreachable gets the reason
    */
   ServerSearch(
-      Context loop,
+      Scheduler scheduler,
+      Executor thread,
       ServerClient servers,
       BiConsumer<String, ServerStatus> reached,
       Consumer<String> unreachable) {
-    this.loop = loop;
+    this.scheduler = scheduler;
+    this.thread = thread;
     this.servers = servers;
     this.reached = reached;
     this.unreachable = unreachable;
     servers.onFailure(
-        () -> loop.runOnContext(_ -> askAfter(servers.pacing().reconnectMillis(random()))));
+        () -> thread.execute(() -> askAfter(servers.pacing().reconnectMillis(random()))));
   }
 
   /** Asks at once, unless a request is in progress. */
   void askNow() {
-    loop.runOnContext(_ -> ask());
+    thread.execute(this::ask);
   }
 
   private void askAfter(long millis) {
-    loop.owner().cancelTimer(timer);
-    timer = loop.owner().setTimer(millis, _ -> ask());
+    timer.cancel();
+    timer = scheduler.after(Duration.ofMillis(millis), thread, this::ask);
   }
 
   private void ask() {
@@ -61,7 +65,7 @@ final class ServerSearch {
       var _ =
           servers
               .state()
-              .whenComplete((answer, failure) -> loop.runOnContext(_ -> answered(answer, failure)));
+              .whenComplete((answer, failure) -> thread.execute(() -> answered(answer, failure)));
     }
   }
 
@@ -80,7 +84,7 @@ final class ServerSearch {
     }
     // After the listener's tasks, which replace waiting polls. A server that refuses this agent is
     // used too: it tells each caller why, and may accept a caller's token.
-    loop.runOnContext(_ -> servers.use(answer == null ? null : answer.server()));
+    thread.execute(() -> servers.use(answer == null ? null : answer.server()));
   }
 
   /** Returns which server has refused the last request and why, or an empty string. */
@@ -88,8 +92,8 @@ final class ServerSearch {
     return refusal;
   }
 
-  private static double random() {
-    return Scheduler.SYSTEM.random().nextDouble();
+  private double random() {
+    return scheduler.random().nextDouble();
   }
 
   /** Makes no further requests. */

@@ -9,7 +9,7 @@ public final class CallFailure extends RuntimeException {
 
   private final boolean sent;
 
-  CallFailure(boolean sent, String message) {
+  public CallFailure(boolean sent, String message) {
     super(message);
     this.sent = sent;
   }

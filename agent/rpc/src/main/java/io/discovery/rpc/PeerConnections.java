@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connections to all other servers. Public methods may be called from any thread and return at
- * once.
+ * once. Calls complete on the event loop.
  */
-public final class PeerConnections implements MetricValues.Source {
+public final class PeerConnections implements ServerConnections, MetricValues.Source {
   private static final System.Logger LOG = System.getLogger("io.discovery.rpc");
 
   private static final CompletionStage<Reply> NOT_READY =
@@ -210,7 +210,7 @@ public final class PeerConnections implements MetricValues.Source {
     return NettyChannels.eventLoop(connector.loop());
   }
 
-  /** Sets for how long a handshake in progress keeps a call from being late, ms. */
+  @Override
   public void setPatienceMillis(long millis) {
     patienceMillis = millis;
   }
@@ -219,20 +219,12 @@ public final class PeerConnections implements MetricValues.Source {
     return patienceMillis;
   }
 
-  /**
-   * Calls the server at an address. Completes on the event loop; fails with {@link CallFailure}.
-   * The caller cancels the result if it no longer waits for it.
-   */
+  @Override
   public CompletionStage<Reply> call(String address, Call call) {
     return call(address, call, null);
   }
 
-  /**
-   * The same, but a call with {@code onLate} goes on after its timeout. If it is cancelled then, a
-   * silent server's connection ends.
-   *
-   * @param onLate runs at the timeout, which a handshake in progress defers
-   */
+  @Override
   public CompletableFuture<Reply> call(String address, Call call, @Nullable Runnable onLate) {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     calls.add(call.method());
@@ -256,12 +248,7 @@ public final class PeerConnections implements MetricValues.Source {
     failures.collectMetrics(values);
   }
 
-  /**
-   * Closes the connections to all addresses but one. A server that still owes a reply is called
-   * once more, and its connection closes if it does not answer that call either.
-   *
-   * @param probe a call that every server answers at once
-   */
+  @Override
   public void closeAllExcept(String used, Call probe) {
     tasks.add(
         () -> {
@@ -327,7 +314,7 @@ public final class PeerConnections implements MetricValues.Source {
     forgetRefusal(address);
   }
 
-  /** Returns why the server at an address has refused the last attempt to connect, or null. */
+  @Override
   public @Nullable String refusal(String address) {
     return refusals.get(address);
   }

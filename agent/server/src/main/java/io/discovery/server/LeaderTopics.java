@@ -13,6 +13,7 @@ import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,7 @@ public final class LeaderTopics implements AutoCloseable {
   private final CatalogAccess catalog;
   private final Executor thread = Threads.pool("leader-topics", 1, Threads.UNBOUNDED);
   private final TopicFollower follower =
-      new TopicFollower(Scope.LOCAL, thread, this::send, () -> true);
+      new TopicFollower(Scheduler.SYSTEM, Scope.LOCAL, thread, this::send, () -> true);
   private final Semaphore fetches = new Semaphore(MAX_FETCHES);
 
   public LeaderTopics(ServerCluster cluster, CatalogAccess catalog) {

@@ -10,8 +10,10 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.client.RemoteCatalog;
+import io.discovery.rpc.ContextExecutor;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
+import io.discovery.runtime.Scheduler;
 import io.discovery.tls.Tls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -41,7 +43,8 @@ final class Client implements AutoCloseable {
     connections = new PeerConnections(() -> fleet.vertx, "", () -> self, tls);
     catalog =
         new RemoteCatalog(
-            fleet.vertx,
+            Scheduler.SYSTEM,
+            ContextExecutor.of(fleet.vertx),
             connections,
             new FixedServers(fleet.addresses),
             node,

@@ -21,6 +21,7 @@ import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
 import io.discovery.raft.Timing;
 import io.discovery.raft.log.DataDirectory;
+import io.discovery.runtime.Scheduler;
 import io.discovery.server.replica.ReplicatedCatalog;
 import io.discovery.tls.Tls;
 import io.vertx.core.Vertx;
@@ -110,9 +111,11 @@ final class Fleet implements AutoCloseable {
           new ServerIdentities(
               catalog, "dc1", fleet.access, new AccessMode(true, directory), tokens);
       AccessControl access =
-          new AccessControl(fleet.access, identities, tokens, new AuditLog(null, directory));
+          new AccessControl(
+              fleet.access, identities, tokens, new AuditLog(Scheduler.SYSTEM, null, directory));
       ClientRpcHandler clients =
           new ClientRpcHandler(
+              Scheduler.SYSTEM,
               catalog,
               new ClientAuthorization(access, identities, catalog),
               new ServerStatusReporter(cluster, catalog, "consul"),

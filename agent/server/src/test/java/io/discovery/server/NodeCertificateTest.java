@@ -31,8 +31,10 @@ import io.discovery.catalog.registry.NodeCoordinate;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.client.RemoteCatalog;
+import io.discovery.rpc.ContextExecutor;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
+import io.discovery.runtime.Scheduler;
 import io.discovery.server.replica.ReplicatedCatalog;
 import io.discovery.tls.TestAuthority;
 import io.discovery.tls.Tls;
@@ -173,7 +175,8 @@ class NodeCertificateTest {
           new PeerConnections(() -> fleet.vertx, "", () -> self, tls(authority, OWN));
       try (RemoteCatalog client =
           new RemoteCatalog(
-              fleet.vertx,
+              Scheduler.SYSTEM,
+              ContextExecutor.of(fleet.vertx),
               connections,
               new FixedServers(fleet.addresses),
               OWN,

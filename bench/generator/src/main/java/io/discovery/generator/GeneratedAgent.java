@@ -21,8 +21,10 @@ import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
+import io.discovery.rpc.ContextExecutor;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
+import io.discovery.runtime.Scheduler;
 import io.discovery.tls.Tls;
 import io.discovery.tls.TlsFiles;
 import io.discovery.tls.TlsSettings;
@@ -76,7 +78,15 @@ final class GeneratedAgent {
             new AccessSettings(true, true, false, true),
             new AccessMode(true, data),
             new AgentTokens(new AccessConfig.Acl(false, true, false, false, "", Map.of()), data));
-    catalog = new RemoteCatalog(site.vertx(), connections, site, name, Duration.ofDays(1), access);
+    catalog =
+        new RemoteCatalog(
+            Scheduler.SYSTEM,
+            ContextExecutor.of(site.vertx()),
+            connections,
+            site,
+            name,
+            Duration.ofDays(1),
+            access);
     Settings settings =
         new Settings(
             Node.ofAgent(name, id.toString(), address), Declaration.NONE, Duration.ZERO, number);

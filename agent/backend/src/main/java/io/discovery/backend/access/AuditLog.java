@@ -48,6 +48,7 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
   /** Searches at a time; each may read all files. */
   private static final int MAX_SEARCHES = 2;
 
+  private final Scheduler scheduler;
   private final Semaphore searches = new Semaphore(MAX_SEARCHES);
   private final AccessConfig.@Nullable Audit config;
   private final Path data;
@@ -62,7 +63,8 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
    *
    * @param config null: events are discarded
    */
-  public AuditLog(AccessConfig.@Nullable Audit config, Path data) {
+  public AuditLog(Scheduler scheduler, AccessConfig.@Nullable Audit config, Path data) {
+    this.scheduler = scheduler;
     this.config = config;
     this.data = data;
   }
@@ -77,7 +79,7 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
       return;
     }
     if (pending.isEmpty()) {
-      Scheduler.SYSTEM.after(
+      scheduler.after(
           Duration.ofMillis(BATCH_MILLIS),
           () -> Threads.forFiles("audit-log").execute(this::flush));
     }
@@ -110,13 +112,7 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
               for (AuditedChange each : changes) {
                 add(
                     new AuditEvent(
-                        System.currentTimeMillis(),
-                        client.toString(),
-                        via,
-                        accessor,
-                        each,
-                        result,
-                        index));
+                        scheduler.millis(), client.toString(), via, accessor, each, result, index));
               }
             });
     return outcome;

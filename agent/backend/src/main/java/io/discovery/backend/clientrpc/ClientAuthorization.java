@@ -25,11 +25,11 @@ import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.AuthorizeRequest;
-import io.discovery.runtime.Threads;
+import io.discovery.runtime.Scheduler;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Decides on a server what a client agent may do. Any thread; returns at once. */
@@ -180,13 +180,13 @@ public final class ClientAuthorization {
   }
 
   /** Answers AUTHORIZE. The caller cancels the result if it no longer waits for it. */
-  CompletableFuture<byte[]> answer(PeerIdentity peer, Call call) {
+  CompletableFuture<byte[]> answer(Scheduler scheduler, PeerIdentity peer, Call call) {
     AuthorizeRequest m = Wire.parse("request", AuthorizeRequest::parseFrom, call.body());
     return switch (m.getSubjectCase()) {
       case TOKEN -> resolve(peer, new Credential.Token(m.getToken()));
       case CERTIFICATE ->
           resolve(peer, new Credential.Certificate(AccessCodec.certificate(m.getCertificate())));
-      case DNS_TOKEN -> follow(peer, call, m);
+      case DNS_TOKEN -> follow(scheduler, peer, call, m);
       case SUBJECT_NOT_SET ->
           throw new IllegalArgumentException("the request contains no credential");
     };
@@ -206,15 +206,16 @@ public final class ClientAuthorization {
         .toCompletableFuture();
   }
 
-  private CompletableFuture<byte[]> follow(PeerIdentity peer, Call call, AuthorizeRequest m) {
+  private CompletableFuture<byte[]> follow(
+      Scheduler scheduler, PeerIdentity peer, Call call, AuthorizeRequest m) {
     Topic acls = new Topic.Acls();
     CompletableFuture<Boolean> changed = new CompletableFuture<>();
     long seen = m.getSeen() == catalog.published().snapshot().indexOf(acls) ? m.getSeen() : 0;
     CatalogAccess.Watch watch = catalog.watch(acls, seen, () -> changed.complete(true));
     // Not on the thread of the log: a change wakes the calls of all agents.
     CompletableFuture<byte[]> answer =
-        changed
-            .completeOnTimeout(false, call.timeoutMillis() / 2, TimeUnit.MILLISECONDS)
+        scheduler
+            .completeOnTimeout(changed, false, Duration.ofMillis(call.timeoutMillis() / 2))
             .thenApplyAsync(
                 _ ->
                     AccessCodec.encode(
@@ -223,7 +224,7 @@ public final class ClientAuthorization {
                             access.settings(),
                             identity(peer, call.token()),
                             token(peer, m.getDnsToken()))),
-                Threads.SHARED);
+                scheduler.shared());
     var _ =
         answer.whenComplete(
             (_, _) -> {

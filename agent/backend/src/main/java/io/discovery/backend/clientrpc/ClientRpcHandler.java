@@ -14,6 +14,7 @@ import io.discovery.rpc.Reply;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.NextPartRequest;
 import io.discovery.rpc.wire.ServerStatus;
+import io.discovery.runtime.Scheduler;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,7 @@ public final class ClientRpcHandler {
 
   private static final byte[] NOTHING = {};
 
+  private final Scheduler scheduler;
   private final CatalogAccess catalog;
   private final ClientAuthorization authorization;
   private final Supplier<ServerStatus> state;
@@ -44,7 +46,7 @@ public final class ClientRpcHandler {
   private final BiFunction<PeerIdentity, ForwardedRequest, CompletableFuture<ForwardedResponse>>
       agents;
   private final LocalPolls polls;
-  private final PendingResponses pendingResponses = new PendingResponses();
+  private final PendingResponses pendingResponses;
   private final AtomicInteger inProgress = new AtomicInteger();
 
   /** A running server never changes its cluster. */
@@ -58,19 +60,22 @@ public final class ClientRpcHandler {
    *     message, as after a killed process
    */
   public ClientRpcHandler(
+      Scheduler scheduler,
       CatalogAccess catalog,
       ClientAuthorization authorization,
       Supplier<ServerStatus> state,
       RequestForwarder api,
       BiFunction<PeerIdentity, ForwardedRequest, CompletableFuture<ForwardedResponse>> agents,
       Consumer<UUID> disconnected) {
+    this.scheduler = scheduler;
     this.catalog = catalog;
     this.authorization = authorization;
     this.state = state;
     this.disconnected = disconnected;
     this.api = api;
     this.agents = agents;
-    polls = new LocalPolls(catalog);
+    pendingResponses = new PendingResponses(scheduler);
+    polls = new LocalPolls(scheduler, catalog);
   }
 
   /** Returns what decides on the calls of client agents. */
@@ -100,7 +105,8 @@ public final class ClientRpcHandler {
             // Until then this server does not know the mode of its cluster.
             catalog.published().snapshot().featureLevel() == 0
                 ? Reply.NO_LEADER.now()
-                : limited(authorization.answer(from, call), Function.identity(), _ -> {});
+                : limited(
+                    authorization.answer(scheduler, from, call), Function.identity(), _ -> {});
         case POLL_LOCAL, FOLLOW -> poll(from, call);
         default ->
             throw new IllegalArgumentException("a client agent may not send this kind of request");

@@ -15,7 +15,7 @@ import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
 import io.discovery.rpc.Call;
-import io.discovery.runtime.Threads;
+import io.discovery.runtime.Scheduler;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -40,11 +40,12 @@ final class LocalPolls {
 
   private record Response(Update update, byte[] body) {}
 
+  private final Scheduler scheduler;
   private final CatalogAccess catalog;
   private final CatalogTopics topics;
 
   /** Extracts and encodes topics. Its queue is bounded by the number of calls in progress. */
-  private final Executor thread = Threads.pool("topics", 1, Threads.UNBOUNDED);
+  private final Executor thread;
 
   /**
    * The last response of each method. The subscribers of a topic are answered in a row, and share
@@ -54,8 +55,10 @@ final class LocalPolls {
 
   private long owedNanos;
 
-  LocalPolls(CatalogAccess catalog) {
+  LocalPolls(Scheduler scheduler, CatalogAccess catalog) {
+    this.scheduler = scheduler;
     this.catalog = catalog;
+    thread = scheduler.thread("topics");
     topics = new CatalogTopics(catalog, Scope.LOCAL);
   }
 
@@ -97,6 +100,7 @@ final class LocalPolls {
               wake -> topics.watch(state, poll, wake));
         };
     return HeldPoll.answer(
+        scheduler,
         thread,
         source,
         hold,

@@ -24,8 +24,13 @@ final class PendingResponses {
 
   private record Pending(UUID client, ResponsePart.Continuation continuation) {}
 
+  private final Scheduler scheduler;
   private final SecureRandom random = new SecureRandom();
   private final SequencedMap<Long, Pending> byTicket = new LinkedHashMap<>();
+
+  PendingResponses(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
 
   /**
    * Keeps the rest of a response for a client, and returns the number with which the client
@@ -34,7 +39,7 @@ final class PendingResponses {
   long keep(UUID client, ResponsePart.Continuation continuation) {
     long ticket = random.nextLong(1, Long.MAX_VALUE);
     drop(add(ticket, new Pending(client, continuation)));
-    Scheduler.SYSTEM.after(Duration.ofSeconds(KEPT_SECONDS), () -> drop(take(client, ticket)));
+    scheduler.after(Duration.ofSeconds(KEPT_SECONDS), () -> drop(take(client, ticket)));
     return ticket;
   }
 

@@ -56,11 +56,15 @@ public final class HeldPoll<T> {
    * @param hold time after which it answers without news
    */
   public static <T> CompletableFuture<T> answer(
-      Executor thread, Source source, Duration hold, Function<List<Update>, T> encoding) {
+      Scheduler scheduler,
+      Executor thread,
+      Source source,
+      Duration hold,
+      Function<List<Update>, T> encoding) {
     HeldPoll<T> held = new HeldPoll<>(thread, source, encoding);
     thread.execute(() -> source.prepare(true, () -> held.attempt(true)));
     Scheduler.Timer end =
-        Scheduler.SYSTEM.after(
+        scheduler.after(
             hold, () -> thread.execute(() -> source.prepare(false, () -> held.attempt(false))));
     var _ =
         held.result.whenComplete(

@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +43,7 @@ public final class TopicFollower {
     CompletableFuture<List<Update>> send(Poll poll);
   }
 
+  private final Scheduler scheduler;
   private final Scope scope;
   private final Executor thread;
   private final Sender sender;
@@ -62,7 +62,7 @@ public final class TopicFollower {
 
   private long lastWaiter;
   private final Set<Consumer<TopicCache.Outcome>> listeners = new LinkedHashSet<>();
-  private volatile long oldestCurrentAt = System.nanoTime();
+  private volatile long oldestCurrentAt;
 
   /** The failure of all requests once it is closed. */
   private @Nullable CommandFailure closed;
@@ -71,7 +71,10 @@ public final class TopicFollower {
    * @param thread runs one task at a time
    * @param reachable returns whether the datacenter answers
    */
-  public TopicFollower(Scope scope, Executor thread, Sender sender, BooleanSupplier reachable) {
+  public TopicFollower(
+      Scheduler scheduler, Scope scope, Executor thread, Sender sender, BooleanSupplier reachable) {
+    this.scheduler = scheduler;
+    oldestCurrentAt = scheduler.nanos();
     this.scope = scope;
     this.thread = thread;
     this.sender = sender;
@@ -178,7 +181,7 @@ public final class TopicFollower {
     }
     Subscription subscription = scope == Scope.LOCAL ? new Subscription() : shared;
     subscriptions.put(topic, subscription);
-    subscription.poller.add(topic, System.nanoTime());
+    subscription.poller.add(topic, scheduler.nanos());
     subscription.schedule();
   }
 
@@ -215,7 +218,7 @@ public final class TopicFollower {
 
   /** Replaces all polls at once. */
   public void restart() {
-    for (Subscription each : Set.copyOf(subscriptions.values())) {
+    for (Subscription each : new LinkedHashSet<>(subscriptions.values())) {
       each.poller.restart();
       each.schedule();
     }
@@ -225,7 +228,7 @@ public final class TopicFollower {
   public void evict() {
     cache.topics().stream().filter(watches::has).forEach(this::content);
     take(
-        cache.evict(System.nanoTime(), reachable.getAsBoolean()),
+        cache.evict(scheduler.nanos(), reachable.getAsBoolean()),
         scope == Scope.LOCAL
             ? new CommandFailure(
                 CommandFailure.Kind.BUSY,
@@ -240,7 +243,7 @@ public final class TopicFollower {
    */
   private void take(TopicCache.Outcome outcome, @Nullable CommandFailure failure) {
     if (scope == Scope.REMOTE) {
-      long now = System.nanoTime();
+      long now = scheduler.nanos();
       oldestCurrentAt = now - cache.oldestAge(now);
     }
     for (Topic topic : outcome.changed()) {
@@ -294,18 +297,6 @@ public final class TopicFollower {
     List.copyOf(waiters.keySet()).forEach(topic -> fail(topic, failure));
   }
 
-  private Scheduler.Timer after(Duration delay, Runnable task) {
-    return Scheduler.SYSTEM.after(
-        delay,
-        () -> {
-          try {
-            thread.execute(task);
-          } catch (RejectedExecutionException e) {
-            // The agent has stopped meanwhile.
-          }
-        });
-  }
-
   /** A {@link Poller} with its call and timer. */
   private final class Subscription {
     final Poller poller = new Poller(cache);
@@ -314,7 +305,7 @@ public final class TopicFollower {
 
     void schedule() {
       timer.cancel();
-      long now = System.nanoTime();
+      long now = scheduler.nanos();
       long at = poller.wakeAt(now);
       if (closed != null || poller.isEmpty()) {
         cancelCall();
@@ -322,12 +313,12 @@ public final class TopicFollower {
         // Not in this task, so that one poll names all topics that are being added.
         thread.execute(this::poll);
       } else if (at != Long.MAX_VALUE) {
-        timer = after(Duration.ofNanos(at - now), this::poll);
+        timer = scheduler.after(Duration.ofNanos(at - now), thread, this::poll);
       }
     }
 
     private void poll() {
-      Poll poll = closed == null ? poller.nextPoll(System.nanoTime()) : null;
+      Poll poll = closed == null ? poller.nextPoll(scheduler.nanos()) : null;
       if (poll != null) {
         cancelCall();
         call = sender.send(poll);
@@ -338,14 +329,14 @@ public final class TopicFollower {
 
     private void completed(Poll poll, List<Update> updates, @Nullable Throwable failure) {
       if (failure == null) {
-        take(poller.answered(poll, updates, System.nanoTime()), null);
+        take(poller.answered(poll, updates, scheduler.nanos()), null);
       } else {
         TopicCache.Outcome outcome =
-            poller.failed(poll, Failures.reason(failure), System.nanoTime());
+            poller.failed(poll, Failures.reason(failure), scheduler.nanos());
         take(outcome, Failures.cause(failure) instanceof CommandFailure known ? known : null);
         for (Topic each : outcome.removed().keySet()) {
           if (watches.has(each)) {
-            after(REFETCH, () -> follow((Topic.Subscribable) each));
+            scheduler.after(REFETCH, thread, () -> follow((Topic.Subscribable) each));
           }
         }
       }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acl.AuditedChange;
+import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
@@ -25,7 +26,9 @@ class AuditLogTest {
 
   @Test
   void aKeyCannotForgeALine() throws IOException {
-    try (AuditLog log = new AuditLog(new AccessConfig.Audit(Path.of("audit.log"), 4096, 2), data)) {
+    try (AuditLog log =
+        new AuditLog(
+            Scheduler.SYSTEM, new AccessConfig.Audit(Path.of("audit.log"), 4096, 2), data)) {
       log.add(event("a\"}\n{"));
     }
     List<String> lines = Files.readAllLines(data.resolve("audit.log"));
@@ -35,7 +38,9 @@ class AuditLogTest {
 
   @Test
   void eachLineHasTheTimeOfItsEvent() throws IOException {
-    try (AuditLog log = new AuditLog(new AccessConfig.Audit(Path.of("audit.log"), 4096, 2), data)) {
+    try (AuditLog log =
+        new AuditLog(
+            Scheduler.SYSTEM, new AccessConfig.Audit(Path.of("audit.log"), 4096, 2), data)) {
       for (long time : new long[] {0, 0, 1}) {
         log.add(new AuditEvent(time, "c", "v", "t", new AuditedChange("a", "o", 0), "denied", 0));
       }
@@ -51,7 +56,9 @@ class AuditLogTest {
   @Test
   void onlyTheNewestFilesAreKept() throws IOException {
     for (int i = 0; i < 5; i++) {
-      try (AuditLog log = new AuditLog(new AccessConfig.Audit(Path.of("audit.log"), 1, 2), data)) {
+      try (AuditLog log =
+          new AuditLog(
+              Scheduler.SYSTEM, new AccessConfig.Audit(Path.of("audit.log"), 1, 2), data)) {
         log.add(event("key" + i));
       }
     }
@@ -63,7 +70,8 @@ class AuditLogTest {
   @Test
   void eventsThatCannotBeWrittenAreCounted() {
     AuditLog log =
-        new AuditLog(new AccessConfig.Audit(Path.of("missing/audit.log"), 4096, 2), data);
+        new AuditLog(
+            Scheduler.SYSTEM, new AccessConfig.Audit(Path.of("missing/audit.log"), 4096, 2), data);
     log.add(event("a"));
     log.close();
     MetricValues values = new MetricValues();

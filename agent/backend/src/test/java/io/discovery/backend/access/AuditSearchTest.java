@@ -3,6 +3,7 @@ package io.discovery.backend.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.acl.AuditedChange;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ class AuditSearchTest {
     Files.writeString(
         data.resolve("audit.log"),
         "{\"time\":\"cut\",\"new_index\":7}\nno JSON \"new_index\":7}\n");
-    try (AuditLog log = new AuditLog(new AccessConfig.Audit(Path.of("audit.log"), 1, 3), data)) {
+    try (AuditLog log =
+        new AuditLog(Scheduler.SYSTEM, new AccessConfig.Audit(Path.of("audit.log"), 1, 3), data)) {
       log.add(write("of an earlier cluster", "a \"b\"", 7));
       log.add(write("first", "a \"b\"", 7));
       log.add(write("other key", "c", 7));

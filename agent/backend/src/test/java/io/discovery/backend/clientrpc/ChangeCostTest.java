@@ -26,6 +26,7 @@ import io.discovery.federation.TopicCache;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
 import io.discovery.rpc.Call;
+import io.discovery.runtime.Scheduler;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -45,7 +46,7 @@ class ChangeCostTest {
   private static final Topic.Subscribable WEB = new Topic.OfService("web");
 
   private final LargeCatalog catalog = new LargeCatalog();
-  private final LocalPolls server = new LocalPolls(catalog);
+  private final LocalPolls server = new LocalPolls(Scheduler.SYSTEM, catalog);
   private final TopicCache cache = new TopicCache(Scope.LOCAL);
   private final Poller poller = new Poller(cache);
   private final List<ResponsePart.Continuation> rests = new CopyOnWriteArrayList<>();

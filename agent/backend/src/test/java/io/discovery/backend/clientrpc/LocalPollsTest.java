@@ -24,6 +24,7 @@ import io.discovery.rpc.Ids;
 import io.discovery.rpc.wire.BodyPart;
 import io.discovery.rpc.wire.Follow;
 import io.discovery.rpc.wire.Followed;
+import io.discovery.runtime.Scheduler;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +38,7 @@ class LocalPollsTest {
   private static final UUID CLUSTER = new UUID(7, 8);
 
   private final LargeCatalog catalog = new LargeCatalog();
-  private final LocalPolls polls = new LocalPolls(catalog);
+  private final LocalPolls polls = new LocalPolls(Scheduler.SYSTEM, catalog);
   private final List<ResponsePart.Continuation> rests = new CopyOnWriteArrayList<>();
 
   private CompletableFuture<byte[]> call(Call.Method method, int millis, byte[] body) {

@@ -12,6 +12,7 @@ import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
 import io.discovery.rpc.Call;
+import io.discovery.runtime.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -27,7 +28,7 @@ class ManySubscribersTest {
 
   private final LargeCatalog catalog = new LargeCatalog();
   private final List<LocalPolls> servers =
-      Stream.generate(() -> new LocalPolls(catalog)).limit(3).toList();
+      Stream.generate(() -> new LocalPolls(Scheduler.SYSTEM, catalog)).limit(3).toList();
 
   /** Completes with whether the answer has a content. */
   private CompletableFuture<Boolean> follow(int agent, Topic.Subscribable topic, boolean atOnce) {

@@ -3,6 +3,9 @@ package io.discovery.runtime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,50 @@ public interface Scheduler {
 
   /** Runs a task after a delay. All timers share one thread, so the task must not block. */
   Timer after(Duration delay, Runnable task);
+
+  /** Passes a task to an executor after a delay, unless that has stopped by then. */
+  default Timer after(Duration delay, Executor executor, Runnable task) {
+    return after(
+        delay,
+        () -> {
+          try {
+            executor.execute(task);
+          } catch (RejectedExecutionException e) {
+            // The agent has stopped meanwhile.
+          }
+        });
+  }
+
+  /** Returns the executor for short tasks that only have to leave the calling thread. */
+  default Executor shared() {
+    return task -> after(Duration.ZERO, task);
+  }
+
+  /** Creates an executor that runs one task at a time, in order. The caller bounds its queue. */
+  default Executor thread(String name) {
+    return shared();
+  }
+
+  /** Like {@link CompletableFuture#orTimeout}, by this clock. */
+  default <T extends @Nullable Object> CompletableFuture<T> orTimeout(
+      CompletableFuture<T> future, Duration timeout) {
+    return unlessDone(future, timeout, () -> future.completeExceptionally(new TimeoutException()));
+  }
+
+  /** Like {@link CompletableFuture#completeOnTimeout}, by this clock. */
+  default <T> CompletableFuture<T> completeOnTimeout(
+      CompletableFuture<T> future, T value, Duration timeout) {
+    return unlessDone(future, timeout, () -> future.complete(value));
+  }
+
+  private <T extends @Nullable Object> CompletableFuture<T> unlessDone(
+      CompletableFuture<T> future, Duration timeout, Runnable task) {
+    if (!future.isDone()) {
+      Timer timer = after(timeout, task);
+      var _ = future.whenComplete((_, _) -> timer.cancel());
+    }
+    return future;
+  }
 
   /**
    * Creates a loop. Its first step waits for {@link Loop#wake}.

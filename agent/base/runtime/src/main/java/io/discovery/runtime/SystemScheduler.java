@@ -2,6 +2,7 @@ package io.discovery.runtime;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -38,6 +39,16 @@ final class SystemScheduler implements Scheduler {
             });
     var _ = due.completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
     return () -> due.complete(false);
+  }
+
+  @Override
+  public Executor shared() {
+    return Threads.SHARED;
+  }
+
+  @Override
+  public Executor thread(String name) {
+    return Threads.pool(name, 1, Threads.UNBOUNDED);
   }
 
   @Override

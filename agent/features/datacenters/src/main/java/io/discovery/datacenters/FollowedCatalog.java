@@ -46,7 +46,9 @@ final class FollowedCatalog implements CatalogAccess {
       TopicFollower.Sender sender,
       Supplier<Reachability> reach,
       Duration maxStale) {
-    follower = new TopicFollower(Scope.REMOTE, thread, sender, () -> reach.get().reachable());
+    follower =
+        new TopicFollower(
+            Scheduler.SYSTEM, Scope.REMOTE, thread, sender, () -> reach.get().reachable());
     this.reach = reach;
     this.maxStale = maxStale.compareTo(LEAST_MAX_STALE) < 0 ? LEAST_MAX_STALE : maxStale;
     evictTimer = thread.every(Duration.ofMillis(EVICT_MILLIS), this::evict);
@@ -58,7 +60,7 @@ final class FollowedCatalog implements CatalogAccess {
   }
 
   private boolean isExpired(CachedTopic.Content content) {
-    return System.nanoTime() - content.currentAt() > maxStale.toNanos();
+    return Scheduler.SYSTEM.nanos() - content.currentAt() > maxStale.toNanos();
   }
 
   @Override
@@ -114,7 +116,7 @@ final class FollowedCatalog implements CatalogAccess {
       return;
     }
     Reachability now = reach.get();
-    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - content.currentAt());
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(Scheduler.SYSTEM.nanos() - content.currentAt());
     fail(
         result,
         "the cached data of datacenter %s has expired: it is %d s old, more than dns_config.max_stale (%d s). Refreshing it fails: %s"
@@ -140,7 +142,8 @@ final class FollowedCatalog implements CatalogAccess {
     return size() == 0
         ? 0
         : Math.max(
-            0, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - follower.oldestCurrentAt()));
+            0,
+            TimeUnit.NANOSECONDS.toMillis(Scheduler.SYSTEM.nanos() - follower.oldestCurrentAt()));
   }
 
   @Override

@@ -22,6 +22,7 @@ import io.discovery.federation.Version;
 import io.discovery.os.Failures;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.SerialExecutor;
 import java.time.Duration;
 import java.util.HashMap;
@@ -82,7 +83,7 @@ final class PollResponder {
 
   /** Answers another datacenter. It reads what this datacenter's DNS may read. */
   CompletableFuture<Reply> publish(Poll poll) {
-    long arrivedAt = System.nanoTime();
+    long arrivedAt = Scheduler.SYSTEM.nanos();
     return answer(
         new HeldPoll.Source() {
           @Override
@@ -105,6 +106,7 @@ final class PollResponder {
   private CompletableFuture<Reply> answer(HeldPoll.Source source) {
     CompletableFuture<Reply> held =
         HeldPoll.answer(
+            Scheduler.SYSTEM,
             thread,
             source,
             HOLD,
@@ -132,7 +134,7 @@ final class PollResponder {
    */
   private CompletableFuture<?> confirm() {
     if (confirmation.isDone()) {
-      long askedAt = System.nanoTime();
+      long askedAt = Scheduler.SYSTEM.nanos();
       confirmation =
           catalog
               .current(ReadConsistency.LEASE)
@@ -175,7 +177,7 @@ final class PollResponder {
       FollowedCatalog source,
       Supplier<Reachability> reach,
       Supplier<Permissions> visible) {
-    long arrivedAt = System.nanoTime();
+    long arrivedAt = Scheduler.SYSTEM.nanos();
     Map<Topic, String> removed = new HashMap<>();
     return answer(
         mayWait -> {

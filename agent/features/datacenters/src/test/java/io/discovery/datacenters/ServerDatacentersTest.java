@@ -11,6 +11,7 @@ import io.discovery.federation.Announcement;
 import io.discovery.federation.Directory;
 import io.discovery.federation.Reachability;
 import io.discovery.rpc.PeerConnections;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +52,7 @@ class ServerDatacentersTest {
             ACCESS,
             ManyRemoteSubscribersTest.WITHOUT_ACLS,
             new AgentTokens(ACCESS.acl(), data),
-            new AuditLog(null, data));
+            new AuditLog(Scheduler.SYSTEM, null, data));
     var peers = new PeerConnections(Assertions::fail, "", Assertions::fail, null);
 
     try (var restarted =
