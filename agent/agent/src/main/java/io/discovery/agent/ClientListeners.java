@@ -12,7 +12,6 @@ import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
@@ -31,6 +30,7 @@ import io.discovery.os.PortHolder;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
+import io.discovery.server.RpcServices;
 import io.discovery.server.ServerCluster;
 import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
@@ -302,14 +302,14 @@ final class ClientListeners {
   }
 
   /** Listens for other servers. A single server starts even if that fails, and logs a warning. */
-  static void servers(ServerCluster cluster, ClientRpcHandler clients, AgentConfig config)
+  static void servers(ServerCluster cluster, RpcServices services, AgentConfig config)
       throws IOException {
     int port = config.get(NetworkKeys.SERVER_PORT);
     if (port < 0 && config.get(ServerKeys.EXPECT) != 1) {
       throw new IOException(NO_SERVER_PORT);
     }
     try {
-      Object _ = cluster.listen(port, clients).await(BIND_TIMEOUT_S, TimeUnit.SECONDS);
+      Object _ = cluster.listen(port, services).await(BIND_TIMEOUT_S, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
       throw new IOException(
           "the agent could not open the server port within " + BIND_TIMEOUT_S + " s", e);

@@ -8,7 +8,7 @@ import io.discovery.os.FileFailure;
 import io.discovery.os.PrivateFile;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
-import io.discovery.server.ServerCluster;
+import io.discovery.server.ClusterMembership;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,10 +34,10 @@ final class ReturningServer {
 
   private final Path file;
   private final String identity;
-  private final ServerCluster cluster;
+  private final ClusterMembership cluster;
   private int confirmed;
 
-  private ReturningServer(AgentConfig config, Path data, ServerCluster cluster) {
+  private ReturningServer(AgentConfig config, Path data, ClusterMembership cluster) {
     this.cluster = cluster;
     file = file(config, data);
     identity =
@@ -55,7 +55,7 @@ final class ReturningServer {
   }
 
   /** Starts to ask if the identity has changed. Blocks. The caller closes the result. */
-  static Loop start(AgentConfig config, Path data, ServerCluster cluster) throws IOException {
+  static Loop start(AgentConfig config, Path data, ClusterMembership cluster) throws IOException {
     ReturningServer server = new ReturningServer(config, data, cluster);
     Loop loop = Scheduler.SYSTEM.loop("rejoin", server::ask);
     if (!Files.exists(server.file)) {

@@ -51,11 +51,11 @@ import io.discovery.serf.Gossip;
 import io.discovery.server.ClusterSettings;
 import io.discovery.server.ConfirmedLeadership;
 import io.discovery.server.ConnectedAgents;
+import io.discovery.server.RpcServices;
 import io.discovery.server.ServerCluster;
 import io.discovery.server.ServerMember;
 import io.discovery.server.ServerStatusReporter;
 import io.discovery.server.SessionRenewals;
-import io.discovery.server.replica.Applier;
 import io.discovery.server.replica.ReplicatedCatalog;
 import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
@@ -119,13 +119,7 @@ final class ServerBackend implements AgentBackend {
     this.parts = parts;
     this.cluster = cluster;
     serverTls = tls.servers();
-    catalog =
-        new ReplicatedCatalog(
-            Scheduler.SYSTEM,
-            cluster.leader()::address,
-            cluster.leader(),
-            stateLimit(config),
-            Applier.STANDARD);
+    catalog = cluster.catalog();
     leadership = new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config));
     peers = new PeerInfo(cluster, catalog);
     ServerIdentities identities =
@@ -136,11 +130,10 @@ final class ServerBackend implements AgentBackend {
         new ServerDatacenters(
             datacenterSettings(config, tls, data),
             cluster::rpcVertx,
-            cluster::identity,
+            cluster.local()::identity,
             cluster.connections(),
             catalog,
             authorization.access());
-    cluster.federateWith(datacenters);
     sessions = new SessionKeeper(Scheduler.SYSTEM, catalog, leadership);
     renewals =
         new SessionRenewals(cluster.leader(), catalog, sessions, new LeaderRetry(Scheduler.SYSTEM));
@@ -161,9 +154,8 @@ final class ServerBackend implements AgentBackend {
     parts.started(cluster.leader()::handOver);
 
     parts.started(opened.datacenters::close);
-    cluster.start(opened.catalog);
-    cluster.renewWith(opened.sessions);
-    parts.started(ReturningServer.start(config, data, cluster)::close);
+    cluster.start();
+    parts.started(ReturningServer.start(config, data, cluster.membership())::close);
     opened.sessions.start();
     parts.started(() -> ShutdownStack.await(opened.sessions.stop()));
     AccessConfig.Acl acl = config.access().acl();
@@ -225,7 +217,8 @@ final class ServerBackend implements AgentBackend {
     Supplier<Vertx> raft = EventLoops.separate(parts);
     DataDirectory directory = DataDirectory.take(data);
     try {
-      ServerCluster cluster = new ServerCluster(directory, settings, rpc, raft, fatal);
+      ServerCluster cluster =
+          new ServerCluster(directory, settings, stateLimit(config), rpc, raft, fatal);
       parts.started(cluster::close);
       return cluster;
     } catch (IOException e) {
@@ -273,7 +266,7 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public String id() {
-    return cluster.self().toString();
+    return cluster.local().self().toString();
   }
 
   @Override
@@ -338,7 +331,7 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public Feature.Server server() {
-    return new Feature.Server(leadership, () -> firstReachable, cluster::isStalled);
+    return new Feature.Server(leadership, () -> firstReachable, cluster.local()::isStalled);
   }
 
   @Override
@@ -375,7 +368,7 @@ final class ServerBackend implements AgentBackend {
     reconciler.start(peers);
     return members -> {
       List<ServerMember> servers = DatacenterMembership.servers(members, config.datacenter());
-      cluster.found(servers, DatacenterMembership.addresses(members));
+      cluster.membership().found(servers, DatacenterMembership.addresses(members));
       firstReachable =
           servers.stream()
               .noneMatch(
@@ -393,7 +386,12 @@ final class ServerBackend implements AgentBackend {
     ConnectedAgents agents = cluster.agents();
     agents.answerBy(api);
     ServerStatusReporter status =
-        new ServerStatusReporter(cluster, catalog, config.get(ServerKeys.SERVICE));
+        new ServerStatusReporter(
+            cluster.local(),
+            catalog,
+            cluster.relay()::isLagging,
+            datacenters,
+            config.get(ServerKeys.SERVICE));
     ClientRpcHandler clients =
         new ClientRpcHandler(
             Scheduler.SYSTEM,
@@ -404,9 +402,9 @@ final class ServerBackend implements AgentBackend {
             agents::answer,
             members::connectionLost);
     distributor = new KeyDistributor(catalog, members);
-    cluster.admitWith(distributor);
     datacenters.start(clients);
-    ClientListeners.servers(cluster, clients, config);
+    ClientListeners.servers(
+        cluster, new RpcServices(clients, datacenters, sessions, distributor), config);
   }
 
   @Override
@@ -416,7 +414,7 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public CompletionStage<Boolean> isOfAnotherCluster(String address) {
-    return cluster.isOfAnotherCluster(address);
+    return cluster.membership().isOfAnotherCluster(address);
   }
 
   @Override

@@ -33,7 +33,8 @@ final class ServerDnsSource implements DnsCatalog {
   public @Nullable Registry registry(Topic topic) {
     boolean confirmed = caughtUp;
     Snapshot own = catalog.published().snapshot();
-    LeaderTopics topics = leader != null || cluster.isLagging() ? leaderWhileLagging() : null;
+    LeaderTopics topics =
+        leader != null || cluster.relay().isLagging() ? leaderWhileLagging() : null;
     Snapshot newer =
         topics != null && topic instanceof Topic.Subscribable followed
             ? topics.view(followed)
@@ -47,9 +48,9 @@ final class ServerDnsSource implements DnsCatalog {
   private synchronized @Nullable LeaderTopics leaderWhileLagging() {
     LeaderTopics topics = leader;
     // Before it has caught up once, it does not know the permissions of DNS either.
-    boolean lagging = cluster.isLagging() && catalog.hasCaughtUp();
+    boolean lagging = cluster.relay().isLagging() && catalog.hasCaughtUp();
     if (lagging && topics == null) {
-      leader = new LeaderTopics(cluster, catalog);
+      leader = new LeaderTopics(cluster.relay(), cluster.connections(), catalog);
     } else if (!lagging && topics != null) {
       topics.close();
       leader = null;

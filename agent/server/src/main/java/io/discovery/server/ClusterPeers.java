@@ -7,9 +7,11 @@ import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +83,11 @@ final class ClusterPeers implements LeaderProxy.Peers {
       received = members.members();
       use(received);
     }
+  }
+
+  /** Sets the addresses of the datacenter's members, which may connect, too. */
+  void admit(Set<InetAddress> members) {
+    policy.found(members);
   }
 
   /** Uses the server addresses that the datacenter's members know. */

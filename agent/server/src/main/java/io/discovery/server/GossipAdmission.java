@@ -10,6 +10,28 @@ import java.util.concurrent.CompletionStage;
  * loop; must not block.
  */
 public interface GossipAdmission {
+  /** For a server without gossip: it knows no member, and has no keys. */
+  GossipAdmission NONE =
+      new GossipAdmission() {
+        @Override
+        public void invite(InetAddress address) {}
+
+        @Override
+        public CompletionStage<Reply> keys(Call call) {
+          return Reply.of(Reply.Status.DONE, "").now();
+        }
+
+        @Override
+        public boolean knows(InetAddress address) {
+          return false;
+        }
+
+        @Override
+        public boolean hasFailed(String name, InetAddress address) {
+          return false;
+        }
+      };
+
   /** An agent at that address has proven its identity. */
   void invite(InetAddress address);
 

@@ -1,15 +1,16 @@
 package io.discovery.server;
 
+import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.raft.Status;
 import io.discovery.raft.Timing;
 import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.AgentStatus;
 import io.discovery.rpc.wire.HeardAgentsReply;
-import io.discovery.server.replica.ReplicatedCatalog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,7 +42,9 @@ public final class HeardAgents {
   /** Time in which an agent with stalling connections has reported to the next server. */
   private static final long STALLING_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final ServerCluster cluster;
+  private final LocalServer local;
+  private final CatalogAccess catalog;
+  private final PeerConnections connections;
   private final long heartbeatMillis;
 
   private record LastCall(String name, long at) {}
@@ -52,9 +55,12 @@ public final class HeardAgents {
   /** The time of the last such report, by the name of the agent. */
   private final Map<String, Long> stalling = new TreeMap<>();
 
-  HeardAgents(ServerCluster cluster, Timing timing) {
+  HeardAgents(
+      LocalServer local, CatalogAccess catalog, PeerConnections connections, Timing timing) {
     heartbeatMillis = TimeUnit.NANOSECONDS.toMillis(timing.heartbeatNanos());
-    this.cluster = cluster;
+    this.local = local;
+    this.catalog = catalog;
+    this.connections = connections;
   }
 
   /**
@@ -85,13 +91,12 @@ public final class HeardAgents {
 
   /** Returns this server and its agents. */
   synchronized HeardAgentsReply here() {
-    ReplicatedCatalog catalog = cluster.catalog();
-    long nodes = catalog == null ? 0 : catalog.published().snapshot().registry().nodes().size();
+    long nodes = catalog.published().snapshot().registry().nodes().size();
     long oldest =
         System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(Math.max(RECENT_MILLIS, nodes * 3 / 2));
     calls.values().removeIf(call -> call.at() - oldest < 0);
     HeardAgentsReply.Builder reply =
-        HeardAgentsReply.newBuilder().addNodes(FoldedNames.fold(cluster.identity().principal()));
+        HeardAgentsReply.newBuilder().addNodes(FoldedNames.fold(local.identity().principal()));
     calls.forEach(
         (id, call) -> reply.addNodes(id.toString()).addNodes(FoldedNames.fold(call.name())));
     return reply.build();
@@ -102,11 +107,11 @@ public final class HeardAgents {
    * differ from the node's, by {@code node_id} or a certificate. For the leader; blocks.
    */
   public Set<String> everywhere() {
-    Status status = cluster.status();
+    Status status = local.status();
     List<CompletableFuture<List<String>>> answers = new ArrayList<>();
     for (Member each : status == null ? List.<Member>of() : status.configuration().members()) {
-      long silent = cluster.lastContactMillis(each.id());
-      if (!each.id().equals(cluster.self()) && silent >= 0 && silent < RECENT_MILLIS) {
+      long silent = connections.lastContactMillis(each.id());
+      if (!each.id().equals(local.self()) && silent >= 0 && silent < RECENT_MILLIS) {
         answers.add(
             ask(
                 each.address(),
@@ -121,8 +126,7 @@ public final class HeardAgents {
   }
 
   private CompletableFuture<List<String>> ask(String server, int millis) {
-    return cluster
-        .connections()
+    return connections
         .call(server, new Call(Call.Method.HEARD_AGENTS, "", millis, new byte[0]))
         .toCompletableFuture()
         .thenApply(

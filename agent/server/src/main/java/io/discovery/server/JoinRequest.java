@@ -28,7 +28,7 @@ final class JoinRequest {
 
   private static final int CALL_MILLIS = 5_000;
 
-  private final UUID self;
+  private final LocalServer local;
   private final LeaderProxy leader;
   private final ClusterPeers peers;
   private final PeerConnections connections;
@@ -42,13 +42,13 @@ final class JoinRequest {
    * @param copied gets the leader's refusal of a {@link CopiedServer}, once; may block
    */
   JoinRequest(
-      UUID self,
+      LocalServer local,
       LeaderProxy leader,
       ClusterPeers peers,
       PeerConnections connections,
       ClusterSettings settings,
       Consumer<String> copied) {
-    this.self = self;
+    this.local = local;
     this.leader = leader;
     this.peers = peers;
     this.connections = connections;
@@ -94,7 +94,10 @@ final class JoinRequest {
 
   private Call request() {
     Join body =
-        Join.newBuilder().setServer(RpcBodies.text(self)).setAddress(settings.address()).build();
+        Join.newBuilder()
+            .setServer(RpcBodies.text(local.self()))
+            .setAddress(settings.address())
+            .build();
     return new Call(Call.Method.JOIN, "", CALL_MILLIS, body.toByteArray());
   }
 
@@ -110,7 +113,7 @@ final class JoinRequest {
           "this server's request to join the cluster is not accepted yet: " + why);
       return false;
     }
-    peers.receivedMembers(Configuration.decode(reply.body()), leader.status());
+    peers.receivedMembers(Configuration.decode(reply.body()), local.status());
     return true;
   }
 }

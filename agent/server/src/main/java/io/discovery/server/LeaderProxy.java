@@ -10,7 +10,6 @@ import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
 import io.discovery.rpc.wire.Operation;
 import io.discovery.runtime.Scheduler;
-import io.discovery.server.consensus.Consensus;
 import io.discovery.server.replica.LeaderConnection;
 import java.time.Duration;
 import java.util.List;
@@ -47,22 +46,18 @@ public final class LeaderProxy implements LeaderConnection {
   }
 
   private final Scheduler scheduler;
+  private final LocalServer local;
   private final UUID self;
   private final String ownAddress;
   private final Peers connections;
-  private volatile @Nullable Consensus<?> log;
   private volatile @Nullable LeaderOperations operations;
 
-  public LeaderProxy(Scheduler scheduler, UUID self, String ownAddress, Peers connections) {
+  public LeaderProxy(Scheduler scheduler, LocalServer local, String ownAddress, Peers connections) {
     this.scheduler = scheduler;
-    this.self = self;
+    this.local = local;
+    self = local.self();
     this.ownAddress = ownAddress;
     this.connections = connections;
-  }
-
-  /** Sets the log whose status names the leader. */
-  public void follow(Consensus<?> opened) {
-    log = opened;
   }
 
   UUID self() {
@@ -76,16 +71,9 @@ public final class LeaderProxy implements LeaderConnection {
     operations = opened;
   }
 
-  /** Returns the status of this server, or null if it has no cluster yet. */
-  @Nullable Status status() {
-    Consensus<?> opened = log;
-    return opened == null ? null : opened.status();
-  }
-
   /** Returns the id of the leader, or null if no leader is known. */
   @Nullable UUID id() {
-    Status now = status();
-    return now == null ? null : now.leader();
+    return local.leader();
   }
 
   /** Returns the {@code ip:port} of the leader in a status, or an empty string. */
@@ -187,7 +175,7 @@ public final class LeaderProxy implements LeaderConnection {
    * @param force whether to leave in any case
    */
   public CompletionStage<@Nullable Void> leaveCluster(boolean force) {
-    Status now = status();
+    Status now = local.status();
     if (now == null || now.configuration().voters().equals(List.of(self))) {
       return CompletableFuture.completedStage(null);
     }

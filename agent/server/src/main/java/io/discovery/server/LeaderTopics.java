@@ -12,6 +12,7 @@ import io.discovery.federation.Poll;
 import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
@@ -32,15 +33,17 @@ public final class LeaderTopics implements AutoCloseable {
 
   private static final int MAX_FETCHES = 64;
 
-  private final ServerCluster cluster;
+  private final RelayServer relay;
+  private final PeerConnections connections;
   private final CatalogAccess catalog;
   private final Executor thread = Threads.pool("leader-topics", 1, Threads.UNBOUNDED);
   private final TopicFollower follower =
       new TopicFollower(Scheduler.SYSTEM, Scope.LOCAL, thread, this::send, () -> true);
   private final Semaphore fetches = new Semaphore(MAX_FETCHES);
 
-  public LeaderTopics(ServerCluster cluster, CatalogAccess catalog) {
-    this.cluster = cluster;
+  public LeaderTopics(RelayServer relay, PeerConnections connections, CatalogAccess catalog) {
+    this.relay = relay;
+    this.connections = connections;
     this.catalog = catalog;
   }
 
@@ -57,14 +60,12 @@ public final class LeaderTopics implements AutoCloseable {
 
   private CompletableFuture<List<Update>> send(Poll poll) {
     String leader =
-        catalog.published().knownLeader()
-            ? catalog.published().leader()
-            : cluster.relay().address();
-    if (leader.isEmpty() || !cluster.isLagging()) {
+        catalog.published().knownLeader() ? catalog.published().leader() : relay.address();
+    if (leader.isEmpty() || !relay.isLagging()) {
       return CompletableFuture.failedFuture(CommandFailure.noLeader());
     }
     Function<Call, CompletableFuture<Reply>> server =
-        call -> cluster.connections().call(leader, call).toCompletableFuture();
+        call -> connections.call(leader, call).toCompletableFuture();
     return server
         .apply(new Call(Call.Method.POLL_LOCAL, "", CALL_MILLIS, PollCodec.encode("", poll)))
         .thenCompose(LeaderCalls::done)

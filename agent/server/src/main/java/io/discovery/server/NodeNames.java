@@ -31,7 +31,7 @@ public final class NodeNames {
 
   private volatile Map<String, InetAddress> living = Map.of();
 
-  NodeNames(LongSupplier clock) {
+  public NodeNames(LongSupplier clock) {
     this.clock = clock;
   }
 

@@ -7,6 +7,7 @@ import io.discovery.catalog.CommandCodec;
 import io.discovery.raft.Status;
 import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.ServerStatus;
 import io.discovery.runtime.Loop;
@@ -29,7 +30,8 @@ public final class RelayServer implements AutoCloseable {
   private static final int STATE_MILLIS = 1_000;
   private static final int SUBMIT_MILLIS = 5_000;
 
-  private final ServerCluster cluster;
+  private final LocalServer local;
+  private final PeerConnections connections;
   private final Loop loop = Scheduler.SYSTEM.loop("relay", this::search);
   private volatile String address = "";
   private volatile long since;
@@ -37,8 +39,9 @@ public final class RelayServer implements AutoCloseable {
   /** Searches in a row that have found no server. */
   private int failures;
 
-  RelayServer(ServerCluster cluster) {
-    this.cluster = cluster;
+  RelayServer(LocalServer local, PeerConnections connections) {
+    this.local = local;
+    this.connections = connections;
   }
 
   void statusChanged(Status status) {
@@ -50,7 +53,12 @@ public final class RelayServer implements AutoCloseable {
   /** Returns its address; empty if this server has a leader, or the others have none either. */
   String address() {
     String found = address;
-    return found.isEmpty() || cluster.leader().id() != null ? "" : found;
+    return found.isEmpty() || local.leader() != null ? "" : found;
+  }
+
+  /** Returns whether other servers have a state that this one should have had by now. */
+  public boolean isLagging() {
+    return local.isBehind() || !address().isEmpty();
   }
 
   /** Returns for how long this server has been the only one without a leader. */
@@ -63,8 +71,7 @@ public final class RelayServer implements AutoCloseable {
     String relay = address();
     return relay.isEmpty()
         ? catalog.submit(command)
-        : cluster
-            .connections()
+        : connections
             .call(
                 relay,
                 new Call(Call.Method.RELAY, "", SUBMIT_MILLIS, CommandCodec.encode(0, command)))
@@ -73,7 +80,7 @@ public final class RelayServer implements AutoCloseable {
   }
 
   private Duration search() {
-    Status status = cluster.status();
+    Status status = local.status();
     if (status == null || status.leader() != null) {
       address = "";
       return Loop.UNTIL_WOKEN;
@@ -81,7 +88,7 @@ public final class RelayServer implements AutoCloseable {
     // The present one is asked first.
     String found =
         status.configuration().members().stream()
-            .filter(each -> !each.id().equals(cluster.self()))
+            .filter(each -> !each.id().equals(local.self()))
             .map(Member::address)
             .sorted(Comparator.comparing(each -> !each.equals(address)))
             .filter(this::isCurrent)
@@ -101,8 +108,7 @@ public final class RelayServer implements AutoCloseable {
 
   private boolean isCurrent(String server) {
     return !server.isEmpty()
-        && cluster
-            .connections()
+        && connections
             .call(server, new Call(Call.Method.SERVER_STATE, "", STATE_MILLIS, new byte[0]))
             .toCompletableFuture()
             .thenCompose(LeaderCalls::done)

@@ -2,6 +2,7 @@ package io.discovery.server;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
+import io.discovery.backend.datacenters.DatacenterService;
 import io.discovery.backend.forwarding.ForwardingCodec;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Node;
@@ -13,20 +14,26 @@ import io.discovery.rpc.wire.ServerStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * Returns the state of this server for client agents. Any thread.
  *
+ * @param lagging whether other servers have a newer state
  * @param serverService the service that servers register for themselves
  */
 public record ServerStatusReporter(
-    ServerCluster cluster, CatalogAccess catalog, String serverService)
+    LocalServer local,
+    CatalogAccess catalog,
+    BooleanSupplier lagging,
+    DatacenterService datacenters,
+    String serverService)
     implements Supplier<ServerStatus> {
   @Override
   public ServerStatus get() {
     PublishedState published = catalog.published();
-    Status now = cluster.status();
+    Status now = local.status();
     List<String> servers =
         now == null
             ? List.of()
@@ -35,16 +42,15 @@ public record ServerStatusReporter(
                 .filter(address -> !address.isEmpty())
                 .toList();
     return ServerStatus.newBuilder()
-        .setCluster(Ids.encodeCluster(cluster.id()))
+        .setCluster(Ids.encodeCluster(local.cluster()))
         .setIndex(published.snapshot().index())
         .setLeader(published.leader())
-        .setLagging(cluster.isLagging())
+        .setLagging(lagging.getAsBoolean())
         .setContactMillis(catalog.lastContactMillis())
         .setNodes(published.snapshot().registry().nodes().size())
         .addAllServers(servers)
         .addAllServerNames(names(servers, published))
-        .addAllDatacenters(
-            cluster.datacenters().reach().stream().map(ForwardingCodec::encode).toList())
+        .addAllDatacenters(datacenters.reach().stream().map(ForwardingCodec::encode).toList())
         .build();
   }
 

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Renews sessions for the clients of this server. Only the leader counts the time of sessions, so
@@ -75,10 +74,7 @@ public final class SessionRenewals implements Renewals {
   }
 
   /** Renews a session for another server, which takes this server for the leader. */
-  public static CompletionStage<Reply> renewed(@Nullable Renewals local, byte[] id) {
-    if (local == null) {
-      return Reply.NO_LEADER.now();
-    }
+  public static CompletionStage<Reply> renewed(Renewals local, byte[] id) {
     return local
         .renew(new String(id, StandardCharsets.UTF_8))
         .handle(

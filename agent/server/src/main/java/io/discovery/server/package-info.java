@@ -2,10 +2,15 @@
  * A server as a member of its cluster: how it finds the cluster, and how the parts of a member work
  * together.
  *
- * <p>Begin with {@link io.discovery.server.ServerCluster}. It searches for a cluster ({@code
- * BootstrapLoop} runs {@link io.discovery.raft.bootstrap.Bootstrap}), opens the log once there is
- * one, and handles the messages and calls of other servers ({@link io.discovery.rpc}). No other
- * part of the agent waits for it: the agent answers what it can from its start.
+ * <p>Begin with {@link io.discovery.server.ServerCluster}, which creates the parts. {@link
+ * io.discovery.server.ClusterMembership} searches for a cluster ({@code BootstrapLoop} runs {@link
+ * io.discovery.raft.bootstrap.Bootstrap}) and opens the log once there is one. No other part of the
+ * agent waits for it: the agent answers what it can from its start, and reads the state of this
+ * server from {@link io.discovery.server.LocalServer}.
+ *
+ * <p>Calls of other agents ({@link io.discovery.rpc}) arrive at {@code ServerPort}. {@code
+ * ServerRpcHandler} determines the caller, and {@link io.discovery.server.CallDispatcher} the part
+ * that answers.
  *
  * <p>{@link io.discovery.server.LeaderProxy} sends writes and changes of the cluster's members to
  * the leader. There, {@code LeaderOperations} makes the changes.

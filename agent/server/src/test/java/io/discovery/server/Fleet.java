@@ -10,9 +10,11 @@ import io.discovery.backend.access.AuditLog;
 import io.discovery.backend.access.ServerIdentities;
 import io.discovery.backend.clientrpc.ClientAuthorization;
 import io.discovery.backend.clientrpc.ClientRpcHandler;
+import io.discovery.backend.datacenters.DatacenterService;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.client.RemoteCatalog;
@@ -102,10 +104,11 @@ final class Fleet implements AutoCloseable {
           new ServerCluster(
               DataDirectory.take(directory),
               settings,
+              StateSizeLimit.NONE,
               () -> fleet.vertx,
               () -> fleet.raft,
               fleet.fatal::add);
-      catalog = new ReplicatedCatalog(cluster.leader()::address, cluster.leader());
+      catalog = cluster.catalog();
       AgentTokens tokens = new AgentTokens(fleet.access.acl(), directory);
       ServerIdentities identities =
           new ServerIdentities(
@@ -118,13 +121,24 @@ final class Fleet implements AutoCloseable {
               Scheduler.SYSTEM,
               catalog,
               new ClientAuthorization(access, identities, catalog),
-              new ServerStatusReporter(cluster, catalog, "consul"),
+              new ServerStatusReporter(
+                  cluster.local(),
+                  catalog,
+                  cluster.relay()::isLagging,
+                  DatacenterService.NONE,
+                  "consul"),
               request -> fleet.http.ask(request),
               cluster.agents()::answer,
               _ -> {});
-      cluster.start(catalog);
+      cluster.start();
       var _ = catalog.caughtUp();
-      Object _ = get(cluster.listen(port, clients).toCompletionStage());
+      RpcServices services =
+          new RpcServices(
+              clients,
+              DatacenterService.NONE,
+              _ -> CompletableFuture.failedStage(CommandFailure.noLeader()),
+              GossipAdmission.NONE);
+      Object _ = get(cluster.listen(port, services).toCompletionStage());
     }
 
     void put(String key, String value) {
@@ -154,7 +168,7 @@ final class Fleet implements AutoCloseable {
     }
 
     boolean leads() {
-      Status now = cluster.status();
+      Status now = cluster.local().status();
       return now != null && now.leads();
     }
 

@@ -89,7 +89,8 @@ class ServerClusterTest {
    */
   private static boolean receivesNothing(Fleet.Server one, Fleet.Server... others) {
     return Stream.of(others)
-            .mapToLong(each -> one.cluster.lastContactMillis(each.cluster.self()))
+            .mapToLong(
+                each -> one.cluster.connections().lastContactMillis(each.cluster.local().self()))
             .filter(since -> since >= 0)
             .min()
             .orElse(0)
@@ -151,13 +152,13 @@ class ServerClusterTest {
         fleet.start(i);
       }
       fleet.leader().put("key", "kept");
-      first = fleet.leader().cluster.self();
+      first = fleet.leader().cluster.local().self();
       for (int i = 0; i < 3; i++) {
         fleet.stop(i);
       }
       boolean same = false;
       for (int i = 0; i < 3; i++) {
-        same |= fleet.start(i).cluster.self().equals(first);
+        same |= fleet.start(i).cluster.local().self().equals(first);
       }
       assertTrue(same, "a server keeps its id");
       assertEquals("kept", fleet.leader().read("key", ReadConsistency.QUORUM));
@@ -174,7 +175,7 @@ class ServerClusterTest {
       Fleet.Server fourth = fleet.start(3);
       fleet.await("four voters", () -> voters(fourth) == 4);
       assertEquals("value", fourth.read("key", ReadConsistency.QUORUM));
-      UUID removed = fourth.cluster.self();
+      UUID removed = fourth.cluster.local().self();
       fleet.stop(3);
       Object _ = Fleet.retry(() -> fleet.leader().cluster.leader().remove(removed));
       assertEquals(3, voters(fleet.leader()));
@@ -243,10 +244,10 @@ class ServerClusterTest {
         fleet.start(i);
       }
       int moved = (fleet.leaderSlot() + 1) % 3;
-      UUID id = fleet.server(moved).cluster.self();
+      UUID id = fleet.server(moved).cluster.local().self();
       fleet.stop(moved);
       Fleet.Server restarted = fleet.start(3, root.resolve("s" + moved));
-      assertEquals(id, restarted.cluster.self());
+      assertEquals(id, restarted.cluster.local().self());
       fleet.await(
           "the cluster has the new address",
           () -> fleet.addresses.get(3).equals(address(fleet, id)));
@@ -264,14 +265,14 @@ class ServerClusterTest {
       fleet.leader().put("key", "value");
       List<ServerMember> moved = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
-        String id = fleet.server(i).cluster.self().toString();
+        String id = fleet.server(i).cluster.local().self().toString();
         moved.add(new ServerMember(id, fleet.addresses.get(i + 3), MemberStatus.ALIVE));
       }
       for (int i = 0; i < 3; i++) {
         fleet.stop(i);
       }
       for (int i = 0; i < 3; i++) {
-        fleet.start(i + 3, root.resolve("s" + i)).cluster.found(moved, Set.of());
+        fleet.start(i + 3, root.resolve("s" + i)).cluster.membership().found(moved, Set.of());
       }
       assertEquals("value", fleet.leader().read("key", ReadConsistency.QUORUM));
       for (ServerMember each : moved) {
@@ -285,7 +286,7 @@ class ServerClusterTest {
   void aMovedSoleServerStaysLeader() throws Exception {
     try (Fleet fleet = new Fleet(root, 2, 1)) {
       fleet.start(0).put("key", "value");
-      UUID id = fleet.server(0).cluster.self();
+      UUID id = fleet.server(0).cluster.local().self();
       fleet.stop(0);
       Fleet.Server moved = fleet.start(1, root.resolve("s0"));
       assertEquals("value", moved.read("key", ReadConsistency.QUORUM));
@@ -296,22 +297,22 @@ class ServerClusterTest {
   }
 
   private static String address(Fleet fleet, UUID id) {
-    Status status = fleet.leader().cluster.status();
+    Status status = fleet.leader().cluster.local().status();
     Member found = status == null ? null : status.configuration().find(id);
     return found == null ? "" : found.address();
   }
 
   private static boolean votes(Fleet.Server server) {
-    Status status = server.cluster.status();
+    Status status = server.cluster.local().status();
     if (status == null) {
       return false;
     }
-    Member self = status.configuration().find(server.cluster.self());
+    Member self = status.configuration().find(server.cluster.local().self());
     return self != null && self.suffrage() == Member.Suffrage.VOTER;
   }
 
   private static int voters(Fleet.Server server) {
-    Status status = server.cluster.status();
+    Status status = server.cluster.local().status();
     return status == null ? 0 : status.configuration().voters().size();
   }
 }

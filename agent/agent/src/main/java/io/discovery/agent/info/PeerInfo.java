@@ -38,7 +38,7 @@ public final class PeerInfo implements ServerView {
 
   @Override
   public List<Server> servers() {
-    Status now = cluster.status();
+    Status now = cluster.local().status();
     List<Server> servers = new ArrayList<>();
     if (now != null) {
       for (Member each : now.configuration().members()) {
@@ -57,17 +57,17 @@ public final class PeerInfo implements ServerView {
 
   @Override
   public String self() {
-    return cluster.self().toString();
+    return cluster.local().self().toString();
   }
 
   @Override
   public LogIndexes indexes() {
-    return cluster.indexes();
+    return cluster.local().indexes();
   }
 
   @Override
   public String cluster() {
-    UUID known = cluster.id();
+    UUID known = cluster.local().cluster();
     return known == null ? "" : known.toString();
   }
 
@@ -82,13 +82,13 @@ public final class PeerInfo implements ServerView {
    * no contact to it for {@link #FAILED_AFTER_MILLIS}.
    */
   private boolean isAlive(Member member, Status now) {
-    MemberStatus known = cluster.memberStatus(member.id());
+    MemberStatus known = cluster.membership().memberStatus(member.id());
     if (known != null) {
       return known == MemberStatus.ALIVE;
     }
-    long lastContactMillis = cluster.lastContactMillis(member.id());
+    long lastContactMillis = cluster.connections().lastContactMillis(member.id());
     return !now.leads()
-        || member.id().equals(cluster.self())
+        || member.id().equals(cluster.local().self())
         || (lastContactMillis >= 0 && lastContactMillis <= FAILED_AFTER_MILLIS);
   }
 
@@ -139,7 +139,7 @@ public final class PeerInfo implements ServerView {
 
   @Override
   public AutopilotSettings autopilotSettings() {
-    return cluster.autopilotSettings();
+    return cluster.membership().autopilotSettings();
   }
 
   @Override

@@ -98,10 +98,11 @@ public final class ServerRisks {
       int port) {
     Path data = config.dataDirectory();
     List<String> others =
-        unhealthy.step(Scheduler.SYSTEM.nanos(), cluster.unhealthy(), MAX_UNHEALTHY.toNanos());
+        unhealthy.step(
+            Scheduler.SYSTEM.nanos(), cluster.membership().unhealthy(), MAX_UNHEALTHY.toNanos());
     String own =
         cluster.relay().duration().compareTo(MAX_DELAY) < 0
-            ? lag(config.nodeName(), cluster.delay(), data)
+            ? lag(config.nodeName(), cluster.local().delay(), data)
             : cutOff(data, port);
     return others.isEmpty() || !own.isEmpty()
         ? own

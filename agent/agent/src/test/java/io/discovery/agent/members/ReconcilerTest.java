@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.raft.log.DataDirectory;
@@ -70,13 +71,14 @@ class ReconcilerTest {
         new ServerCluster(
             DataDirectory.take(directory.resolve("log")),
             alone,
+            StateSizeLimit.NONE,
             () -> vertx,
             () -> vertx,
             why -> {
               throw new AssertionError(why);
             });
-    catalog = new ReplicatedCatalog(cluster.leader()::address, cluster.leader());
-    cluster.start(catalog);
+    catalog = cluster.catalog();
+    cluster.start();
     reconciler =
         new Reconciler(
             catalog,

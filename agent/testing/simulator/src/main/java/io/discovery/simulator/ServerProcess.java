@@ -17,6 +17,7 @@ import io.discovery.raft.persistent.RestoredState;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.ConfirmedLeadership;
 import io.discovery.server.LeaderProxy;
+import io.discovery.server.LocalServer;
 import io.discovery.server.SessionRenewals;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.replica.ReplicatedCatalog;
@@ -53,6 +54,7 @@ final class ServerProcess {
   private final CheckedCatalog checkedCatalog;
   private final ProcessChecker checker;
   private final ServerCalls calls;
+  private final LocalServer local;
   private final LeaderProxy leader;
   private final ReplicatedCatalog catalog;
   private final SessionKeeper sessions;
@@ -89,7 +91,8 @@ final class ServerProcess {
     checker = new ProcessChecker(server, this, core, checkedCatalog);
     calls = new ServerCalls(server, scheduler);
     String address = calls.address(server.id());
-    leader = new LeaderProxy(scheduler, server.id(), address, calls);
+    local = new LocalServer(scheduler, server.id(), ifNew.cluster(), "dc1", address);
+    leader = new LeaderProxy(scheduler, local, address, calls);
     catalog =
         new ReplicatedCatalog(
             scheduler, leader::address, leader, StateSizeLimit.NONE, checkedCatalog);
@@ -111,7 +114,7 @@ final class ServerProcess {
                     checker,
                     checker,
                     fatal));
-    leader.follow(started);
+    local.opened(started);
     log = started;
     if (server.cluster().kind().forwards()) {
       sessions.start();

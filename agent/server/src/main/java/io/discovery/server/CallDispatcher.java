@@ -1,0 +1,148 @@
+package io.discovery.server;
+
+import io.discovery.acl.Caller;
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.clientrpc.ClientAuthorization;
+import io.discovery.backend.clientrpc.LeaderCalls;
+import io.discovery.catalog.Command;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerIdentity;
+import io.discovery.rpc.Reply;
+import io.discovery.server.replica.ReplicatedCatalog;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * Passes each call of another agent to the part that answers it, if that agent may make the call.
+ * It uses no socket. Any thread; returns at once.
+ */
+public final class CallDispatcher {
+  private static final Set<Call.Method> FOR_CLIENTS =
+      EnumSet.of(
+          Call.Method.SUBMIT,
+          Call.Method.FORWARD_HTTP,
+          Call.Method.NEXT_PART,
+          Call.Method.FOLLOW,
+          Call.Method.POLL,
+          Call.Method.POLL_LOCAL,
+          Call.Method.SERVER_STATE,
+          Call.Method.AUTHORIZE,
+          Call.Method.INTRODUCE,
+          Call.Method.GOSSIP_KEYS);
+
+  private final LocalServer local;
+  private final ReplicatedCatalog catalog;
+  private final LeaderProxy leader;
+  private final HeardAgents heard;
+  private final NodeNames names;
+  private final Function<byte[], CompletionStage<Reply>> bootstrap;
+  private final RpcServices services;
+  private final ClientAuthorization authorization;
+
+  /**
+   * @param bootstrap answers the bootstrap query of another server
+   */
+  public CallDispatcher(
+      LocalServer local,
+      ReplicatedCatalog catalog,
+      LeaderProxy leader,
+      HeardAgents heard,
+      NodeNames names,
+      Function<byte[], CompletionStage<Reply>> bootstrap,
+      RpcServices services) {
+    this.local = local;
+    this.catalog = catalog;
+    this.leader = leader;
+    this.heard = heard;
+    this.names = names;
+    this.bootstrap = bootstrap;
+    this.services = services;
+    authorization = services.clients().authorization();
+  }
+
+  /** Called when the connection of an agent broke. */
+  public void disconnected(PeerIdentity other) {
+    heard.disconnected(other);
+    services.clients().disconnected(other);
+  }
+
+  /** Answers a call. The caller cancels the result if it no longer waits for it. */
+  public CompletionStage<Reply> called(PeerIdentity from, Call call) {
+    String denial = from.client() ? authorization.denial(from, call.token()) : null;
+    if (denial != null) {
+      return Reply.refused(denial).now();
+    }
+    String rejectionReason = local.identity().clusterRejectionReason(from);
+    if (rejectionReason != null && call.method() != Call.Method.BOOTSTRAP_STATUS) {
+      return Reply.refused(rejectionReason).now();
+    }
+    if (from.client() && !FOR_CLIENTS.contains(call.method())) {
+      return Reply.refused("only servers may send this kind of request").now();
+    }
+    if (call.method() == Call.Method.SERVER_STATE && from.client()) {
+      heard.called(from, call.body());
+      authorization.access().reservations().called(from.caller());
+    }
+    return switch (call.method()) {
+      case BOOTSTRAP_STATUS -> bootstrap.apply(call.body());
+      case SUBMIT -> from.client() ? forClient(from, call) : submitted(from, call);
+      case RELAY -> submitted(from, call);
+      case FORWARD_HTTP, NEXT_PART, POLL_LOCAL, FOLLOW, SERVER_STATE, AUTHORIZE ->
+          services.clients().called(from, call);
+      case INTRODUCE, GOSSIP_KEYS -> gossipKeys(from, call);
+      case POLL, ANNOUNCE, CHANGE_DATACENTERS -> services.datacenters().called(from, call);
+      case HEARD_AGENTS -> Reply.done(heard.here().toByteArray()).now();
+      case JOIN -> leader.call(call);
+      case RENEW -> SessionRenewals.renewed(services.renewals(), call.body());
+      case OPERATE ->
+          from.cluster() == null
+              ? Reply.refused(
+                      "the operation was refused, because the requesting server has not joined the"
+                          + " cluster yet")
+                  .now()
+              : leader.call(call);
+    };
+  }
+
+  private CompletionStage<Reply> submitted(PeerIdentity from, Call call) {
+    if (from.cluster() == null) {
+      return Reply.refused(
+              "the write was refused: it was forwarded between two servers, and one of them has not"
+                  + " joined the cluster yet")
+          .now();
+    }
+    try {
+      return (call.method() == Call.Method.RELAY
+              ? catalog.submit(ReplicatedCatalog.submitted(call.body()))
+              : catalog.proposeFor(call.body()))
+          .handle(LeaderCalls::reply);
+    } catch (CommandFailure e) {
+      return LeaderCalls.reply(null, e).now();
+    }
+  }
+
+  /**
+   * Submits the command of a client agent. The agent does not know the leader, so this server
+   * forwards the command.
+   */
+  private CompletionStage<Reply> forClient(PeerIdentity from, Call call) {
+    try {
+      Command command = ReplicatedCatalog.submitted(call.body());
+      names.check(from.principal(), command);
+      return authorization.submit(from, call, command).handle(LeaderCalls::reply);
+    } catch (CommandFailure e) {
+      return LeaderCalls.reply(null, e).now();
+    }
+  }
+
+  private CompletionStage<Reply> gossipKeys(PeerIdentity from, Call call) {
+    if (from.caller() instanceof Caller.Certificate) {
+      return services.gossip().keys(call);
+    }
+    return call.method() == Call.Method.INTRODUCE
+        ? Reply.of(Reply.Status.DONE, "").now()
+        : Reply.refused("only agents with a certificate get the gossip keys").now();
+  }
+}

@@ -1,0 +1,115 @@
+package io.discovery.server;
+
+import io.discovery.raft.Status;
+import io.discovery.rpc.PeerIdentity;
+import io.discovery.runtime.Scheduler;
+import io.discovery.server.consensus.Consensus;
+import io.discovery.server.consensus.IndexLag;
+import io.discovery.server.consensus.LogIndexes;
+import java.time.Duration;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this server knows of itself: who it is, and the state of its log. A server runs before it
+ * has a cluster, and so before it has a log. Any thread.
+ */
+public final class LocalServer {
+  /** A server that is so far behind lags, ns. A busy one is behind by milliseconds. */
+  private static final long LAG_NANOS = 2_000_000_000L;
+
+  private final Scheduler scheduler;
+  private final UUID self;
+  private final String datacenter;
+  private final String nodeName;
+  private final IndexLag commitLag = new IndexLag();
+  private volatile @Nullable UUID cluster;
+  private volatile @Nullable Consensus<?> log;
+
+  /**
+   * @param cluster null if the server has none yet
+   */
+  public LocalServer(
+      Scheduler scheduler, UUID self, @Nullable UUID cluster, String datacenter, String nodeName) {
+    this.scheduler = scheduler;
+    this.self = self;
+    this.cluster = cluster;
+    this.datacenter = datacenter;
+    this.nodeName = nodeName;
+  }
+
+  /** Called before the log is opened, because its first message must name the cluster. */
+  void joined(UUID formed) {
+    cluster = formed;
+  }
+
+  /** Called once, when the log is open. */
+  public void opened(Consensus<?> opened) {
+    log = opened;
+  }
+
+  /** Returns the id of this server, which never changes. */
+  public UUID self() {
+    return self;
+  }
+
+  /** Returns the id of the cluster, or null if the server has none yet. */
+  public @Nullable UUID cluster() {
+    return cluster;
+  }
+
+  /** Returns what this server tells others about itself. */
+  public PeerIdentity identity() {
+    return new PeerIdentity(self, cluster, datacenter, nodeName);
+  }
+
+  @Nullable Consensus<?> log() {
+    return log;
+  }
+
+  /** Returns the status of this server, or null if it has no cluster yet. */
+  public @Nullable Status status() {
+    Consensus<?> opened = log;
+    return opened == null ? null : opened.status();
+  }
+
+  /** Returns the id of the leader, or null if no leader is known. */
+  public @Nullable UUID leader() {
+    Status now = status();
+    return now == null ? null : now.leader();
+  }
+
+  /** Returns how far the log of this server reaches. */
+  public LogIndexes indexes() {
+    Consensus<?> opened = log;
+    return opened == null ? LogIndexes.NONE : opened.indexes();
+  }
+
+  /**
+   * Returns whether the log shows that other servers have a state that this one should have by now.
+   */
+  public boolean isBehind() {
+    Consensus<?> opened = log;
+    // With a full disk it does not even learn what the others commit.
+    return opened != null
+        && (opened.lagNanos() > LAG_NANOS
+            || !(opened.status().writable() || opened.status().soleVoter()));
+  }
+
+  /** Returns how long this server has waited for its disk, or has been behind the others. */
+  public Duration delay() {
+    Consensus<?> opened = log;
+    return opened == null
+        ? Duration.ZERO
+        : Duration.ofNanos(Math.max(opened.lagNanos(), opened.diskWaitNanos()));
+  }
+
+  /**
+   * Returns whether this server leads, but no majority stores its entries. One thread polls this.
+   */
+  public boolean isStalled() {
+    LogIndexes now = indexes();
+    commitLag.update(scheduler.nanos(), now.committed(), self.equals(leader()) ? now.last() : 0);
+    return commitLag.nanos(scheduler::nanos) > LAG_NANOS;
+  }
+}
