@@ -30,6 +30,7 @@ import io.discovery.rpc.ContextExecutor;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import io.discovery.serf.Gossip;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricsCollector;
@@ -70,7 +71,7 @@ final class ClientBackend implements AgentBackend {
   private final AccessControl access;
   private final ClientDatacenters datacenters;
   private final DnsCache dnsCache;
-  private boolean warnedOfSections;
+  private final WarnOnChange serverKeys = new WarnOnChange(LOG);
 
   /** Opens the data directory and starts to connect to servers. */
   ClientBackend(AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Vertx vertx)
@@ -233,9 +234,8 @@ final class ClientBackend implements AgentBackend {
 
   @Override
   public void use(FollowedValues keys) {
-    if (keys.hasEntries() && !warnedOfSections) {
-      warnedOfSections = true;
-      LOG.log(System.Logger.Level.WARNING, StartChecks.SERVER_KEYS_ON_CLIENT);
+    if (keys.hasEntries()) {
+      serverKeys.warn(StartChecks.SERVER_KEYS_ON_CLIENT);
     }
   }
 

@@ -6,6 +6,7 @@ import io.discovery.raft.Message;
 import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Request;
+import io.discovery.runtime.WarnOnChange;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.discovery.tls.Tls;
@@ -55,7 +56,7 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
   /** The reason by address, for servers that have refused the last attempt to connect. */
   private final Map<String, String> refusals = new ConcurrentHashMap<>();
 
-  private final Map<String, String> loggedRefusals = new HashMap<>();
+  private final Map<String, WarnOnChange> loggedRefusals = new HashMap<>();
   private final Map<String, UUID> serverIds = new ConcurrentHashMap<>();
   private final Map<UUID, Long> receivedAt = new ConcurrentHashMap<>();
   private final Queue<List<Message>> unsent = new LinkedBlockingQueue<>(MAX_BATCHES);
@@ -326,12 +327,9 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
   /** Logs why a server is not used, once for each reason. */
   void refused(String address, String why) {
     refusals.put(address, why);
-    @Nullable String before = loggedRefusals.put(address, why);
-    if (!why.equals(before)) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "this agent does not use the server at " + address + ": " + why);
-    }
+    loggedRefusals
+        .computeIfAbsent(address, _ -> new WarnOnChange(LOG))
+        .warn("this agent does not use the server at " + address + ": " + why);
   }
 
   /** Closes all connections. */

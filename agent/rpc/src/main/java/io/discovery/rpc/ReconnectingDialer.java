@@ -1,8 +1,10 @@
 package io.discovery.rpc;
 
 import io.discovery.os.NettyChannels;
+import io.discovery.runtime.retry.Backoff;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +18,12 @@ final class ReconnectingDialer {
   private static final long NO_TIMER = -1;
 
   private final String address;
-  private final long maxPauseMillis;
+  private final Backoff pauses;
   private final Connector connector;
   private final Context loop;
   private final TlsNegotiation negotiation;
   private final Connector.Callback connected;
   private boolean connecting;
-  private long pause = FIRST_PAUSE_MILLIS;
   private long notBefore;
   private long securingSince = Long.MIN_VALUE;
 
@@ -45,7 +46,7 @@ final class ReconnectingDialer {
       Connector.Callback connected) {
     this.negotiation = negotiation;
     this.address = address;
-    this.maxPauseMillis = maxPauseMillis;
+    pauses = new Backoff(Duration.ofMillis(FIRST_PAUSE_MILLIS), Duration.ofMillis(maxPauseMillis));
     this.connector = connector;
     this.loop = connector.loop();
     this.connected = connected;
@@ -112,14 +113,13 @@ final class ReconnectingDialer {
   /** Resets the pause after a successful connection. */
   void reached() {
     securingSince = Long.MIN_VALUE;
-    pause = FIRST_PAUSE_MILLIS;
+    pauses.reset();
   }
 
   /** Schedules the pause before the next attempt, after a failed attempt or a lost connection. */
   void failed() {
     securingSince = Long.MIN_VALUE;
-    notBefore = PeerConnections.millis() + pause;
-    pause = Math.min(2 * pause, maxPauseMillis);
+    notBefore = PeerConnections.millis() + pauses.next().toMillis();
   }
 
   /** Removes the pause before the next attempt. */

@@ -4,6 +4,7 @@ import io.discovery.gossip.Member;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
+import io.discovery.runtime.retry.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,7 +75,7 @@ final class JoinRetry implements AutoCloseable {
   private void run(List<String> before) {
     long begun = System.nanoTime();
     Duration longest = joins.retryInterval();
-    Duration pause = FIRST_PAUSE.compareTo(longest) < 0 ? FIRST_PAUSE : longest;
+    Backoff pauses = new Backoff(FIRST_PAUSE, longest);
     try {
       for (List<String> now = addresses(before); !now.isEmpty(); now = addresses(before)) {
         String why = attempt(now);
@@ -88,13 +89,12 @@ final class JoinRetry implements AutoCloseable {
               "no address in retry_join could be joined, and retry_max is reached: " + why);
           return;
         }
+        Duration pause = pauses.next();
         LOG.log(
             pause.equals(longest) ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
             "this agent has not joined any member yet (next attempt in %ds): %s"
                 .formatted(pause.toSeconds(), why));
         TimeUnit.MILLISECONDS.sleep(pause.toMillis());
-        Duration twice = pause.multipliedBy(2);
-        pause = twice.compareTo(longest) < 0 ? twice : longest;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

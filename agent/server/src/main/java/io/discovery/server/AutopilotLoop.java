@@ -10,6 +10,7 @@ import io.discovery.raft.Status;
 import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import io.discovery.server.consensus.Consensus;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ final class AutopilotLoop {
   private final AutopilotSettings configured;
   private boolean busy;
   private boolean closed;
-  private boolean warnedOfSettings;
+  private final WarnOnChange replacedSettings = new WarnOnChange(LOG);
 
   AutopilotLoop(
       Consensus<Command.Result> log,
@@ -88,12 +89,8 @@ final class AutopilotLoop {
   }
 
   private void warnOfReplacedSettings() {
-    if (!warnedOfSettings
-        && !configured.equals(AutopilotSettings.DEFAULT)
-        && !configured.equals(settings())) {
-      warnedOfSettings = true;
-      LOG.log(
-          System.Logger.Level.WARNING,
+    if (!configured.equals(AutopilotSettings.DEFAULT) && !configured.equals(settings())) {
+      replacedSettings.warn(
           "\"autopilot\" in the configuration is not used, because the cluster has stored other"
               + " settings; change them with `discovery operator autopilot set-config`");
     }

@@ -12,6 +12,7 @@ import io.discovery.rpc.Reply;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.Join;
 import io.discovery.rpc.wire.Operation;
+import io.discovery.runtime.WarnOnChange;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.consensus.ProposalResult;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ final class LeaderOperations {
   private final PeerConnections connections;
   private final AutopilotLoop autopilot;
   private final BootstrapLoop bootstrap;
-  private final AtomicReference<@Nullable Join> lastCopy = new AtomicReference<>();
+  private final WarnOnChange refusedCopy = new WarnOnChange(LOG);
 
   LeaderOperations(
       Consensus<Command.Result> log,
@@ -127,7 +127,7 @@ final class LeaderOperations {
   private CompletionStage<Reply> refuseCopy(Member original, Join copy) {
     Reply refusal = CopiedServer.refusal(original.id(), original.address(), copy.getAddress());
     // A copy of an older version does not stop, and asks again each second.
-    if (!copy.equals(lastCopy.getAndSet(copy))) {
+    if (refusedCopy.changesTo(copy)) {
       LOG.log(
           System.Logger.Level.WARNING,
           "the leader refused to add a server: "

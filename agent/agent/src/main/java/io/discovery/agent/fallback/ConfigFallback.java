@@ -8,6 +8,7 @@ import io.discovery.local.puppet.PuppetRuns;
 import io.discovery.os.FileFailure;
 import io.discovery.os.ServiceManager;
 import io.discovery.runtime.Loop;
+import io.discovery.runtime.WarnOnChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public final class ConfigFallback {
   private Set<String> changedKeys = Set.of();
   private boolean changeTaken = true;
   private FallbackFiles.@Nullable State stored;
-  private boolean warned;
+  private final WarnOnChange writeFailure = new WarnOnChange(LOG);
   private volatile String status;
   private volatile String cause;
   private volatile String forwarderCause = "";
@@ -269,11 +270,9 @@ public final class ConfigFallback {
   }
 
   private void warn(IOException failure) {
-    LOG.log(
-        warned ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+    writeFailure.warnFirst(
         "cannot write to %s (%s), so the agent cannot undo a bad change of its configuration"
             .formatted(files.directory(), FileFailure.why(failure)));
-    warned = true;
   }
 
   void report(boolean waiting, String refusedForwarder) {

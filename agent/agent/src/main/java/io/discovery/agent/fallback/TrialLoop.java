@@ -4,6 +4,7 @@ import io.discovery.checks.PuppetServers;
 import io.discovery.local.puppet.PuppetRuns;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.retry.Backoff;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -36,7 +37,7 @@ final class TrialLoop implements Loop.Step {
   private final QuorumLock lock;
   private final Trial trial;
   private final long started;
-  private Duration lookupPause = STEADY_PAUSE;
+  private final Backoff lookups = new Backoff(STEADY_PAUSE, MAX_LOOKUP_PAUSE);
   private Duration nextLookup = now();
   private boolean mayHoldLock;
   private boolean restarting;
@@ -82,7 +83,7 @@ final class TrialLoop implements Loop.Step {
     FallbackFiles.Run run = files.run();
     if (run.time() != lastRun) {
       lastRun = run.time();
-      lookupPause = STEADY_PAUSE;
+      lookups.reset();
       nextLookup = now();
     }
     // A run that waits for the decision has said so; one with an older module says nothing.
@@ -119,10 +120,7 @@ final class TrialLoop implements Loop.Step {
     Map<Condition, Boolean> met = new EnumMap<>(Condition.class);
     if (steady && (trial.doubtsHost() || now().compareTo(nextLookup) >= 0)) {
       met.putAll(host.examine(puppetServers(), /* forwarding= */ true));
-      nextLookup = now().plus(lookupPause);
-      if (lookupPause.compareTo(MAX_LOOKUP_PAUSE) < 0) {
-        lookupPause = lookupPause.multipliedBy(2);
-      }
+      nextLookup = now().plus(lookups.next());
     } else if (!steady && trial.baseline().stream().anyMatch(Condition::isOfHost)) {
       met.putAll(host.examine(puppetServers(), trial.baseline().contains(Condition.RESOLVER)));
     }

@@ -14,6 +14,7 @@ import io.discovery.raft.ReadConsistency;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
+import io.discovery.runtime.WarnOnChange;
 import io.discovery.serf.Gossip;
 import io.discovery.serf.GossipAccess;
 import io.discovery.serf.GossipEncryption;
@@ -63,7 +64,7 @@ public final class KeyRotationLoop implements AutoCloseable {
   private String stored = "";
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(true);
   private long leaderSeenAt = System.nanoTime();
-  private String warning = "";
+  private final WarnOnChange problem = new WarnOnChange(LOG);
 
   /**
    * Creates it once gossip has started. Blocks.
@@ -101,7 +102,8 @@ public final class KeyRotationLoop implements AutoCloseable {
       step(System.nanoTime());
       store();
     } catch (IOException | RuntimeException e) {
-      warn("a step of the gossip key rotation failed and will be retried: " + FileFailure.why(e));
+      problem.warn(
+          "a step of the gossip key rotation failed and will be retried: " + FileFailure.why(e));
     }
     return STEP;
   }
@@ -151,7 +153,7 @@ public final class KeyRotationLoop implements AutoCloseable {
       case REMOVE -> submit(keys, keys.rotateTo("", millis), digest);
       case ADVANCE -> submit(keys, keys.advance(millis), handled);
       case BLOCKED ->
-          warn(
+          problem.warn(
               "gossip is not encrypted yet, because these members do not fetch the gossip key from"
                   + " the servers: "
                   + unsupported
@@ -186,13 +188,6 @@ public final class KeyRotationLoop implements AutoCloseable {
     if (!now.equals(stored)) {
       PrivateFile.replace(file, now.getBytes(StandardCharsets.ISO_8859_1));
       stored = now;
-    }
-  }
-
-  private void warn(String text) {
-    if (!text.equals(warning)) {
-      warning = text;
-      LOG.log(System.Logger.Level.WARNING, text);
     }
   }
 

@@ -8,6 +8,7 @@ import io.discovery.catalog.Command;
 import io.discovery.os.FileFailure;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
+import io.discovery.runtime.WarnOnChange;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
   private final LongAdder dropped = new LongAdder();
   private List<AuditEvent> pending = new ArrayList<>();
   private int pendingBytes;
-  private boolean failing;
+  private final WarnOnChange writeFailure = new WarnOnChange(LOG);
 
   /**
    * Opens nothing before the first event.
@@ -165,14 +166,12 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
         if (append(file, batch) >= config.rotateBytes()) {
           rotate(file, config.maxFiles());
         }
-        failing = false;
+        writeFailure.clear();
       } catch (IOException e) {
         dropped.add(batch.size());
-        LOG.log(
-            failing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+        writeFailure.warnFirst(
             "cannot write the audit log %s (%s); make the file writable, or change audit.path"
                 .formatted(file, FileFailure.why(e)));
-        failing = true;
       }
     }
   }

@@ -14,6 +14,7 @@ import io.discovery.catalog.leader.SessionTimers.Input;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -57,7 +58,7 @@ public final class SessionKeeper implements Renewals {
 
   private long tickets;
   private long wakeAt = SessionTimers.NEVER;
-  private boolean failing;
+  private final WarnOnChange expiryFailure = new WarnOnChange(LOG);
 
   /** A renewal that waits for its result. */
   private record Waiting(String id, CompletableFuture<Optional<Versioned<Session>>> answer) {
@@ -175,13 +176,11 @@ public final class SessionKeeper implements Renewals {
 
   private void ended(Expiry expiry, @Nullable Throwable failure) {
     if (failure == null) {
-      failing = false;
+      expiryFailure.clear();
     } else {
-      LOG.log(
-          failing ? Level.DEBUG : Level.WARNING,
+      expiryFailure.warnFirst(
           "cannot end the expired session %s (%s); the leader tries again, so no action is needed"
               .formatted(expiry.command().session(), failure.getMessage()));
-      failing = true;
     }
     step(new Input.Ended(expiry.ticket(), end(failure)));
   }

@@ -10,8 +10,7 @@ final class RetriedStep implements Loop.Step {
   private final String name;
   private final Loop.Step step;
 
-  /** A lasting failure is logged once. */
-  private String lastFailure = "";
+  private final WarnOnChange failure = new WarnOnChange(LOG);
 
   RetriedStep(String name, Loop.Step step) {
     this.name = name;
@@ -22,10 +21,10 @@ final class RetriedStep implements Loop.Step {
   public Duration run() {
     try {
       Duration pause = step.run();
-      lastFailure = "";
+      failure.clear();
       return pause;
     } catch (RuntimeException | Error e) {
-      if (!e.toString().equals(lastFailure)) {
+      if (failure.changesTo(e.toString())) {
         LOG.log(
             System.Logger.Level.ERROR,
             "internal error in the background task \""
@@ -33,7 +32,6 @@ final class RetriedStep implements Loop.Step {
                 + "\", which will be retried; report this bug",
             e);
       }
-      lastFailure = e.toString();
       return RETRY;
     }
   }

@@ -1,6 +1,7 @@
 package io.discovery.tls;
 
 import io.discovery.runtime.Threads;
+import io.discovery.runtime.WarnOnChange;
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.FileSystems;
@@ -42,7 +43,7 @@ public final class CertificateWatch implements AutoCloseable {
 
   private final @Nullable WatchService service;
   private final Map<TlsFiles, List<Tls>> ports = new HashMap<>();
-  private final Map<TlsFiles, String> failures = new HashMap<>();
+  private final Map<TlsFiles, WarnOnChange> failures = new HashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
 
   private CertificateWatch(@Nullable WatchService service, List<Tls> ports) {
@@ -124,12 +125,11 @@ public final class CertificateWatch implements AutoCloseable {
       }
       failures.remove(files);
     } catch (IOException e) {
-      String why = String.valueOf(e.getMessage());
-      if (!why.equals(failures.put(files, why))) {
-        LOG.log(
-            System.Logger.Level.WARNING,
-            "cannot reload the certificates, so the previous ones stay in effect: " + why);
-      }
+      failures
+          .computeIfAbsent(files, _ -> new WarnOnChange(LOG))
+          .warn(
+              "cannot reload the certificates, so the previous ones stay in effect: "
+                  + e.getMessage());
     }
   }
 

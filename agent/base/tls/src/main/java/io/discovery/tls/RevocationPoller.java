@@ -3,6 +3,7 @@ package io.discovery.tls;
 import io.discovery.os.PrivateFile;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
@@ -46,11 +47,11 @@ public final class RevocationPoller implements AutoCloseable {
   private final Loop loop = Scheduler.SYSTEM.loop("revocations", this::pollAndLog);
 
   /** The last logged problem of each address that has one. */
-  private final Map<RevocationSource, String> problems = new HashMap<>();
+  private final Map<RevocationSource, WarnOnChange> problems = new HashMap<>();
 
   private RevocationLists lists = RevocationLists.NONE;
   private RevocationLists stored = RevocationLists.NONE;
-  private String failure = "";
+  private final WarnOnChange failure = new WarnOnChange(LOG);
   private long polls;
 
   /** Index of the address that has answered last. */
@@ -98,20 +99,17 @@ public final class RevocationPoller implements AutoCloseable {
   private Duration pollAndLog() {
     try {
       poll();
-      if (!failure.isEmpty()) {
+      if (failure.isActive()) {
         LOG.log(
             System.Logger.Level.INFO,
             "revocation lists are current again crl_url=" + sources.get(current));
       }
-      failure = "";
+      failure.clear();
     } catch (IOException | RuntimeException e) {
-      String why = String.valueOf(e.getMessage());
-      if (!why.equals(failure)) {
-        LOG.log(
-            System.Logger.Level.WARNING,
-            "revocation lists not updated: " + why + "; the agent keeps using its current lists");
-      }
-      failure = why;
+      failure.warn(
+          "revocation lists not updated: "
+              + e.getMessage()
+              + "; the agent keeps using its current lists");
     }
     return Duration.ofSeconds(INTERVAL_SECONDS);
   }
@@ -175,9 +173,7 @@ public final class RevocationPoller implements AutoCloseable {
   }
 
   private void warn(RevocationSource source, String problem) {
-    if (!problem.equals(problems.put(source, problem))) {
-      LOG.log(System.Logger.Level.WARNING, problem);
-    }
+    problems.computeIfAbsent(source, _ -> new WarnOnChange(LOG)).warn(problem);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.discovery.config.address;
 import io.discovery.config.address.AddressChange.Action;
 import io.discovery.config.address.AddressChoice.Choice;
 import io.discovery.os.FileFailure;
+import io.discovery.runtime.WarnOnChange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class ChosenAddress implements OwnAddress {
     private final AddressChange change;
     private StoredAddress known = new StoredAddress(stored.last(), null, stored.upgraded());
     private @Nullable String written = stored.last() == null ? null : stored.text();
-    private boolean warned;
+    private final WarnOnChange writeFailure = new WarnOnChange(LOG);
 
     HostWatch(Path directory, AddressChange change) {
       this.directory = directory;
@@ -110,17 +111,13 @@ public final class ChosenAddress implements OwnAddress {
         if (!state.text().equals(written)) {
           state.write(directory);
           written = state.text();
-          warned = false;
+          writeFailure.clear();
         }
         return true;
       } catch (IOException e) {
-        if (!warned) {
-          LOG.log(
-              System.Logger.Level.WARNING,
-              "cannot write %s (%s); until that is repaired, a start may choose another address"
-                  .formatted(directory.resolve(StoredAddress.FILE), FileFailure.why(e)));
-        }
-        warned = true;
+        writeFailure.warnFirst(
+            "cannot write %s (%s); until that is repaired, a start may choose another address"
+                .formatted(directory.resolve(StoredAddress.FILE), FileFailure.why(e)));
         return false;
       }
     }

@@ -7,7 +7,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
-import java.lang.System.Logger.Level;
+import io.discovery.runtime.WarnOnChange;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -28,7 +28,7 @@ public final class DeclarationSync {
   private final Topic topic;
   private final String kind;
   private final Executors executors;
-  private final System.Logger log;
+  private final WarnOnChange problem;
 
   /** Null until the files have been read: an empty declaration would remove everything. */
   private @Nullable Function<Snapshot, Declaration> files;
@@ -44,7 +44,6 @@ public final class DeclarationSync {
   private @Nullable Command applied;
 
   private long appliedAt;
-  private String lastWarning = "";
 
   /**
    * What the files declare, compared with one state of the catalog.
@@ -80,7 +79,7 @@ public final class DeclarationSync {
     this.catalog = catalog;
     this.topic = topic;
     this.kind = kind;
-    this.log = log;
+    problem = new WarnOnChange(log);
     this.executors = executors;
   }
 
@@ -114,7 +113,7 @@ public final class DeclarationSync {
     Declaration declaration = declared.apply(state);
     Command command = declaration.command();
     if (declaration.stored()) {
-      lastWarning = "";
+      problem.clear();
     } else if (state.featureLevel() < FeatureLevel.since(command)) {
       retry("some servers may be too old to support them; upgrade discovery on the older servers");
     } else if (!command.equals(applied) || state.indexOf(topic) > appliedAt) {
@@ -160,9 +159,8 @@ public final class DeclarationSync {
   }
 
   private void warn(String line) {
-    if (!closed && !line.equals(lastWarning)) {
-      lastWarning = line;
-      log.log(Level.WARNING, line);
+    if (!closed) {
+      problem.warn(line);
     }
   }
 

@@ -8,11 +8,11 @@ import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.config.declarations.DeclarationSync.Declaration;
 import io.discovery.config.declarations.DeclarationSync.Executors;
 import io.discovery.config.keys.PolicyFiles;
+import io.discovery.runtime.WarnOnChange;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Declares the policies of a server's files. Any thread. */
 public final class PolicySync implements AutoCloseable {
@@ -21,7 +21,7 @@ public final class PolicySync implements AutoCloseable {
   private final DeclarationSync sync;
   private final String node;
   private final boolean server;
-  private final AtomicBoolean warned = new AtomicBoolean();
+  private final WarnOnChange ignored = new WarnOnChange(LOG);
 
   /**
    * Creates the component; it writes nothing before {@link #caughtUp} and {@link #use}.
@@ -42,8 +42,8 @@ public final class PolicySync implements AutoCloseable {
   public void use(PolicyFiles.Declared files) {
     if (server) {
       sync.use(state -> declaration(state, files));
-    } else if (!files.policies().isEmpty() && !warned.getAndSet(true)) {
-      LOG.log(Level.WARNING, ignoredOnClient(files));
+    } else if (!files.policies().isEmpty()) {
+      ignored.warnFirst(ignoredOnClient(files));
     }
   }
 

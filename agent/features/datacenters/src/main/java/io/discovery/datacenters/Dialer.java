@@ -5,6 +5,8 @@ import io.discovery.os.Failures;
 import io.discovery.rpc.DatacenterConnection;
 import io.discovery.rpc.DatacenterPort;
 import io.discovery.runtime.SerialExecutor;
+import io.discovery.runtime.WarnOnChange;
+import io.discovery.runtime.retry.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -33,10 +35,10 @@ final class Dialer {
     @Nullable CompletableFuture<DatacenterConnection> current;
 
     long notBefore = System.nanoTime();
-    long pauseNanos = FIRST_PAUSE.toNanos();
+    final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
     String datacenter = "";
     String node = "";
-    String logged = "";
+    final WarnOnChange failure = new WarnOnChange(LOG);
   }
 
   private final SerialExecutor thread;
@@ -102,31 +104,28 @@ final class Dialer {
   private void connected(DatacenterConnection connection, Attempts attempts) {
     attempts.datacenter = connection.peer().datacenter();
     attempts.node = connection.peer().node();
-    attempts.pauseNanos = FIRST_PAUSE.toNanos();
-    attempts.logged = "";
-    var _ = connection.closed().thenRunAsync(() -> pause(attempts, attempts.pauseNanos), thread);
+    attempts.pauses.reset();
+    attempts.failure.clear();
+    var _ = connection.closed().thenRunAsync(() -> pause(attempts, attempts.pauses.next()), thread);
   }
 
   private void failed(Directory.Target target, Attempts attempts, String why) {
     boolean own = why.equals(DatacenterPort.OWN_DATACENTER);
-    pause(attempts, own ? OWN_PAUSE.toNanos() : attempts.pauseNanos);
+    pause(attempts, own ? OWN_PAUSE : attempts.pauses.next());
     RemoteDatacenter known = datacenters.apply(datacenter(target, attempts));
     if (known != null && (!own || target.node().isEmpty())) {
       known.notReached(target.address(), why);
     }
     // Announced addresses may be private, and retry_join_wan often names this datacenter, too.
     boolean expected = !target.node().isEmpty() || (own && target.datacenter().isEmpty());
-    if (!expected && !why.equals(attempts.logged)) {
-      attempts.logged = why;
-      LOG.log(
-          System.Logger.Level.WARNING,
+    if (!expected) {
+      attempts.failure.warn(
           "cannot connect to a server of another datacenter at " + target.address() + ": " + why);
     }
   }
 
-  private static void pause(Attempts attempts, long nanos) {
+  private static void pause(Attempts attempts, Duration pause) {
     attempts.current = null;
-    attempts.notBefore = System.nanoTime() + nanos;
-    attempts.pauseNanos = Math.min(2 * attempts.pauseNanos, LONGEST_PAUSE.toNanos());
+    attempts.notBefore = System.nanoTime() + pause.toNanos();
   }
 }

@@ -11,9 +11,9 @@ import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.LocalView;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.retry.Backoff;
 import io.vertx.core.Context;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +58,7 @@ final class Declarer {
   private @Nullable Basis basis;
   private @Nullable Basis accepted;
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
-  private Duration pause = FIRST_PAUSE;
+  private final Backoff pauses = new Backoff(FIRST_PAUSE, MAX_PAUSE);
   private boolean paused;
 
   /** The last ids that the servers have from this process. A refusal leaves them in effect. */
@@ -159,15 +159,14 @@ final class Declarer {
       Basis sent, CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
     if (applied != null && applied.result() instanceof Command.Result.Done) {
       recorded = sent.declared();
-      pause = FIRST_PAUSE;
+      pauses.reset();
       wake();
       return true;
     }
     // The registration of the node fails for the same reasons, and logs them.
     accepted = null;
     paused = true;
-    repeatAfter(pause);
-    pause = Collections.min(List.of(MAX_PAUSE, pause.multipliedBy(2)));
+    repeatAfter(pauses.next());
     if (CommandFailure.is(failure, CommandFailure.Kind.INDETERMINATE)) {
       repeatAfter(INDETERMINATE);
     }

@@ -10,6 +10,7 @@ import io.discovery.catalog.git.GitSource;
 import io.discovery.os.FileFailure;
 import io.discovery.os.TemporaryDirectory;
 import io.discovery.runtime.Threads;
+import io.discovery.runtime.WarnOnChange;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ final class SourceLoop implements LeaderTask.Work {
   private volatile CompletableFuture<?> predecessor = new CompletableFuture<>();
   private volatile long syncedAtMillis;
   private @Nullable GitRepository clone;
-  private String warning = "";
+  private final WarnOnChange problem = new WarnOnChange(LOG);
 
   /**
    * @param directory of the clone
@@ -212,7 +213,7 @@ final class SourceLoop implements LeaderTask.Work {
       if (schedule.takeEdits(System.nanoTime(), source.edited())) {
         synchronizer.handleEdits(source);
       }
-      warning = "";
+      problem.clear();
     } catch (RuntimeException e) {
       warn(e);
     }
@@ -223,13 +224,12 @@ final class SourceLoop implements LeaderTask.Work {
     String why = String.valueOf(failure.getMessage());
     boolean election =
         failure instanceof CommandFailure f && f.kind() == CommandFailure.Kind.NO_LEADER;
-    if (!election && !why.equals(warning)) {
+    if (problem.changesTo(why) && !election) {
       LOG.log(
           Level.WARNING,
           "the synchronisation of Git source %s failed and will be retried: %s"
               .formatted(settings.name(), why));
     }
-    warning = why;
   }
 
   private <T> void answer(Request<T> request) {

@@ -7,6 +7,7 @@ import io.discovery.catalog.mirror.Mirror;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.document.LogText;
 import io.discovery.migration.consul.ConsulFailure;
+import io.discovery.runtime.WarnOnChange;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class MirrorTerm {
   private final Mirror mirror = new Mirror();
   private @Nullable MirrorSettings settings;
   private @Nullable ConsulAgents agents;
-  private String logged = "";
+  private final WarnOnChange state = new WarnOnChange(LOG);
 
   /** What was last found to need no command, so that a quiet cluster is not compared each time. */
   private @Nullable Registry settledOurs;
@@ -89,7 +90,7 @@ final class MirrorTerm {
     } else if (configured.enabled()) {
       follow(agents, configured.handover());
     } else if (settle(Mirror::remove)) {
-      log(Level.INFO, "mirror of Consul is off, and its entries are removed");
+      state.log(Level.INFO, "mirror of Consul is off, and its entries are removed");
     }
   }
 
@@ -114,11 +115,11 @@ final class MirrorTerm {
 
   private void logFollowing(String address, List<String> skipped) {
     if (skipped.isEmpty()) {
-      log(Level.INFO, "mirror follows Consul address=" + address);
+      state.log(Level.INFO, "mirror follows Consul address=" + address);
       return;
     }
     String names = String.join(", ", skipped.subList(0, Math.min(skipped.size(), NAMES_SHOWN)));
-    log(
+    state.log(
         Level.WARNING,
         ("some services of Consul at %s are not mirrored, because Consul's API cannot look up their"
                 + " names: skipped=%d services=%s; rename or deregister these services in Consul")
@@ -126,7 +127,7 @@ final class MirrorTerm {
   }
 
   private void failed(String why) {
-    log(
+    state.log(
         Level.WARNING,
         "mirror of Consul is not updated (mirrored services stay in the catalog): " + why);
     if (System.currentTimeMillis() - updatedAt >= OUTDATED_MILLIS) {
@@ -154,7 +155,7 @@ final class MirrorTerm {
         return false;
       }
       if (!failure.isEmpty()) {
-        log(
+        state.log(
             Level.WARNING,
             "the leader could not write all changes to the mirror of Consul, and will try again: "
                 + failure);
@@ -179,14 +180,6 @@ final class MirrorTerm {
       }
     }
     return failure;
-  }
-
-  /** A lasting state is logged once. */
-  private void log(Level level, String line) {
-    if (!line.equals(logged)) {
-      logged = line;
-      LOG.log(level, line);
-    }
   }
 
   private Registry registry() {

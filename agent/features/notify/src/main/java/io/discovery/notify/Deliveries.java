@@ -6,6 +6,7 @@ import io.discovery.catalog.alerts.AlertState;
 import io.discovery.document.LogText;
 import io.discovery.notify.core.Outbox;
 import io.discovery.runtime.Threads;
+import io.discovery.runtime.WarnOnChange;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +45,7 @@ final class Deliveries {
   private final Runnable wake;
 
   /** The last failure that was logged for each contact with waiting messages. */
-  private final Map<String, String> logged = new HashMap<>();
+  private final Map<String, WarnOnChange> logged = new HashMap<>();
 
   /** The results that the next call of {@link #results} returns. */
   private final List<AlertCommands.Delivery> results = new ArrayList<>();
@@ -209,8 +210,9 @@ final class Deliveries {
           .forEach(each -> giveUp(each, "a later notification has been delivered"));
     } else if (finished) {
       lose(message, contact, failure.logText());
-    } else if (!String.valueOf(failure.getMessage())
-        .equals(logged.put(contact, String.valueOf(failure.getMessage())))) {
+    } else if (logged
+        .computeIfAbsent(contact, _ -> new WarnOnChange(LOG))
+        .changesTo(String.valueOf(failure.getMessage()))) {
       LOG.log(
           Level.WARNING,
           "notification is not delivered yet and will be repeated %s: %s"

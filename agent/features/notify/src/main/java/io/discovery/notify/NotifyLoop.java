@@ -24,6 +24,7 @@ import io.discovery.notify.core.UnreportedWatch;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
+import io.discovery.runtime.WarnOnChange;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -88,7 +89,7 @@ final class NotifyLoop {
   private long heartbeatAt;
   private long repetitionAt;
   private long sweepAt;
-  private String warning = "";
+  private final WarnOnChange problem = new WarnOnChange(LOG);
 
   NotifyLoop(
       Notifications.Server server, Channels channels, Findings findings, NotifySettings settings) {
@@ -138,7 +139,7 @@ final class NotifyLoop {
     }
     try {
       step(now(), present);
-      warning = "";
+      problem.clear();
     } catch (RuntimeException e) {
       warn(e instanceof CompletionException && e.getCause() != null ? e.getCause() : e);
     }
@@ -166,14 +167,13 @@ final class NotifyLoop {
 
   private void warn(Throwable failure) {
     String why = String.valueOf(failure.getMessage());
-    if (!why.equals(warning)
+    if (problem.changesTo(why)
         && !(failure instanceof CommandFailure f && f.kind() == CommandFailure.Kind.NO_LEADER)) {
       LOG.log(
           Level.WARNING,
           "notifications are delayed: " + why,
           failure instanceof CommandFailure ? null : failure);
     }
-    warning = why;
   }
 
   private void step(long now, NotifySettings present) {

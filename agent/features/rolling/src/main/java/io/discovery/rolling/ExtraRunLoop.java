@@ -9,6 +9,7 @@ import io.discovery.rolling.core.ExtraRuns;
 import io.discovery.rolling.core.RunPermits;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,7 @@ final class ExtraRunLoop {
 
   private @Nullable ExtraRuns core;
   private List<ExtraRuns.Count> stored = List.of();
-  private String logged = "";
+  private final WarnOnChange progress = new WarnOnChange(LOG);
 
   /** The content of the file, which exists only while an open turn has had an extra run. */
   record Content(List<ExtraRuns.Count> counts) {}
@@ -95,7 +96,7 @@ final class ExtraRunLoop {
       log(
           "extra Puppet run %d of at most %d started for %s"
               .formatted(request.number(), ExtraRuns.MAX_RUNS, request.order().what()));
-      logged = "";
+      progress.clear();
     } else {
       suspend(runs, answer.equals(PuppetDaemon.BUSY) ? WHILE_BUSY : WITHOUT_DAEMON, answer);
       var _ = ask("DELETE", RunPermitEndpoints.target(node));
@@ -128,10 +129,7 @@ final class ExtraRunLoop {
   }
 
   private void log(String line) {
-    if (!line.equals(logged)) {
-      logged = line;
-      LOG.log(Level.INFO, line);
-    }
+    progress.log(Level.INFO, line);
   }
 
   private ExtraRuns open() {

@@ -6,6 +6,7 @@ import io.discovery.backend.PublishedState;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import io.discovery.snapshots.archive.ArchiveWriter;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -56,6 +57,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
   private final Supplier<Cluster> cluster;
   private final LongSupplier clock;
   private volatile String problem = "";
+  private final WarnOnChange warning = new WarnOnChange(LOG);
   private volatile boolean hasRun;
 
   /** The snapshots that the last run found, the newest first. */
@@ -130,7 +132,6 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
 
   /** Takes and removes snapshots as needed; returns the delay until the next run, ms. */
   long run() {
-    String before = problem;
     long now = clock.getAsLong();
     runningSince = now;
     try {
@@ -156,8 +157,10 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
     } finally {
       runningSince = NEVER;
       hasRun = true;
-      if (!problem.isEmpty() && !problem.equals(before)) {
-        LOG.log(System.Logger.Level.WARNING, problem);
+      if (problem.isEmpty()) {
+        warning.clear();
+      } else {
+        warning.warn(problem);
       }
     }
     return Math.min(RETRY_MILLIS, every.toMillis());

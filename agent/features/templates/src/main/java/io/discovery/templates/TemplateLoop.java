@@ -7,6 +7,7 @@ import io.discovery.document.secret.CommandLine;
 import io.discovery.os.FileFailure;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.retry.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ final class TemplateLoop {
   private volatile List<Follower> published = List.of();
   private @Nullable List<Template> followed;
   private long triggeredAt;
-  private Duration retry = FIRST_RETRY;
+  private final Backoff retries = new Backoff(FIRST_RETRY, RESYNC);
 
   TemplateLoop(
       AgentParts agent,
@@ -93,7 +94,7 @@ final class TemplateLoop {
     followNames(now);
     changed |= offer(now);
     if (changed) {
-      retry = FIRST_RETRY;
+      retries.reset();
       trigger(now);
     }
     followers.values().stream()
@@ -101,9 +102,9 @@ final class TemplateLoop {
         .forEach(feed -> feed.follow(now, api, agent.node(), loop));
     publish(followers.values().stream().map(each -> each.state(now, helper)).toList(), now);
     boolean unconfirmed = followers.values().stream().anyMatch(Follower::isUnconfirmed);
-    Duration pause = unconfirmed && retry.compareTo(RESYNC) < 0 ? retry : RESYNC;
+    Duration pause = unconfirmed ? retries.peek() : RESYNC;
     if (!followers.isEmpty() && now - triggeredAt >= pause.toNanos()) {
-      retry = pause.multipliedBy(2);
+      var _ = retries.next();
       trigger(now);
     }
     if (followers.isEmpty()) {

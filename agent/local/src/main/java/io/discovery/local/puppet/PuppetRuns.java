@@ -2,16 +2,15 @@ package io.discovery.local.puppet;
 
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ public final class PuppetRuns {
 
   private final Path lock;
   private final Path processes;
-  private final AtomicBoolean unreadable = new AtomicBoolean();
+  private final WarnOnChange unreadable = new WarnOnChange(LOG);
 
   /** The process of the run that has applied its catalog; 0 once another run or none is seen. */
   private final AtomicLong applied = new AtomicLong();
@@ -105,14 +104,11 @@ public final class PuppetRuns {
     } catch (NoSuchFileException | NumberFormatException e) {
       return 0;
     } catch (IOException e) {
-      if (unreadable.compareAndSet(false, true)) {
-        LOG.log(
-            Level.WARNING,
-            "cannot read Puppet's lock file ("
-                + e
-                + "), so new services may be announced before a Puppet run has ended; give the"
-                + " agent's user read access to the file");
-      }
+      unreadable.warn(
+          "cannot read Puppet's lock file ("
+              + e
+              + "), so new services may be announced before a Puppet run has ended; give the"
+              + " agent's user read access to the file");
       return 0;
     }
   }

@@ -2,6 +2,8 @@ package io.discovery.notify.core;
 
 import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.alerts.Contacts;
+import io.discovery.runtime.retry.Backoff;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,8 +22,8 @@ public final class Outbox {
   /** A message that has failed for this long is given up. */
   public static final long GIVE_UP_MILLIS = 24 * 3_600_000L;
 
-  static final long FIRST_PAUSE_MILLIS = 2_000;
-  static final long LONGEST_PAUSE_MILLIS = 60_000;
+  static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
   /** Longest pause that a receiver can ask for, so that a wrong date does not silence it. */
   static final long MAX_RETRY_AFTER_MILLIS = 3_600_000;
@@ -32,7 +34,7 @@ public final class Outbox {
   /** One message to one contact. */
   public record Delivery(AlertMessage message, String contact) {}
 
-  private record Pause(long until, long length) {}
+  private record Pause(long until, Backoff backoff) {}
 
   private final Set<String> running = new HashSet<>();
   private final Map<String, Pause> pauses = new HashMap<>();
@@ -77,7 +79,7 @@ public final class Outbox {
       }
     }
     // A pause outlasts the messages: a leader that is not confirmed passes none for a moment.
-    pauses.values().removeIf(pause -> now - pause.until() > LONGEST_PAUSE_MILLIS);
+    pauses.values().removeIf(pause -> now - pause.until() > LONGEST_PAUSE.toMillis());
     finished.values().forEach(each -> each.retainAll(ids));
     finished.values().removeIf(Set::isEmpty);
 
@@ -187,9 +189,8 @@ public final class Outbox {
     running.remove(contact);
     Pause before = pauses.remove(contact);
     if (pause) {
-      long length =
-          before == null ? FIRST_PAUSE_MILLIS : Math.min(2 * before.length(), LONGEST_PAUSE_MILLIS);
-      pauses.put(contact, new Pause(now + length, length));
+      Backoff backoff = before == null ? new Backoff(FIRST_PAUSE, LONGEST_PAUSE) : before.backoff();
+      pauses.put(contact, new Pause(now + backoff.next().toMillis(), backoff));
     }
   }
 
@@ -197,7 +198,7 @@ public final class Outbox {
   public void retryAfter(long now, String contact, long millis) {
     long until = now + Math.min(millis, MAX_RETRY_AFTER_MILLIS);
     pauses.computeIfPresent(
-        contact, (_, pause) -> new Pause(Math.max(pause.until(), until), pause.length()));
+        contact, (_, pause) -> new Pause(Math.max(pause.until(), until), pause.backoff()));
     RefusedMessages its = refused.get(contact);
     if (its != null) {
       its.postpone(until);

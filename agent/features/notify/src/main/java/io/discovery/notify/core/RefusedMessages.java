@@ -1,6 +1,8 @@
 package io.discovery.notify.core;
 
 import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.runtime.retry.Backoff;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,7 +19,7 @@ import java.util.function.Predicate;
  */
 final class RefusedMessages {
   /** A mail server may block a client that often names an unknown recipient. */
-  static final long LONGEST_PAUSE_MILLIS = 15 * 60_000;
+  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(15);
 
   private static final class OfIncident {
     /** By id, the oldest first. */
@@ -32,11 +34,11 @@ final class RefusedMessages {
   /** In the order of their next attempts. */
   private final SequencedMap<String, OfIncident> incidents = new LinkedHashMap<>();
 
-  private long pause = Outbox.FIRST_PAUSE_MILLIS;
+  private final Backoff pauses = new Backoff(Outbox.FIRST_PAUSE, LONGEST_PAUSE);
   private long retryAt;
 
   RefusedMessages(long now) {
-    retryAt = now + pause;
+    retryAt = now + pauses.next().toMillis();
   }
 
   /**
@@ -75,8 +77,7 @@ final class RefusedMessages {
       Map.Entry<String, OfIncident> first = incidents.pollFirstEntry();
       first.getValue().skipped.clear();
       incidents.put(first.getKey(), first.getValue());
-      pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
-      retryAt = now + pause;
+      retryAt = now + pauses.next().toMillis();
     }
   }
 
