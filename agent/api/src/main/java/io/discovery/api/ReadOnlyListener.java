@@ -7,7 +7,6 @@ import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.http.Query;
 import io.discovery.api.http.Request;
-import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.ResponseWriter;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.access.AccessControl;
@@ -103,7 +102,7 @@ public final class ReadOnlyListener {
     try {
       check(direct);
     } catch (HttpProblem refusal) {
-      ResponseWriter.send(direct, ResponseContent.text(refusal.status(), refusal.responseText()));
+      ResponseWriter.send(direct, refusal.content());
       return;
     }
     dispatcher.handle(direct, arrived);

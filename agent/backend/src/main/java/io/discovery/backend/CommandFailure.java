@@ -1,5 +1,8 @@
 package io.discovery.backend;
 
+import io.discovery.catalog.refusal.RefusalCode;
+import io.discovery.os.Failures;
+import io.discovery.rpc.Reply;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +32,27 @@ public final class CommandFailure extends RuntimeException {
   }
 
   private final Kind kind;
+  private final RefusalCode code;
 
   public CommandFailure(Kind kind, String message) {
+    this(kind, RefusalCode.OTHER, message);
+  }
+
+  /** Passes on the cause and the message of a call that was not done. */
+  public CommandFailure(Kind kind, Reply reply) {
+    this(kind, reply.code(), reply.text());
+  }
+
+  private CommandFailure(Kind kind, RefusalCode code, String message) {
     // No stack trace: without a leader, every request fails here again and again.
     super(message, null, /* enableSuppression= */ true, /* writableStackTrace= */ false);
     this.kind = kind;
+    this.code = code;
+  }
+
+  /** Creates a refusal whose cause the caller must know. */
+  public static CommandFailure refused(RefusalCode code, String message) {
+    return new CommandFailure(Kind.REFUSED, code, message);
   }
 
   /** Creates the failure with Consul's words, which clients recognize. */
@@ -43,6 +62,15 @@ public final class CommandFailure extends RuntimeException {
 
   public Kind kind() {
     return kind;
+  }
+
+  public RefusalCode code() {
+    return code;
+  }
+
+  /** The cause with which a stage has failed. */
+  public static RefusalCode codeOf(@Nullable Throwable failure) {
+    return Failures.cause(failure) instanceof CommandFailure known ? known.code : RefusalCode.OTHER;
   }
 
   /** Whether a stage has failed with a failure of that kind. */

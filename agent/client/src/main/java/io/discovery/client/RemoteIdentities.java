@@ -174,7 +174,7 @@ final class RemoteIdentities implements IdentitySource {
         .thenApply(
             answer -> {
               if (!answer.reply().isDone()) {
-                throw new CommandFailure(CommandFailure.Kind.NO_SERVER, answer.reply().text());
+                throw new CommandFailure(CommandFailure.Kind.NO_SERVER, answer.reply());
               }
               Identity identity = AccessCodec.decodeIdentity(answer.reply().body());
               if (cache.size() >= MAX_CACHED) {

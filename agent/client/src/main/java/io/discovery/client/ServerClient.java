@@ -285,7 +285,7 @@ final class ServerClient {
         call.thenApply(
             answer -> {
               if (!answer.reply().isDone()) {
-                throw new CommandFailure(CommandFailure.Kind.BUSY, answer.reply().text());
+                throw new CommandFailure(CommandFailure.Kind.BUSY, answer.reply());
               }
               return ForwardingCodec.decodeResponse(
                   answer.reply().body(), ticket -> rest(answer.server(), ticket));

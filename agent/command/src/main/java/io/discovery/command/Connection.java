@@ -1,5 +1,6 @@
 package io.discovery.command;
 
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
 import io.discovery.os.HostConnections;
@@ -52,7 +53,11 @@ public record Connection(
       String index = headers.apply(Response.INDEX);
       boolean filtered = "true".equals(headers.apply("X-Consul-Results-Filtered-By-ACLs"));
       return new Response(
-          status, content, index == null ? 0 : Long.parseUnsignedLong(index), filtered);
+          status,
+          content,
+          index == null ? 0 : Long.parseUnsignedLong(index),
+          filtered,
+          headers.apply(RefusalCode.HEADER));
     }
   }
 

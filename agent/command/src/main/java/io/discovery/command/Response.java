@@ -2,9 +2,11 @@ package io.discovery.command;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
+import io.discovery.catalog.refusal.RefusalCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A response of an agent.
@@ -12,8 +14,10 @@ import java.util.function.Supplier;
  * @param index its {@code X-Consul-Index}; 0 if there is none
  * @param filtered whether the agent says that it hides entries from the token; Consul 1.8 never
  *     does
+ * @param refusalLabel its {@link RefusalCode#HEADER}, or null
  */
-public record Response(int status, byte[] body, long index, boolean filtered) {
+public record Response(
+    int status, byte[] body, long index, boolean filtered, @Nullable String refusalLabel) {
   public static final String INDEX = "X-Consul-Index";
 
   /** Returns this response; any status other than 200 is a failure. */
@@ -38,6 +42,11 @@ public record Response(int status, byte[] body, long index, boolean filtered) {
           + " requires a password.";
     }
     return "Unexpected response code: " + status + " (" + text().strip() + ")";
+  }
+
+  /** Whether this is an error with that cause. */
+  public boolean isRefused(RefusalCode code) {
+    return status != 200 && RefusalCode.received(refusalLabel, text()) == code;
   }
 
   public String text() {

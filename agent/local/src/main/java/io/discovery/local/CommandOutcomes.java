@@ -18,7 +18,8 @@ final class CommandOutcomes {
     return switch (applied.result()) {
       case Command.Result.Done _, Command.Result.Conflict _ ->
           new CommandOutcome.Done(applied.index());
-      case Command.Result.Refused refused -> new CommandOutcome.Refused(refused.why());
+      case Command.Result.Refused refused ->
+          new CommandOutcome.Refused(refused.code(), refused.why());
     };
   }
 }

@@ -356,7 +356,7 @@ final class AcceptedConnection {
     } catch (IllegalArgumentException e) {
       // A newer agent may use a method that this version does not support. The connection stays
       // open.
-      answer(request.getId(), Reply.refused(e.getMessage()));
+      answer(request.getId(), Reply.invalid(e));
       return;
     }
     if (!registry.hasCapacityFor(call.body().length)) {

@@ -1,6 +1,8 @@
 package io.discovery.rpc;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.discovery.catalog.refusal.RefusalCode;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Request;
 
@@ -99,7 +101,7 @@ public record Call(Method method, String token, int timeoutMillis, byte[] body) 
           return each;
         }
       }
-      throw new IllegalArgumentException("unknown method " + code);
+      throw new RefusedCall(RefusalCode.UNKNOWN_METHOD, ReleasedTexts.UNKNOWN_METHOD + code);
     }
   }
 }

@@ -153,7 +153,7 @@ public final class DatacenterConnection {
     try {
       answer = handler.called(peer, Call.of(request)).toCompletableFuture();
     } catch (IllegalArgumentException e) {
-      answer(id, Reply.refused(e.getMessage()));
+      answer(id, Reply.invalid(e));
       return;
     }
     answering.put(id, answer);

@@ -2,6 +2,7 @@ package io.discovery.rpc;
 
 import io.discovery.acl.Caller;
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.os.NettyChannels;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Hello;
@@ -103,9 +104,8 @@ final class DatacenterHandshake {
       return frame.getHello();
     }
     String why = frame.getRefusal().getWhy();
-    // Older versions take the first byte for a part of a length.
     fail(
-        why.startsWith("a frame has the length")
+        ReleasedTexts.lacksDatacenters(why)
             ? "it runs a version of discovery that supports only one datacenter; upgrade it"
             : "it refused: " + why);
     return null;

@@ -55,11 +55,12 @@ final class FrameWriter {
   /** Writes a reply. Returns false if too much data is waiting. */
   boolean write(long id, Reply reply) {
     byte[] body = reply.body();
-    if (body.length < MIN_UNCOPIED_BYTES) {
+    if (body.length < MIN_UNCOPIED_BYTES || !reply.isDone()) {
       Response response =
           Response.newBuilder()
               .setId(id)
               .setStatus(reply.status().code)
+              .setRefusalCode(reply.isDone() ? "" : reply.code().label())
               .setBody(UnsafeByteOperations.unsafeWrap(body))
               .build();
       return write(Frame.newBuilder().setResponse(response).build());

@@ -122,7 +122,7 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
           .apply(Call.of(request))
           .exceptionally(failure -> Reply.of(Reply.Status.UNKNOWN, Failures.reason(failure)));
     } catch (IllegalArgumentException e) {
-      return Reply.refused(e.getMessage()).now();
+      return Reply.invalid(e).now();
     }
   }
 

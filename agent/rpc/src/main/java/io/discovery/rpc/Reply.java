@@ -1,5 +1,6 @@
 package io.discovery.rpc;
 
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.rpc.wire.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -13,10 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param encoding returns the result, or a message for operators. It may encode them when the reply
  *     is written: a copy for each of thousands of waiting calls would stay in memory as long as the
  *     call
+ * @param code the cause, if the call was not done
  */
-public record Reply(Status status, Supplier<byte[]> encoding) {
+public record Reply(Status status, Supplier<byte[]> encoding, RefusalCode code) {
   /** The reply of a server that knows no leader. Clients recognize Consul's words. */
   public static final Reply NO_LEADER = of(Status.NOT_LEADER, "No cluster leader");
+
+  /** Creates a reply whose status says all that the caller needs. */
+  public Reply(Status status, Supplier<byte[]> encoding) {
+    this(status, encoding, RefusalCode.OTHER);
+  }
 
   /** Creates a reply whose body is encoded already. */
   public Reply(Status status, byte[] body) {
@@ -64,7 +71,10 @@ public record Reply(Status status, Supplier<byte[]> encoding) {
   }
 
   static Reply of(Response response) {
-    return new Reply(Status.of(response.getStatus()), response.getBody().toByteArray());
+    Reply reply = new Reply(Status.of(response.getStatus()), response.getBody().toByteArray());
+    return reply.isDone()
+        ? reply
+        : reply.withCode(RefusalCode.received(response.getRefusalCode(), reply.text()));
   }
 
   /** Creates a reply with a text as its body. */
@@ -82,6 +92,22 @@ public record Reply(Status status, Supplier<byte[]> encoding) {
     return of(Status.REFUSED, String.valueOf(why));
   }
 
+  /** Creates a refusal whose cause the caller must know. */
+  public static Reply refused(RefusalCode code, String why) {
+    return refused(why).withCode(code);
+  }
+
+  /** Creates the reply to a call that its decoder or handler has refused. */
+  public static Reply invalid(IllegalArgumentException failure) {
+    Reply reply = refused(failure.getMessage());
+    return failure instanceof RefusedCall refused ? reply.withCode(refused.code()) : reply;
+  }
+
+  /** Returns this failure with that cause. */
+  public Reply withCode(RefusalCode cause) {
+    return new Reply(status, encoding, cause);
+  }
+
   /** Returns this reply as the result of a handler that answers at once. */
   public CompletionStage<Reply> now() {
     return CompletableFuture.completedStage(this);
@@ -97,9 +123,9 @@ public record Reply(Status status, Supplier<byte[]> encoding) {
     return status == Status.BUSY || status == Status.NOT_LEADER;
   }
 
-  /** Whether the other agent's version lacks the method. All versions have these words for it. */
+  /** Whether the other agent's version lacks the method. */
   public boolean isUnknownMethod() {
-    return status == Status.REFUSED && text().contains("unknown method ");
+    return status == Status.REFUSED && code == RefusalCode.UNKNOWN_METHOD;
   }
 
   /** Returns the body as text. */

@@ -5,6 +5,7 @@ import io.discovery.backend.CommandFailure;
 import io.discovery.backend.clientrpc.ClientAuthorization;
 import io.discovery.backend.clientrpc.LeaderCalls;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Reply;
@@ -72,7 +73,7 @@ public final class CallDispatcher {
   public CompletionStage<Reply> called(PeerIdentity from, Call call) {
     String denial = from.client() ? authorization.denial(from, call.token()) : null;
     if (denial != null) {
-      return Reply.refused(denial).now();
+      return Reply.refused(RefusalCode.PERMISSION_DENIED, denial).now();
     }
     String rejectionReason = local.identity().clusterRejectionReason(from);
     if (rejectionReason != null && call.method() != Call.Method.BOOTSTRAP_STATUS) {

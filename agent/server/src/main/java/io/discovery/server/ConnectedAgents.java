@@ -137,8 +137,9 @@ public final class ConnectedAgents implements RequestForwarder {
     if (reply != null && reply.isDone()) {
       return ForwardingCodec.decodeResponse(reply.body(), _ -> NO_CONTINUATION);
     }
-    throw new CommandFailure(
-        CommandFailure.Kind.BUSY, reply == null ? Failures.reason(failure) : reply.text());
+    throw reply == null
+        ? new CommandFailure(CommandFailure.Kind.BUSY, Failures.reason(failure))
+        : new CommandFailure(CommandFailure.Kind.BUSY, reply);
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.discovery.server;
 
+import io.discovery.catalog.refusal.RefusalCode;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.os.PrivateFile;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.Reply;
@@ -20,20 +22,20 @@ final class CopiedServer {
   private static final String MARKER = "raft/copied";
 
   /** Begins the text of the leader's refusal; servers of other versions rely on it. */
-  private static final String REFUSAL = "duplicate node id";
-
   private CopiedServer() {}
 
   /** The leader's reply to a server at {@code copy} whose id still answers at {@code original}. */
   static Reply refusal(UUID id, String original, String copy) {
     return Reply.refused(
+        RefusalCode.DUPLICATE_SERVER_ID,
         ("%s %s: the server at %s is running, and the server at %s uses a copy of that server's"
                 + " data directory")
-            .formatted(REFUSAL, id, original, copy));
+            .formatted(ReleasedTexts.DUPLICATE_SERVER_ID, id, original, copy));
   }
 
   static boolean isRefusal(Reply reply) {
-    return reply.status() == Reply.Status.REFUSED && reply.text().startsWith(REFUSAL);
+    return reply.status() == Reply.Status.REFUSED
+        && reply.code() == RefusalCode.DUPLICATE_SERVER_ID;
   }
 
   /** Stores the refusal, and returns why this server stops, with the remedy. Blocks. */

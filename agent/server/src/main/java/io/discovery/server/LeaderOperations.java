@@ -66,7 +66,7 @@ final class LeaderOperations {
                 "internal error: the leader cannot handle this kind of request");
       };
     } catch (IllegalArgumentException e) {
-      return Reply.refused(e.getMessage()).now();
+      return Reply.invalid(e).now();
     }
   }
 

@@ -9,6 +9,7 @@ import io.discovery.backend.access.AgentTokens;
 import io.discovery.backend.access.ServerIdentities;
 import io.discovery.backend.forwarding.AccessCodec;
 import io.discovery.backend.forwarding.AgentAccess;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.rpc.Reply;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A new server learns the access mode of its cluster before it has the log. */
 class JoinedModeTest {
   /** The answer of the last version without access control. */
-  private static final Reply OLDER = Reply.of(Reply.Status.REFUSED, "a call of unknown method 12");
+  private static final Reply OLDER =
+      Reply.refused(RefusalCode.UNKNOWN_METHOD, "a call of unknown method 12");
 
   @TempDir Path root;
 

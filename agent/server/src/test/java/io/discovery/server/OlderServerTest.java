@@ -8,6 +8,7 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.federation.Publisher;
@@ -110,7 +111,8 @@ class OlderServerTest implements RpcHandler {
                       .toByteArray()));
       case FOLLOW -> follow(Wire.parse("topic", Follow::parseFrom, call.body()));
       default ->
-          CompletableFuture.completedFuture(Reply.of(Reply.Status.REFUSED, "unknown method 16"));
+          CompletableFuture.completedFuture(
+              Reply.refused(RefusalCode.UNKNOWN_METHOD, "unknown method 16"));
     };
   }
 

@@ -11,11 +11,11 @@ import io.discovery.api.model.AgentJson.MemberJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.acl.AclRule.Resource;
-import io.discovery.catalog.acl.Reservation;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.LocalView;
+import io.discovery.localstate.ServiceReport;
 import io.discovery.os.HostPort;
 import java.time.Duration;
 import java.util.HashMap;
@@ -75,7 +75,7 @@ public record ClusterSummaryEndpoint(AgentParts of, long startedAt) implements E
                         .thenAccept(
                             report ->
                                 report.declared().stream()
-                                    .filter(each -> each.problem().contains(Reservation.REFUSAL))
+                                    .filter(ServiceReport.Declared::reserved)
                                     .forEach(
                                         each -> refused.put(each.service().id(), each.problem())))
                         .toCompletableFuture())

@@ -14,6 +14,7 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.acl.AclToken;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.vertx.core.Context;
 import java.time.Duration;
 import java.util.Optional;
@@ -171,7 +172,7 @@ public final class HttpExchange {
     try {
       step.run();
     } catch (HttpProblem problem) {
-      answer(ResponseContent.text(problem.status(), problem.responseText()));
+      answer(problem.content());
     } catch (RuntimeException | StackOverflowError bug) {
       LOG.log(
           System.Logger.Level.ERROR,
@@ -287,7 +288,7 @@ public final class HttpExchange {
         access().denial(request.caller(), via == null ? null : via.caller(), grant, requirement);
     if (denial != null) {
       audit.pending = false;
-      throw new HttpProblem(403, denial);
+      throw new HttpProblem(403, RefusalCode.PERMISSION_DENIED, denial);
     }
     tolerated = true;
   }
@@ -360,7 +361,7 @@ public final class HttpExchange {
     String denial = access().reservations().denial(writer, command, state);
     if (denial != null) {
       audit.pending = false;
-      throw new HttpProblem(403, denial);
+      throw new HttpProblem(403, RefusalCode.NAME_RESERVED, denial);
     }
   }
 

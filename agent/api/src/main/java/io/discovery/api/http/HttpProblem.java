@@ -2,6 +2,7 @@ package io.discovery.api.http;
 
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.access.AccessControl;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.local.LocalAgent;
 import io.discovery.runtime.StorageFull;
 import io.discovery.serf.GossipFailure;
@@ -16,10 +17,16 @@ public final class HttpProblem extends RuntimeException {
   public static final String NO_ACL = "ACL support disabled";
 
   private final int status;
+  private final RefusalCode code;
 
   public HttpProblem(int status, String responseText) {
+    this(status, RefusalCode.OTHER, responseText);
+  }
+
+  public HttpProblem(int status, RefusalCode code, String responseText) {
     super(responseText, null, false, false);
     this.status = status;
+    this.code = code;
   }
 
   /** A request that is invalid in any state of the agent. */
@@ -41,7 +48,7 @@ public final class HttpProblem extends RuntimeException {
   }
 
   public static HttpProblem denied(String why) {
-    return new HttpProblem(403, AccessControl.DENIED + ": " + why);
+    return new HttpProblem(403, RefusalCode.PERMISSION_DENIED, AccessControl.DENIED + ": " + why);
   }
 
   public static HttpProblem notFound(String responseText) {
@@ -60,9 +67,8 @@ public final class HttpProblem extends RuntimeException {
     String message = String.valueOf(cause.getMessage());
     return switch (cause) {
       case HttpProblem problem -> problem;
-      // Between agents a denial is a refusal with this text: older versions know no status for it.
-      case CommandFailure _ when message.startsWith(AccessControl.DENIED) ->
-          new HttpProblem(403, message);
+      case CommandFailure command when command.code().isDenial() ->
+          new HttpProblem(403, command.code(), message);
       case CommandFailure command ->
           switch (command.kind()) {
             case NO_LEADER -> noLeader();
@@ -71,7 +77,7 @@ public final class HttpProblem extends RuntimeException {
             // RFC 4918, Insufficient Storage: clients of Consul do not retry after it.
             case STORAGE_FULL -> new HttpProblem(507, message);
             case TOO_LARGE -> new HttpProblem(413, message);
-            case UNSUPPORTED -> new HttpProblem(503, message);
+            case UNSUPPORTED -> new HttpProblem(503, RefusalCode.UNSUPPORTED, message);
             case REFUSED -> HttpProblem.bad(message);
             case INDETERMINATE ->
                 new HttpProblem(
@@ -93,6 +99,15 @@ public final class HttpProblem extends RuntimeException {
 
   public int status() {
     return status;
+  }
+
+  public RefusalCode code() {
+    return code;
+  }
+
+  /** The answer to the request. */
+  public ResponseContent content() {
+    return ResponseContent.text(status, responseText()).withRefusal(code);
   }
 
   public String responseText() {

@@ -2,6 +2,7 @@ package io.discovery.api.http;
 
 import io.discovery.api.json.JsonPieces;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.telemetry.metrics.Exposition;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
@@ -11,11 +12,18 @@ import org.jspecify.annotations.Nullable;
  * Status and body of an answer.
  *
  * @param rest what follows the bytes if the body is long, or null; it can be sent only once
+ * @param refusal the code of an error, or null
  */
-public record ResponseContent(int status, Kind kind, byte[] bytes, @Nullable JsonPieces rest) {
+public record ResponseContent(
+    int status, Kind kind, byte[] bytes, @Nullable JsonPieces rest, @Nullable RefusalCode refusal) {
   /** An answer whose body is complete. */
   public ResponseContent(int status, Kind kind, byte[] bytes) {
-    this(status, kind, bytes, null);
+    this(status, kind, bytes, null, null);
+  }
+
+  /** The same error with its code. */
+  public ResponseContent withRefusal(RefusalCode code) {
+    return new ResponseContent(status, kind, bytes, rest, code);
   }
 
   /** Type of the body. */
@@ -70,7 +78,7 @@ public record ResponseContent(int status, Kind kind, byte[] bytes, @Nullable Jso
       int status, Kind kind, @Nullable Object value, boolean pretty) {
     JsonPieces json = new JsonPieces(value, pretty);
     byte[] first = json.next(HttpLimits.BUFFERED_ANSWER);
-    return new ResponseContent(status, kind, first, json.isComplete() ? null : json);
+    return new ResponseContent(status, kind, first, json.isComplete() ? null : json, null);
   }
 
   /** Whether a conditional write has taken effect. */

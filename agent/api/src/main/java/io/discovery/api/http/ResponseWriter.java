@@ -1,6 +1,7 @@
 package io.discovery.api.http;
 
 import io.discovery.backend.PublishedState;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -100,6 +101,10 @@ public final class ResponseWriter {
     response.putHeader(HttpHeaders.DATE, HttpDate.now());
     if (content.kind() != ResponseContent.Kind.NONE) {
       response.putHeader(HttpHeaders.CONTENT_TYPE, content.kind().type());
+    }
+    RefusalCode refusal = content.refusal();
+    if (refusal != null) {
+      response.putHeader(RefusalCode.HEADER, refusal.label());
     }
     if (content.kind() == ResponseContent.Kind.RAW) {
       response.putHeader(POLICY, "sandbox");

@@ -31,9 +31,12 @@ public record LeaderRelay(AgentParts agent, Duration timeout) {
       exchange.after(
           agent.ask(leader, method, target + query, timeout),
           answer -> {
-            var kind =
-                answer.status() == 200 ? ResponseContent.Kind.JSON : ResponseContent.Kind.TEXT;
-            exchange.answer(new ResponseContent(answer.status(), kind, answer.body().content()));
+            byte[] body = answer.body().content();
+            exchange.answer(
+                answer.status() == 200
+                    ? ResponseContent.json(body)
+                    : new ResponseContent(answer.status(), ResponseContent.Kind.TEXT, body)
+                        .withRefusal(answer.code()));
           });
     }
   }

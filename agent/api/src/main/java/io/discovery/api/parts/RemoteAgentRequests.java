@@ -3,9 +3,11 @@ package io.discovery.api.parts;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.ResponseContent;
+import io.discovery.backend.CommandFailure;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.catalog.refusal.RefusalCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -85,7 +87,8 @@ public final class RemoteAgentRequests {
                 (response, failure) -> {
                   pending.cancel(false);
                   if (response == null) {
-                    answer.completeExceptionally(noAnswer(node, reason(failure, seconds)));
+                    answer.completeExceptionally(
+                        noAnswer(node, CommandFailure.codeOf(failure), reason(failure, seconds)));
                   } else {
                     complete(node, response, answer);
                   }
@@ -101,19 +104,21 @@ public final class RemoteAgentRequests {
       answer.completeExceptionally(
           noAnswer(
               node,
+              RefusalCode.OTHER,
               "no server has a connection to that agent, or a server runs an older version of"
                   + " discovery"));
     } else if (response.status() == OK) {
       answer.complete(body);
     } else {
       answer.completeExceptionally(
-          new HttpProblem(response.status(), new String(body, StandardCharsets.UTF_8)));
+          new HttpProblem(
+              response.status(), response.code(), new String(body, StandardCharsets.UTF_8)));
     }
   }
 
-  private static HttpProblem noAnswer(String node, String why) {
+  private static HttpProblem noAnswer(String node, RefusalCode code, String why) {
     return new HttpProblem(
-        GATEWAY_TIMEOUT, "the agent of " + node + " did not answer (" + why + ")");
+        GATEWAY_TIMEOUT, code, "the agent of " + node + " did not answer (" + why + ")");
   }
 
   private static String reason(@Nullable Throwable failure, long seconds) {

@@ -9,6 +9,7 @@ import io.discovery.acl.Identity;
 import io.discovery.acl.LoginLimit;
 import io.discovery.acl.Requirement;
 import io.discovery.catalog.acl.AclToken;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.os.AddressRange;
 import io.discovery.os.Enforcement;
 import io.discovery.telemetry.metrics.Metric;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The access control of one agent, shared by its listeners. Any thread; returns at once. */
 public final class AccessControl implements Enforcement, MetricValues.Source {
   /** Consul's words, by which clients recognize a denial. */
-  public static final String DENIED = "Permission denied";
+  public static final String DENIED = ReleasedTexts.DENIED;
 
   /** The answer to a client that guesses tokens. */
   public static final String TOO_MANY_LOGINS =

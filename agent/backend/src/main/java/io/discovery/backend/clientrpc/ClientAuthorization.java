@@ -21,6 +21,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.queries.PreparedQuery;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Wire;
@@ -139,8 +140,8 @@ public final class ClientAuthorization {
   public CompletionStage<CatalogAccess.Applied> submit(
       PeerIdentity peer, Call call, Command command) {
     if (CommandRequirements.isReservedForServers(command)) {
-      throw new CommandFailure(
-          CommandFailure.Kind.REFUSED,
+      throw CommandFailure.refused(
+          RefusalCode.PERMISSION_DENIED,
           AccessControl.DENIED + ": only servers may make this kind of change");
     }
     Grant grant = Grants.ofAgent(access.settings(), identity(peer, call.token()));
@@ -148,7 +149,7 @@ public final class ClientAuthorization {
     for (Requirement each : CommandRequirements.ofAgent(command, state)) {
       String denial = access.denial(peer.caller(), null, grant, each);
       if (denial != null) {
-        throw new CommandFailure(CommandFailure.Kind.REFUSED, denial);
+        throw CommandFailure.refused(RefusalCode.PERMISSION_DENIED, denial);
       }
     }
     String reserved = access.reservations().denial(peer.caller(), command, state);
@@ -156,7 +157,8 @@ public final class ClientAuthorization {
     if (reserved != null && access.reservations().denial(peer.caller(), allowed, state) != null) {
       // After a failure, the agent would repeat this command, and hold back all its others.
       return CompletableFuture.completedStage(
-          new CatalogAccess.Applied(state.index(), new Command.Result.Refused(reserved)));
+          new CatalogAccess.Applied(
+              state.index(), new Command.Result.Refused(RefusalCode.NAME_RESERVED, reserved)));
     }
     return access
         .audit()

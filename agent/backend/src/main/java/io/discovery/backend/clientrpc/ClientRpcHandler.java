@@ -7,9 +7,11 @@ import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ForwardingCodec;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Ids;
 import io.discovery.rpc.PeerIdentity;
+import io.discovery.rpc.RefusedCall;
 import io.discovery.rpc.Reply;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.NextPartRequest;
@@ -112,7 +114,7 @@ public final class ClientRpcHandler {
             throw new IllegalArgumentException("a client agent may not send this kind of request");
       };
     } catch (IllegalArgumentException e) {
-      return Reply.refused(e.getMessage()).now();
+      return Reply.invalid(e).now();
     }
   }
 
@@ -141,13 +143,15 @@ public final class ClientRpcHandler {
     }
     // The other agent cannot check who asks, and trusts a write because it comes from a server.
     if (from.client() && !request.method().equals("GET")) {
-      throw new IllegalArgumentException(
+      throw new RefusedCall(
+          RefusalCode.PERMISSION_DENIED,
           AccessControl.DENIED
               + ": a client agent may not forward a change to the agent of another node; send the"
               + " request to a server");
     }
     if (!authorization.permissions(from, call).readsRegistry()) {
-      throw new IllegalArgumentException(
+      throw new RefusedCall(
+          RefusalCode.PERMISSION_DENIED,
           AccessControl.DENIED
               + ": the tokens of this agent lack the permission to read all nodes and services;"
               + " send the request to a server");

@@ -6,6 +6,7 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.TransactionCodec;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.os.Failures;
 import io.discovery.raft.retry.AttemptResult;
 import io.discovery.rpc.CallFailure;
@@ -44,8 +45,9 @@ public final class LeaderCalls {
     Throwable why = Failures.cause(failure);
     return why instanceof CommandFailure command
         ? Reply.of(
-            STATUS.getOrDefault(command.kind(), Reply.Status.UNKNOWN),
-            String.valueOf(command.getMessage()))
+                STATUS.getOrDefault(command.kind(), Reply.Status.UNKNOWN),
+                String.valueOf(command.getMessage()))
+            .withCode(command.code())
         : Reply.of(Reply.Status.UNKNOWN, String.valueOf(why));
   }
 
@@ -69,7 +71,7 @@ public final class LeaderCalls {
   public static CompletionStage<Reply> done(Reply reply) {
     return reply.isDone()
         ? CompletableFuture.completedStage(reply)
-        : CompletableFuture.failedStage(new CommandFailure(kind(reply.status()), reply.text()));
+        : CompletableFuture.failedStage(new CommandFailure(kind(reply.status()), reply));
   }
 
   private static CommandFailure failure(@Nullable Throwable why) {
@@ -103,7 +105,8 @@ public final class LeaderCalls {
     switch (applied.result()) {
       case Command.Result.Done _ -> b.setResult(DONE);
       case Command.Result.Conflict _ -> b.setResult(CONFLICT);
-      case Command.Result.Refused r -> b.setResult(REFUSED).setWhy(r.why());
+      case Command.Result.Refused r ->
+          b.setResult(REFUSED).setWhy(r.why()).setRefusalCode(r.code().label());
     }
     return b.build().toByteArray();
   }
@@ -115,7 +118,10 @@ public final class LeaderCalls {
           switch (applied.getResult()) {
             case DONE -> TransactionCodec.done(applied.getDetails().toByteArray());
             case CONFLICT -> TransactionCodec.conflict(applied.getDetails().toByteArray());
-            case REFUSED -> new Command.Result.Refused(applied.getWhy());
+            case REFUSED ->
+                new Command.Result.Refused(
+                    RefusalCode.received(applied.getRefusalCode(), applied.getWhy()),
+                    applied.getWhy());
             default -> throw new IllegalArgumentException("unknown result " + applied.getResult());
           };
       return new CatalogAccess.Applied(applied.getIndex(), result);

@@ -1,5 +1,7 @@
 package io.discovery.backend.forwarding;
 
+import io.discovery.catalog.refusal.RefusalCode;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -12,5 +14,16 @@ public record ForwardedResponse(
     int status, List<ForwardedRequest.Header> headers, ResponsePart body, String about) {
   public ForwardedResponse {
     headers = List.copyOf(headers);
+  }
+
+  /** The cause of an error. */
+  public RefusalCode code() {
+    String label =
+        headers.stream()
+            .filter(each -> each.name().equalsIgnoreCase(RefusalCode.HEADER))
+            .map(ForwardedRequest.Header::value)
+            .findAny()
+            .orElse("");
+    return RefusalCode.received(label, new String(body.content(), StandardCharsets.UTF_8));
   }
 }

@@ -100,7 +100,7 @@ public final class ForwardingCodec {
           reply.status() == Reply.Status.BUSY
               ? CommandFailure.Kind.BUSY
               : CommandFailure.Kind.NO_SERVER,
-          reply.text());
+          reply);
     }
     return reply.body();
   }
@@ -109,6 +109,7 @@ public final class ForwardingCodec {
   public static Reply refusal(Throwable failure) {
     Throwable cause = Failures.cause(failure);
     return Reply.refused(
+        CommandFailure.codeOf(cause),
         String.valueOf(cause instanceof CommandFailure known ? known.getMessage() : cause));
   }
 

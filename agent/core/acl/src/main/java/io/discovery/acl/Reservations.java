@@ -8,7 +8,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclState;
-import io.discovery.catalog.acl.Reservation;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
@@ -158,7 +158,7 @@ public record Reservations(List<AclPolicy> policies) {
     return "the service \"%s\"%s%s"
         .formatted(
             service.name(),
-            Reservation.REFUSAL,
+            ReleasedTexts.RESERVED,
             by.stream()
                 .map(each -> '"' + each.name() + '"')
                 .sorted()

@@ -9,6 +9,7 @@ import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.external.ExternalState;
 import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.queries.QueryState;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeCoordinate;
@@ -362,6 +363,11 @@ public sealed interface Command {
     }
 
     /** The command is invalid in this state; nothing changed. */
-    record Refused(String why) implements Result {}
+    record Refused(RefusalCode code, String why) implements Result {
+      /** A refusal that no caller tells from others. */
+      public Refused(String why) {
+        this(RefusalCode.OTHER, why);
+      }
+    }
   }
 }

@@ -1,7 +1,7 @@
 package io.discovery.localstate;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.acl.Reservation;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
@@ -212,7 +212,7 @@ final class AntiEntropy {
       }
       case CommandOutcome.Refused no -> {
         undeclared.answered(catalog.index());
-        refused(command, flight, no.why(), step);
+        refused(command, flight, no, step);
       }
       case CommandOutcome.Failed failed -> failed(command, failed.why(), step);
     }
@@ -223,7 +223,8 @@ final class AntiEntropy {
     failed(command, "no answer", step);
   }
 
-  private void refused(long command, InFlightCommand flight, String why, StepContext step) {
+  private void refused(
+      long command, InFlightCommand flight, CommandOutcome.Refused no, StepContext step) {
     complete(command);
     if (flight.units() > 1) {
       separate.addAll(flight.subjects());
@@ -233,15 +234,15 @@ final class AntiEntropy {
         "the catalog refused the update of "
             + flight.subjects()
             + ": "
-            + why
+            + no.why()
             + "; the agent retries in 30s");
     for (SyncItem subject : flight.subjects()) {
       if (subject instanceof SyncItem.OfCheck
           && flight.subjects().size() > 1
-          && why.contains(Reservation.REFUSAL)) {
+          && no.code() == RefusalCode.NAME_RESERVED) {
         continue;
       }
-      backoff.refused(subject, why);
+      backoff.refused(subject, no);
       pause(subject, step.now + REFUSED_PAUSE);
     }
   }
@@ -372,8 +373,7 @@ final class AntiEntropy {
 
   /** Whether a reservation has refused the item. */
   boolean isReserved(SyncItem subject) {
-    String why = backoff.why(subject);
-    return why != null && why.contains(Reservation.REFUSAL);
+    return backoff.refusal(subject) == RefusalCode.NAME_RESERVED;
   }
 
   private void remove(SyncItem subject, StepContext step) {

@@ -1,5 +1,7 @@
 package io.discovery.localstate;
 
+import io.discovery.catalog.refusal.RefusalCode;
+
 /** The outcome of a submitted command. */
 public sealed interface CommandOutcome {
   /**
@@ -11,7 +13,12 @@ public sealed interface CommandOutcome {
   record Done(long index) implements CommandOutcome {}
 
   /** The catalog refused the command as invalid in its current state. */
-  record Refused(String why) implements CommandOutcome {}
+  record Refused(RefusalCode code, String why) implements CommandOutcome {
+    /** A refusal that the agent does not tell from others. */
+    public Refused(String why) {
+      this(RefusalCode.OTHER, why);
+    }
+  }
 
   /** The command was not applied, or its outcome is unknown. */
   record Failed(String why) implements CommandOutcome {}

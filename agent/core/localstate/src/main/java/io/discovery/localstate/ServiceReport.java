@@ -29,11 +29,17 @@ public record ServiceReport(List<Declared> declared, List<Gone> gone) {
    * @param syncStatus its progress towards the catalog
    * @param problem why it cannot be registered, if it is {@link SyncStatus#KEPT}, or why a
    *     reservation refuses its change; else empty
+   * @param reserved whether the problem is the refusal by a reservation
    * @param checks all checks that affect it: its own, those of the node, and those that the agent
    *     created
    */
   public record Declared(
-      Service service, Owner owner, SyncStatus syncStatus, String problem, List<Measured> checks) {
+      Service service,
+      Owner owner,
+      SyncStatus syncStatus,
+      String problem,
+      boolean reserved,
+      List<Measured> checks) {
     public Declared {
       checks = List.copyOf(checks);
     }

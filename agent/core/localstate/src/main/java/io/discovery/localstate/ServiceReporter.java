@@ -93,12 +93,16 @@ final class ServiceReporter {
       }
     }
     ServiceReport.SyncStatus syncStatus = syncStatus(id);
-    boolean refused =
-        syncStatus == ServiceReport.SyncStatus.KEPT
-            || antiEntropy.isReserved(new SyncItem.OfService(id));
-    String problem = refused ? problem(id) : "";
+    boolean reserved = antiEntropy.isReserved(new SyncItem.OfService(id));
+    String problem = reserved || syncStatus == ServiceReport.SyncStatus.KEPT ? problem(id) : "";
     return new ServiceReport.Declared(
-        service, owners.getOrDefault(id, new Owner.Agent()), syncStatus, problem, measuredChecks);
+        service,
+        owners.getOrDefault(id, new Owner.Agent()),
+        syncStatus,
+        problem,
+        // While all writes wait, the problem is the cause of that.
+        reserved && !antiEntropy.waiting(),
+        measuredChecks);
   }
 
   private ServiceReport.Measured measured(Check check, @Nullable CheckState state, long now) {

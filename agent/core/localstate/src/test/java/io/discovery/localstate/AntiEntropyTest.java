@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.acl.Reservation;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class AntiEntropyTest {
   private final SimulatedMachine m = SimulatedMachine.ready();
 
-  private static final String RESERVED = "web" + Reservation.REFUSAL + "frontends";
+  private static final String RESERVED = "web belongs to frontends";
 
   private void answer(CommandOutcome outcome) {
     m.take(new Input.Settled(m.submitted.remove().number(), outcome));
@@ -92,12 +92,13 @@ class AntiEntropyTest {
     m.file(
         "web.json",
         declares(new ServiceDefinition(Service.of("web", "web", 81), List.of(tcp("a", "web")))));
-    answer(new CommandOutcome.Refused(RESERVED));
+    answer(new CommandOutcome.Refused(RefusalCode.NAME_RESERVED, RESERVED));
     assertEquals(List.of(List.of()), batches(), "the check is sent without its service");
     m.commit();
     assertEquals(CRITICAL, m.status("a"));
     assertTrue(
         m.state.serviceReport(m.now, "web").declared().getFirst().problem().contains(RESERVED));
+    assertTrue(m.state.serviceReport(m.now, "web").declared().getFirst().reserved());
   }
 
   @Test

@@ -121,7 +121,7 @@ record DatacenterCalls(
               () -> datacenters.reachOf(asked.datacenter()),
               () -> clients.authorization().permissions(from, call));
     } catch (IllegalArgumentException e) {
-      return Reply.refused(e.getMessage()).now();
+      return Reply.invalid(e).now();
     }
   }
 }

@@ -5,7 +5,9 @@ import io.discovery.acl.Permissions;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardingCodec;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.rpc.Call;
+import io.discovery.rpc.RefusedCall;
 
 /** Limits the HTTP requests of another datacenter to what that datacenter may do here. */
 final class InboundRequests {
@@ -41,7 +43,8 @@ final class InboundRequests {
             null);
     // A token or a permissive cluster would allow more than the permissions do.
     if (readOnly && !request.method().equals("GET")) {
-      throw new IllegalArgumentException(
+      throw new RefusedCall(
+          RefusalCode.PERMISSION_DENIED,
           ("%s: datacenter %s has read-only access to %s; to allow writes, remove read_only"
                   + " from the \"datacenters\" entry on the servers of the target datacenter")
               .formatted(AccessControl.DENIED, from, own));

@@ -24,7 +24,7 @@ final class Polls {
         call.thenApply(
             reply -> {
               if (!reply.isDone()) {
-                throw new CommandFailure(CommandFailure.Kind.NO_SERVER, reply.text());
+                throw new CommandFailure(CommandFailure.Kind.NO_SERVER, reply);
               }
               return PollCodec.decodeAnswer(reply.body()).updates();
             });

@@ -55,7 +55,7 @@ record ExpectedEndpoints(AgentParts agent) implements Endpoints {
                 "No machine \"%s\" is registered or absent; \"discovery retire -list\" shows the absent ones"
                     .formatted(node));
           }
-          if (applied.result() instanceof Command.Result.Refused(String why)) {
+          if (applied.result() instanceof Command.Result.Refused(_, String why)) {
             throw new HttpProblem(409, "Cannot retire " + node + ": " + why);
           }
           exchange.after(removeMember(node), _ -> exchange.json(true));

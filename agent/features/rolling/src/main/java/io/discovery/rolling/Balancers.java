@@ -6,11 +6,11 @@ import io.discovery.api.json.Json;
 import io.discovery.api.model.CatalogJson.HealthJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.TemplateService;
-import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.KnownDatacenter;
+import io.discovery.os.Failures;
 import io.discovery.rolling.TemplateWait.Balancer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -115,7 +115,7 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
         // Waiting does not give an agent the permission to ask.
         .exceptionallyCompose(
             failure ->
-                String.valueOf(failure.getMessage()).contains(AccessControl.DENIED)
+                Failures.cause(failure) instanceof HttpProblem problem && problem.code().isDenial()
                     ? CompletableFuture.completedFuture(List.of())
                     : CompletableFuture.failedFuture(failure));
   }

@@ -2,6 +2,7 @@ package io.discovery.rolling;
 
 import io.discovery.api.json.Json;
 import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
@@ -51,8 +52,7 @@ final class RollingControl {
   }
 
   static Response supported(Response answer) {
-    if (answer.status() == 404
-        || (answer.status() != 200 && answer.text().contains("feature level"))) {
+    if (answer.status() == 404 || answer.isRefused(RefusalCode.UNSUPPORTED)) {
       throw new ApiException("Refused: " + UNSUPPORTED + ".");
     }
     return answer.ok();

@@ -1,5 +1,6 @@
 package io.discovery.snapshots;
 
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Response;
@@ -11,13 +12,12 @@ import io.discovery.command.Response;
 record RemoteRestoreTarget(ApiClient client) implements RestoreTarget {
   private static final String PATH = "/v1/snapshot?restore={}&step=";
 
-  /**
-   * Asks with a step that has no effect. Versions before 0.4.0 take its empty body for a damaged
-   * archive.
-   */
+  /** Asks with a step that has no effect. */
   boolean isSupported() {
     Response answer = client.send("PUT", ApiClient.path(PATH + "cancel", ""));
-    return answer.okOr(answer.text().startsWith("failed to ") ? 500 : 200).status() == 200;
+    boolean isOlder =
+        answer.refusalLabel() == null && ReleasedTexts.lacksRestoreSteps(answer.text());
+    return answer.okOr(isOlder ? 500 : 200).status() == 200;
   }
 
   @Override

@@ -162,7 +162,7 @@ final class SnapshotEndpoints implements Endpoints {
     start(
         exchange,
         () -> run(target, () -> Files.newInputStream(archive)),
-        problem -> exchange.answer(ResponseContent.text(problem.status(), problem.responseText())));
+        problem -> exchange.answer(problem.content()));
   }
 
   private RestoreTarget target(HttpExchange exchange) {

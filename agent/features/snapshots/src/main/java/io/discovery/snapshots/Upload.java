@@ -82,7 +82,7 @@ final class Upload {
 
   /** Answers a failure, perhaps while the client still sends. Called on the event loop. */
   void refuse(HttpProblem problem) {
-    ResponseContent answer = ResponseContent.text(problem.status(), problem.responseText());
+    ResponseContent answer = problem.content();
     if (ended) {
       exchange.answer(answer);
     } else {

@@ -12,6 +12,8 @@ import io.discovery.api.http.TopicWait;
 import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.refusal.RefusalCode;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -86,8 +88,11 @@ record DataEndpoint(AgentParts agent) implements Endpoints {
     } catch (IllegalArgumentException e) {
       // refused below
     }
-    throw HttpProblem.bad(
-        "Invalid request: this endpoint is internal; use the command \"discovery template"
-            + " render\"");
+    // Agents send only valid sources, so these come from a newer version.
+    throw new HttpProblem(
+        400,
+        RefusalCode.UNSUPPORTED,
+        ReleasedTexts.UNKNOWN_SOURCES
+            + ": this endpoint is internal; use the command \"discovery template render\"");
   }
 }

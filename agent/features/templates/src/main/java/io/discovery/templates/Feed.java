@@ -5,6 +5,7 @@ import io.discovery.api.json.Json;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.runtime.Loop;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -108,13 +109,12 @@ final class Feed {
             : "&changes=" + PercentEncoding.encode(answer.cluster());
     String blocking = target + changes + "&wait=1m&index=" + (answer == null ? 0 : answer.index());
     asked = api.ask(new ForwardedRequest("GET", blocking, List.of(), new byte[0], node));
-    result =
-        asked.thenCompose(
-            it -> it.body().whole(MAX_BYTES).thenApply(body -> parse(it.status(), body)));
+    result = asked.thenCompose(it -> it.body().whole(MAX_BYTES).thenApply(body -> parse(it, body)));
     var _ = result.whenComplete((_, _) -> loop.wake());
   }
 
-  private static Source.Answer parse(int status, byte[] body) {
+  private static Source.Answer parse(ForwardedResponse response, byte[] body) {
+    int status = response.status();
     if (status == 404) {
       throw new Rendering.Stuck(
           "a server runs a version of discovery that does not support templates; upgrade that"
@@ -126,7 +126,7 @@ final class Feed {
         throw new Denied(why);
       }
       throw new Rendering.Stuck(
-          why.startsWith("Invalid request")
+          response.code() == RefusalCode.UNSUPPORTED
               ? "a server runs a version of discovery that does not support this kind of source;"
                   + " upgrade that server"
               : why);

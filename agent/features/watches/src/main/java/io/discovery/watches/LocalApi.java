@@ -52,7 +52,7 @@ final class LocalApi {
       ForwardedResponse answered = asked.get();
       byte[] whole = answered.body().whole(MAX_ANSWER).toCompletableFuture().get();
       Response answer =
-          new Response(answered.status(), whole, index(answered), /* filtered= */ false);
+          new Response(answered.status(), whole, index(answered), /* filtered= */ false, null);
       if (answer.status() != 200 && answer.status() != 404) {
         throw new IOException(answer.text().strip());
       }

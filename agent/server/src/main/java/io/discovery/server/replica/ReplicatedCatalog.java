@@ -14,6 +14,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
 import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
 import io.discovery.runtime.Scheduler;
@@ -229,8 +230,8 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
         ? null
         : new CommandFailure(
             CommandFailure.Kind.UNSUPPORTED,
-            "the write was refused: it needs feature level %d, but the cluster has level %d; upgrade all servers"
-                .formatted(since, level));
+            "the write was refused: it %s%d, but the cluster has level %d; upgrade all servers"
+                .formatted(ReleasedTexts.NEEDS_LEVEL, since, level));
   }
 
   private CompletionStage<Applied> submit(Command command, byte[] unstamped, int timeoutMillis) {

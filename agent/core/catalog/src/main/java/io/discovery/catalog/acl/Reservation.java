@@ -12,9 +12,6 @@ import java.util.List;
 public record Reservation(List<String> services, boolean ownAddress) {
   public static final Reservation NONE = new Reservation(List.of(), false);
 
-  /** Part of every refusal, by which an agent knows its cause. */
-  public static final String REFUSAL = " is reserved by the policy ";
-
   /** Every machine needs the agent's own services, so a wildcard does not take them. */
   private static final String BUILT_IN = "discovery-";
 

@@ -1,13 +1,12 @@
 package io.discovery.catalog.leader;
 
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
-import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.SerfHealth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,10 +26,6 @@ import org.jspecify.annotations.Nullable;
  * Belongs to one thread.
  */
 public final class GossipOutage {
-  /**
-   * The output of {@code serfHealth} for an agent that stays. The next leader continues from it.
-   */
-  public static final String OUTPUT = "Agent reaches the servers, but gossip does not reach it";
 
   /** While {@link #isActive}, the time between two steps, ns. */
   public static final long STEP_NANOS = Duration.ofSeconds(1).toNanos();
@@ -65,8 +60,7 @@ public final class GossipOutage {
 
   /** Whether a node stays although gossip does not reach its agent. */
   public static boolean isKept(@Nullable NodeEntry node) {
-    Versioned<Check> check = node == null ? null : node.checks().get(Check.SERF_HEALTH);
-    return check != null && check.value().output().equals(OUTPUT);
+    return SerfHealth.isWithoutGossip(node);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.SerfHealth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,11 +55,10 @@ public final class Reconciliation {
    */
   static final int MAX_AT_ONCE = 64;
 
-  private static final Check PASSING = health(CheckStatus.PASSING, "Agent alive and reachable");
+  private static final Check PASSING = SerfHealth.ALIVE.check();
 
-  private static final Check WITHOUT_GOSSIP = health(CheckStatus.PASSING, GossipOutage.OUTPUT);
-  private static final Check CRITICAL =
-      health(CheckStatus.CRITICAL, "Agent not live or unreachable");
+  private static final Check WITHOUT_GOSSIP = SerfHealth.WITHOUT_GOSSIP.check();
+  private static final Check CRITICAL = SerfHealth.FAILED.check();
 
   /** The status of an agent. */
   public enum MemberStatus {
@@ -145,11 +145,6 @@ public final class Reconciliation {
    */
   public Output step(long now, Input input, UnaryOperator<Set<String>> keeps) {
     return new Comparison(now, input).output(keeps);
-  }
-
-  private static Check health(CheckStatus status, String output) {
-    return new Check(
-        Check.SERF_HEALTH, "Serf Health Status", status, "", output, "", "", List.of(), "", 0);
   }
 
   static @Nullable CheckStatus health(@Nullable NodeEntry node) {

@@ -2,7 +2,6 @@ package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.Addresses;
 import io.discovery.catalog.Versioned;
-import io.discovery.catalog.acl.Reservation;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Instance;
@@ -67,8 +66,8 @@ final class InstanceSteps {
     steps.add(
         Link.REGISTRATION.fine(
             "it is in the catalog, last changed at index " + instance.service().modifyIndex()));
-    own.map(ServiceReport.Declared::problem)
-        .filter(why -> why.contains(Reservation.REFUSAL))
+    own.filter(ServiceReport.Declared::reserved)
+        .map(ServiceReport.Declared::problem)
         .ifPresent(
             why ->
                 steps.add(
@@ -159,7 +158,7 @@ final class InstanceSteps {
           evidence.catalog().leader() && evidence.catalog().problem().isEmpty()
               ? Link.REGISTRATION.stops(
                   "it is not in the catalog, because " + declared.problem(),
-                  declared.problem().contains(Reservation.REFUSAL)
+                  declared.reserved()
                       ? RESERVED
                       : "see the agent's log; if the catalog entry keeps being overwritten,"
                           + " look for a second agent with the name of this node")

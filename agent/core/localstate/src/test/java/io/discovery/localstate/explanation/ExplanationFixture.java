@@ -81,7 +81,8 @@ final class ExplanationFixture {
               flapping));
     }
     declared.add(
-        new ServiceReport.Declared(service, new Owner.File(FILE), syncStatus, why, measured));
+        new ServiceReport.Declared(
+            service, new Owner.File(FILE), syncStatus, why, false, measured));
     return file(FILE, null);
   }
 

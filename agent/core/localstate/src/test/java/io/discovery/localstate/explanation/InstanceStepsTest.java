@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Versioned;
-import io.discovery.catalog.acl.Reservation;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -68,6 +67,7 @@ class InstanceStepsTest {
             new Owner.File(ExplanationFixture.FILE),
             SyncStatus.REGISTERED,
             problem,
+            !problem.isEmpty(),
             List.of(checks)));
   }
 
@@ -251,7 +251,7 @@ class InstanceStepsTest {
   void aChangeThatAReservationRefusesIsNotedAtItsOwnInstance() {
     register("here", WEB);
     declare(Service.of("web2", "web", 81), "");
-    declare(WEB, Reservation.REFUSAL);
+    declare(WEB, "the catalog refused it");
     assertStep(Link.DEFINITION, Finding.FINE, ExplanationFixture.FILE);
     assertStep(Link.REGISTRATION, Finding.NOTE, "earlier definition");
   }
