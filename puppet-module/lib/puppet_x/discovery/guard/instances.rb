@@ -55,14 +55,9 @@ module PuppetX
 
         def instance(id, definition, command, **more)
           file = @catalog["File[#{definition}]"]
-          old, new = file ? file.documents : [Resource.document { File.read(definition) }]
+          old, new = file ? file.service_ports : [Resource.port(Resource.document { File.read(definition) })]
           Instance.new(id: id, definition: definition, registered: File.exist?(definition), command: (command if File.executable?(command)),
-                       ensure: file && (file.puppet.deleting? ? :absent : :present), old_port: port(old), port: port(new), **more)
-        end
-
-        def port(document)
-          service = document && document['service']
-          service['port'] if service.is_a?(Hash) && service['port'].is_a?(Integer)
+                       ensure: file && (file.puppet.deleting? ? :absent : :present), old_port: old, port: new, **more)
         end
       end
     end

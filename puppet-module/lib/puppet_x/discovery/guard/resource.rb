@@ -159,6 +159,16 @@ module PuppetX
           documents.compact.map { |document| document['check'] }.grep(Hash).map { |check| check['service_id'] }
         end
 
+        # The port in the definition of an instance, before and after the change.
+        def service_ports
+          documents.map { |document| Resource.port(document) }
+        end
+
+        def self.port(document)
+          service = document && document['service']
+          service['port'] if service.is_a?(Hash) && service['port'].is_a?(Integer)
+        end
+
         def scheduled?
           @catalog.transaction.resource_harness.scheduled?(puppet)
         end

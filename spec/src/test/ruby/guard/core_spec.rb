@@ -6,7 +6,7 @@ require_relative '../../../../../puppet-module/lib/puppet_x/discovery/guard/core
 
 # What the core asks of a resource.
 class PlainResource
-  LISTS = %i[containers targets dependents fragments tags own_tags filtered_ports checked_services changed_lines].freeze
+  LISTS = %i[containers targets dependents fragments tags own_tags filtered_ports checked_services changed_lines service_ports].freeze
   FLAGS = %i[relay? ends_stage? refresh_only? firewall? purged? noop? declared_noop? stopped? crashed? runs_again? generates?
              mentions? rule_file?].freeze
 
@@ -98,6 +98,16 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
     it("gives a file in #{containers.join(' in ')} to #{ids}") { expect(owners(declare('File[/f]', *containers))).to eq ids }
   end
 
+  context "when a defined type of the program's module declares the services" do
+    before { %w[web api].each { |name| declare("Service[#{name}]", "Redis::Instance[#{name}]", "Class[Profile::#{name.capitalize}]") } }
+
+    { ['Class[Redis::Install]'] => %w[api web], ['Redis::Acl[app]', 'Class[Accounts]'] => %w[api web],
+      ['Redis::Acl[app]', 'Class[Profile::Web::Users]'] => %w[web], ['Redis::Instance[api]', 'Class[Profile::Api]'] => %w[api],
+      ['Redis::Instance[test]', 'Class[Profile::Test]'] => [] }.each do |containers, ids|
+      it("gives a file in #{containers.join(' in ')} to #{ids}") { expect(owners(declare('File[/f]', *containers))).to eq ids }
+    end
+  end
+
   it 'gives a file in a shared place to the service that it notifies' do
     expect(owners(declare('File[/f]', 'Class[Units]', targets: [web]))).to eq %w[web]
   end
@@ -147,6 +157,28 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
     reload = declare('Exec[reload]', refresh_only?: true, dependents: [web, api])
     change?(declare('File[/api]', targets: [reload, api]), paused: 'api')
     expect([reload, web, api].map { |resource| run.skip?(resource, false) }).to eq [false, false, true]
+  end
+
+  it 'holds an unguarded package after a held source only if it changes' do
+    same, upgraded = %w[ssh tool].map { |name| declare("Package[#{name}]", dependents: [declare("Service[#{name}]")]) }
+    update = declare('Exec[update]', refresh_only?: true, dependents: [same, upgraded])
+    change?(declare('File[/source]', 'Class[Profile::Api]', targets: [update]), paused: 'api')
+    expect([run.skip?(same, false), change?(upgraded)]).to eq [false, false]
+    expect(%w[ssh tool].map { |name| run.skip?(catalog["Service[#{name}]"], false) }).to eq [false, true]
+  end
+
+  context 'when an instance without manages moves to another port' do
+    let!(:parts) do
+      [declare('File[/d/service_cache.json]', service_ports: [90, 91]), declare('Firewall[cache]', filtered_ports: [91..91]),
+       declare('File[/cache]', mentions?: true, targets: [declare('Service[cache]')])]
+    end
+
+    it('takes no turn') { expect(parts.map { |part| change?(part, paused: 'api') }).to all be true }
+
+    it 'does not begin while its restart could be held' do
+      api.dependents << catalog['Service[cache]']
+      expect(parts.map { |part| change?(part, paused: 'api') }).to all be false
+    end
   end
 
   it 'begins no change that needs the held one of another service, but starts a crashed program' do

@@ -11,6 +11,14 @@ module PuppetX
       #
       # @api private
       class Moves
+        # The move of an instance without `manages`. A purged rule does not tell its port.
+        Move = Struct.new(:definition, :from, :to) do
+          def part?(resource)
+            resource.equal?(definition) || resource.mentions?(to) || (resource.firewall? && resource.purged?) ||
+              resource.filtered_ports.any? { |range| range.cover?(from) || range.cover?(to) }
+          end
+        end
+
         # @param settled has as keys the resources that can no longer be held in this run
         def initialize(catalog, units, earlier, settled)
           @catalog = catalog
@@ -27,27 +35,51 @@ module PuppetX
           more.empty? ? units : with_partners(@units & (units | more))
         end
 
+        # The units whose turns a change needs because it moves an instance without `manages`. The first call must precede
+        # the first change of the run, which may replace a definition.
+        def for_unguarded(resource)
+          @unguarded ||= unguarded_moves
+          return [] if @scope.exempt?(resource)
+
+          @unguarded.select { |move| move.part?(resource) }.flat_map { |move| @partners[move] ||= partners_of_unguarded(move) }
+        end
+
         private
 
         # A repair waits for no other unit.
         def partners(unit)
           return [] if @units.one? || unit.new_ports.empty? || unit.repair?
 
-          open = @catalog.declared.reject { |resource| @settled.key?(resource) }
-          (@units - [unit]).select do |other|
-            rules, rest = open.select { |resource| @scope.owners(resource).include?(other) }.partition(&:rule_file?)
-            rules.any? { |file| changes_for_both?(file, unit, other) } || precede_service?(rest, unit)
+          services = unit.manages.map { |ref| @catalog[ref] }.select { |one| one&.type == :service }
+          could_hold(@units - [unit], services) { |file| @scope.owners(file).include?(unit) }
+        end
+
+        def unguarded_moves
+          @catalog.declared.select { |one| @scope.definition?(one) && @scope.owners(one).empty? }.filter_map do |definition|
+            from, to = definition.service_ports
+            Move.new(definition, from, to) if from && to && from != to
           end
         end
 
-        def changes_for_both?(file, unit, other)
-          @scope.owners(file).include?(unit) && (file.changed_lines&.flatten || other.new_ports).any?
+        def partners_of_unguarded(move)
+          parts = @catalog.declared.select { |resource| move.part?(resource) }
+          could_hold(@units, (parts + parts.flat_map(&:targets)).reject(&:firewall?)) { |file| move.part?(file) }
         end
 
-        def precede_service?(resources, unit)
-          dependents = Dependents.new(@scope)
-          resources.each { |resource| dependents.add(resource) }
-          unit.manages.map { |ref| @catalog[ref] }.any? { |one| one&.type == :service && dependents.include?(one) }
+        # The units that could hold one of these resources, or a file of firewall rules for which the block is true.
+        def could_hold(units, resources)
+          open = @catalog.declared.reject { |resource| @settled.key?(resource) }
+          units.select do |unit|
+            rules, rest = open.select { |resource| @scope.owners(resource).include?(unit) }.partition(&:rule_file?)
+            rules.any? { |file| yield(file) && (file.changed_lines&.flatten || unit.new_ports).any? } || precede?(rest, resources)
+          end
+        end
+
+        # Any package may turn out to need a change.
+        def precede?(earlier, later)
+          dependents = Dependents.new(@scope, %i[service])
+          earlier.each { |resource| dependents.add(resource) }
+          later.any? { |resource| dependents.include?(resource) }
         end
       end
     end

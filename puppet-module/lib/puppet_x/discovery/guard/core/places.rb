@@ -14,6 +14,9 @@ module PuppetX
         # Names that stand for no single program.
         NO_NAMESPACE = /\A(?:|main|discovery|profiles?|roles?|site)\z/.freeze
 
+        # Defined types that only start a program. The rest of their module has nothing to do with it.
+        SERVICE_MANAGER = /\ASystemd::/.freeze
+
         # @!attribute own
         #   the containers that `manages` lists, and those from each declaration up to its class
         # @!attribute around
@@ -44,7 +47,8 @@ module PuppetX
           @owners[containers] ||= begin
             claims = @claims.reject { |claim| beside?(claim, containers) }
             nearest = containers.lazy.map { |one| claims.select { |claim| (claim.own + claim.around).include?(one) } }.find(&:any?)
-            named = containers.lazy.map { |container| by_namespace(claims, Places.name_of(container)) }.find(&:any?)
+            named = containers.map { |container| by_namespace(claims, Places.name_of(container)) }.select(&:any?)
+                              .reduce { |inner, outer| (inner & outer).empty? ? inner : inner & outer }
             narrowest(nearest.to_a, named.to_a).map(&:unit)
           end
         end
@@ -75,8 +79,12 @@ module PuppetX
           declaring = declared.map { |one| up_to_class(one.containers) }.reject { |path| path.last.to_s.start_with?('Class[Discovery::') }
           own = declared.flat_map(&:manages) | declaring.flatten
           around = own.grep(/\AService\[/).flat_map { |ref| up_to_class(catalog[ref].containers) }
-          modules = class_names(around).map { |name| name[SITE_MODULES] || name[/\A[^:]*/] }
+          modules = around.grep_v(SERVICE_MANAGER).map { |container| module_of(Places.name_of(container)) }
           Claim.new(unit, own, around, (modules | class_names(own + around)).grep_v(NO_NAMESPACE))
+        end
+
+        def module_of(name)
+          name[SITE_MODULES] || name[/\A[^:]*/]
         end
 
         def class_names(containers)

@@ -73,7 +73,11 @@ module PuppetX
         # @param starts whether it only starts or enables a service
         # @return [Ask, Apply, Hold]
         def change(resource, starts: false)
+          partners = @moves.for_unguarded(resource)
+          return Hold.new([]) if @dependents.postpone?(resource)
+
           units = owners(resource)
+          return decide(resource, @units & (units | partners), true) if partners.any? && !starts
           return Apply.new([]) if units.empty? || routine?(resource)
 
           # What the start of a service refreshes asks for its own turn.

@@ -25,9 +25,6 @@ class Plan
     @programs = PROGRAMS.first(pick([1, 2, 2, 3])).map { |name| Program.new(name, pick(Manifest::LAYOUTS), !one_in(5)) }
     programs.first.guarded = true if programs.none?(&:guarded)
     @parts = Array.new(@random.rand(3..7)) { |number| part("p#{number}") }.uniq { |part| identity(part) }
-    # The manual names this limit: without `manages`, a move to another port can stop halfway at another program's held change.
-    moving = parts.select { |part| part.shape.start_with?('port') }.map(&:program)
-    programs.each { |each| each.guarded ||= moving.include?(each.name) && !related(each.name).one? }
     @commits = Array.new(@random.rand(1..3)) { |number| commit(number.positive?) }
   end
 
@@ -44,9 +41,8 @@ class Plan
   def related(name)
     pairs = parts.select { |part| Shapes::JOINING.include?(part.shape) }.map { |part| [part.program, part.other] }
     pairs << having(:port_in_ruleset)
-    # Only guarded programs are independent of a shared command that a held change notifies.
-    unguarded = programs.reject(&:guarded).map(&:name)
-    pairs += %i[drop_in upgrade].map { |shape| having(shape) }.reject { |sharing| (sharing & unguarded).empty? }
+    # An unguarded package may come from a held source.
+    pairs << having(:upgrade) if programs.any? { |each| !each.guarded && having(:upgrade).include?(each.name) }
     names.reduce([name]) { |found, _| found | pairs.reject { |pair| (pair & found).empty? }.flatten.compact }
   end
 
