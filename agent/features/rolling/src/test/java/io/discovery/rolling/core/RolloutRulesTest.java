@@ -248,6 +248,18 @@ class RolloutRulesTest {
   }
 
   @Test
+  void anInstanceThatItsLastTurnHasRepairedCountsInTheNextRollout() {
+    a.set(CRITICAL);
+    a.change();
+    a.set(PASSING);
+    a.report("1");
+    a.change();
+    pool.pass(20);
+    b.ask(0);
+    assertEquals(List.of("a"), holders());
+  }
+
+  @Test
   void aFailureThatHasChangedNothingLeavesNoTrace_butRepairsNothing() {
     RunResult unchanged =
         new RunResult(WEB, List.of(), List.of(), "1", "Exec has failed", false, List.of(), true);
