@@ -48,6 +48,11 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-history</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-agent</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
 </project>

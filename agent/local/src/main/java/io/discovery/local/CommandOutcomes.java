@@ -7,11 +7,12 @@ import io.discovery.os.Failures;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the result of a command for the local state. */
-final class CommandOutcomes {
+public final class CommandOutcomes {
   private CommandOutcomes() {}
 
   /** Converts the result of a stage: exactly one of the arguments is not null. */
-  static CommandOutcome of(CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
+  public static CommandOutcome of(
+      CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
     if (applied == null) {
       return new CommandOutcome.Failed(failure == null ? "no result" : Failures.reason(failure));
     }

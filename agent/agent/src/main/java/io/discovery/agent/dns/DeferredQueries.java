@@ -12,10 +12,11 @@ import io.discovery.dns.transfer.SignedQuery;
 import io.discovery.dns.transfer.TsigKey;
 import io.discovery.dns.wire.ResponseCode;
 import io.discovery.os.RefusalLog;
+import io.discovery.runtime.Scheduler;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * them. Signed queries take the same way, which keeps their cost out of the listeners. Any thread
  * may call the methods; none of them blocks.
  */
-final class DeferredQueries {
+public final class DeferredQueries {
   private static final System.Logger LOG = System.getLogger("io.discovery.dns");
 
   /**
@@ -53,6 +54,7 @@ final class DeferredQueries {
     }
   }
 
+  private final Scheduler scheduler;
   private final DnsCatalog catalog;
   private final DnsResponder responder;
   private final ByteBuffer answer = ByteBuffer.allocate(DnsResponder.MAX_TCP);
@@ -70,15 +72,25 @@ final class DeferredQueries {
    * @param forwarder for names outside of our domains
    */
   DeferredQueries(
-      DnsCatalog catalog, DnsSettings settings, DnsCounters counters, Forwarder forwarder) {
+      Scheduler scheduler,
+      DnsCatalog catalog,
+      DnsSettings settings,
+      DnsCounters counters,
+      Forwarder forwarder) {
+    this.scheduler = scheduler;
     this.counters = counters;
     this.forwarder = forwarder;
     this.catalog = catalog;
     responder = new DnsResponder(settings, forwarder.isOn());
     external =
         forwarder.isOn()
-            ? new ExternalNames(forwarder, System::nanoTime, ExternalNames.TIMEOUT)
+            ? new ExternalNames(forwarder, scheduler::nanos, ExternalNames.TIMEOUT)
             : null;
+  }
+
+  /** Creates one without other name servers. */
+  public DeferredQueries(Scheduler scheduler, DnsCatalog catalog, DnsSettings settings) {
+    this(scheduler, catalog, settings, new DnsCounters(), new Forwarder(List.of()));
   }
 
   /** Sets the keys with which queries may be signed. */
@@ -98,7 +110,7 @@ final class DeferredQueries {
    * @param reason what {@code from} has just returned for the query instead of a length
    * @param send gets the response, on an unspecified thread; it must not keep the buffer
    */
-  void add(
+  public void add(
       ByteBuffer query,
       int reason,
       DnsResponder from,
@@ -111,7 +123,7 @@ final class DeferredQueries {
           send.accept(response);
         };
     Waiting added =
-        new Waiting(copy(query), client, transport, counted, System.nanoTime() + TIMEOUT_NANOS);
+        new Waiting(copy(query), client, transport, counted, scheduler.nanos() + TIMEOUT_NANOS);
     switch (reason) {
       case DnsResponder.FOREIGN -> forward(added);
       case DnsResponder.PARTIAL -> requireNonNull(external).complete(from.partial(), counted);
@@ -172,7 +184,7 @@ final class DeferredQueries {
         ByteBuffer.wrap(query.bytes()),
         answer.clear(),
         query.transport(),
-        System.nanoTime(),
+        scheduler.nanos(),
         query.client());
   }
 
@@ -210,12 +222,12 @@ final class DeferredQueries {
   }
 
   private void await(Waiting query, RegistrySource source, Topic topic, boolean dispensable) {
-    long left = Math.max(0, query.until() - System.nanoTime());
+    long left = Math.max(0, query.until() - scheduler.nanos());
     var _ =
-        catalog
-            .fetch(topic)
-            .toCompletableFuture()
-            .orTimeout(dispensable ? Math.min(left, DISPENSABLE_NANOS) : left, TimeUnit.NANOSECONDS)
+        scheduler
+            .orTimeout(
+                catalog.fetch(topic).toCompletableFuture(),
+                Duration.ofNanos(dispensable ? Math.min(left, DISPENSABLE_NANOS) : left))
             .whenComplete(
                 (_, failure) -> {
                   boolean omit = dispensable && source.registry(topic) == null;

@@ -1,6 +1,7 @@
 package io.discovery.agent.dns;
 
 import io.discovery.dns.DnsSettings;
+import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -46,7 +47,9 @@ public final class DnsServer implements MetricValues.Source, AutoCloseable {
     this.addresses = List.copyOf(addresses);
     this.port = port;
     this.catalog = catalog;
-    deferred = new DeferredQueries(catalog, settings, counters, new Forwarder(nameServers));
+    deferred =
+        new DeferredQueries(
+            Scheduler.SYSTEM, catalog, settings, counters, new Forwarder(nameServers));
     this.settings = settings;
   }
 

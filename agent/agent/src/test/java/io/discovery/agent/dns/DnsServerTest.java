@@ -11,6 +11,7 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.dns.DnsSettings;
 import io.discovery.freeports.Ports;
+import io.discovery.runtime.Scheduler;
 import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -86,7 +87,8 @@ class DnsServerTest {
     DnsSettings settings = DnsSettings.of("home");
     DnsCounters counters = new DnsCounters();
     DeferredQueries deferred =
-        new DeferredQueries(catalog, settings, counters, new Forwarder(List.of()));
+        new DeferredQueries(
+            Scheduler.SYSTEM, catalog, settings, counters, new Forwarder(List.of()));
     ListenerContext shared = new ListenerContext(catalog, settings, counters, deferred, null);
     TcpListener listener = TcpListener.bind(vertx, any, shared, idleMillis);
     open.add(listener);

@@ -10,6 +10,7 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.dns.DnsSettings;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -87,7 +88,8 @@ class UdpBatchesTest {
     DnsSettings settings = DnsSettings.of("home");
     DnsCounters counters = new DnsCounters();
     DeferredQueries deferred =
-        new DeferredQueries(catalog, settings, counters, new Forwarder(List.of()));
+        new DeferredQueries(
+            Scheduler.SYSTEM, catalog, settings, counters, new Forwarder(List.of()));
     return new UdpListener(
         UdpSockets.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
         new ListenerContext(catalog, settings, counters, deferred, /* transfers= */ null));

@@ -14,6 +14,7 @@ import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.LogWriter;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.raft.log.StoredSnapshot;
+import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.RestoredState;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -189,6 +191,7 @@ public final class Consensus<R> implements AutoCloseable {
   public static <R> Consensus<R> start(
       Scheduler scheduler,
       LogStore store,
+      List<Entry> found,
       RaftCore core,
       StateMachine<R> stateMachine,
       Transport transport,
@@ -196,6 +199,7 @@ public final class Consensus<R> implements AutoCloseable {
       Consumer<String> fatal)
       throws IOException {
     restore(store.snapshot(), stateMachine);
+    stateMachine.found(found);
     Consensus<R> consensus =
         new Consensus<>(scheduler, () -> {}, store, core, stateMachine, transport, observer);
     consensus.begin(fatal);

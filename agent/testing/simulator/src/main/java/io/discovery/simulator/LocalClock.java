@@ -4,7 +4,7 @@ import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;
 
 /** The monotonic clock of a process. It starts at a random value and drifts. */
-final class LocalClock {
+public final class LocalClock {
   /**
    * The largest drift, parts per million. It is much more than that of a real clock. Two clocks
    * with this drift in opposite directions are just within the limit that leases allow ({@code
@@ -25,7 +25,7 @@ final class LocalClock {
   /**
    * @param driftPpm how much faster than real time it runs, parts per million
    */
-  LocalClock(World world, RandomSource random, long driftPpm) {
+  public LocalClock(World world, RandomSource random, long driftPpm) {
     this.world = world;
     began = world.now();
     start = random.between(0, MAX_START_NANOS);

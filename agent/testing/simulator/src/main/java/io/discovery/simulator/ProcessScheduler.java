@@ -2,27 +2,42 @@ package io.discovery.simulator;
 
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.simulator.world.RandomSource;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** The clocks, timers and threads of one process. Each timer and each step is an event. */
-final class ProcessScheduler implements Scheduler {
+public final class ProcessScheduler implements Scheduler {
   /** The longest time until a woken thread runs, ns. */
   private static final long MAX_WAKE_NANOS = 200_000;
 
   /** The loop whose steps wait for the disk. */
   private static final String LOG_WRITER = "raft-log";
 
-  private final Server server;
-  private final ServerProcess process;
+  /** Longer than any run; the clock could not compute with much later times. */
+  private static final Duration HORIZON = Duration.ofHours(2);
+
+  /** The process, and its machine. */
+  public interface Owner {
+    /** Runs a task after some real time, unless the process has ended by then. */
+    void after(long nanos, Runnable task);
+
+    RandomSource random();
+
+    long wallMillis();
+
+    /** The duration of the next write to the log. */
+    long writeNanos();
+  }
+
+  private final Owner owner;
   private final LocalClock clock;
 
-  ProcessScheduler(Server server, ServerProcess process) {
-    this.server = server;
-    this.process = process;
-    clock = server.newClock();
+  public ProcessScheduler(Owner owner, LocalClock clock) {
+    this.owner = owner;
+    this.clock = clock;
   }
 
   @Override
@@ -32,19 +47,18 @@ final class ProcessScheduler implements Scheduler {
 
   @Override
   public long millis() {
-    return server.wallMillis();
+    return owner.wallMillis();
   }
 
   @Override
   public RandomGenerator random() {
-    return () -> server.random().between(Long.MIN_VALUE, Long.MAX_VALUE - 1);
+    return () -> owner.random().between(Long.MIN_VALUE, Long.MAX_VALUE - 1);
   }
 
   @Override
   public Timer after(Duration delay, Runnable task) {
     boolean[] cancelled = {false};
-    server.after(
-        process,
+    owner.after(
         clock.until(nanos() + delay.toNanos()),
         () -> {
           if (!cancelled[0]) {
@@ -77,13 +91,13 @@ final class ProcessScheduler implements Scheduler {
     @Override
     public void wake() {
       if (due > nanos() + MAX_WAKE_NANOS) {
-        stepAt(nanos() + server.random().between(0, MAX_WAKE_NANOS));
+        stepAt(nanos() + owner.random().between(0, MAX_WAKE_NANOS));
       }
     }
 
     @Override
     public void wakeWithin(Duration delay) {
-      if (!delay.equals(UNTIL_WOKEN)) {
+      if (delay.compareTo(HORIZON) < 0) {
         stepAt(nanos() + delay.toNanos());
       }
     }
@@ -93,7 +107,7 @@ final class ProcessScheduler implements Scheduler {
       if (due < alarmAt) {
         long at = due;
         alarmAt = at;
-        server.after(process, clock.until(at), () -> alarm(at));
+        owner.after(clock.until(at), () -> alarm(at));
       }
     }
 
@@ -109,7 +123,7 @@ final class ProcessScheduler implements Scheduler {
       due = NEVER;
       Duration pause = step.run();
       // The writer has taken a group, which its next step writes.
-      wakeWithin(writes && pause.isZero() ? Duration.ofNanos(server.writeNanos()) : pause);
+      wakeWithin(writes && pause.isZero() ? Duration.ofNanos(owner.writeNanos()) : pause);
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.discovery.server.LocalServer;
 import io.discovery.server.SessionRenewals;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.replica.ReplicatedCatalog;
+import io.discovery.simulator.world.RandomSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** One process of a server: the agent's own classes on a simulated scheduler, disk and network. */
-final class ServerProcess {
+final class ServerProcess implements ProcessScheduler.Owner {
   /** So small that a run reaches the end of segments and the limit of the log. */
   private static final LogSizes SIZES = new LogSizes(8 << 10, 1 << 10, 256 << 10, 4 << 10);
 
@@ -65,7 +66,7 @@ final class ServerProcess {
   /** Opens the log. The caller must call {@link #begin} next. */
   ServerProcess(Server server) throws IOException {
     this.server = server;
-    scheduler = new ProcessScheduler(server, this);
+    scheduler = new ProcessScheduler(this, server.newClock());
     ServerIdentity ifNew = new ServerIdentity(server.id(), server.cluster().identity());
     store = LogStore.open(server.seams().disk(server.disk()), ifNew, SIZES);
     boolean torn = false;
@@ -109,6 +110,7 @@ final class ServerProcess {
                 Consensus.start(
                     scheduler,
                     store,
+                    List.of(),
                     core,
                     checkedCatalog.around(machine),
                     checker,
@@ -119,6 +121,26 @@ final class ServerProcess {
     if (server.cluster().kind().forwards()) {
       sessions.start();
     }
+  }
+
+  @Override
+  public void after(long nanos, Runnable task) {
+    server.after(this, nanos, task::run);
+  }
+
+  @Override
+  public RandomSource random() {
+    return server.random();
+  }
+
+  @Override
+  public long wallMillis() {
+    return server.wallMillis();
+  }
+
+  @Override
+  public long writeNanos() {
+    return server.writeNanos();
   }
 
   /** Called before each effect of the shell: the process may end or pause here. */
