@@ -223,14 +223,14 @@ class VerbsTest extends FakeAgent {
 
   @Test
   void aWatchRunsItsCommandWithoutAShellForEachSpellingOfFalse() {
-    answers.put("GET /v1/catalog/nodes?index=0&wait=10m", new Recorded(200, "[]"));
+    answers.put("GET /v1/catalog/nodes?wait=10m&index=0", new Recorded(200, "[]"));
     assertEquals(1, run("watch", "-type=nodes", "-shell=0", "sh", "-c", "exit 3; exit 4"));
     assertEquals("Error executing handler: exit status 3\n", err.toString());
   }
 
   @Test
   void aWatchRunsItsCommandUntilTheCommandFails() throws IOException {
-    answers.put("GET /v1/catalog/nodes?index=0&wait=10m", new Recorded(200, "[]"));
+    answers.put("GET /v1/catalog/nodes?wait=10m&index=0", new Recorded(200, "[]"));
     Path seen = Files.createTempFile("watch", "");
     assertEquals(1, run("watch", "-type=nodes", "cat > " + seen + ";", "exit 3"));
     assertEquals("[]\n", Files.readString(seen));

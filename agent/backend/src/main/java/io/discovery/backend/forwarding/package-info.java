@@ -12,6 +12,8 @@
  * it. It is therefore sent in parts, and each part is created when the client requests it ({@link
  * io.discovery.backend.forwarding.ResponsePart}). So a slow reader slows down the producer, and no
  * data accumulates between them.
+ *
+ * <p>{@link io.discovery.backend.forwarding.QueryFollower} follows a route by blocking queries.
  */
 @NullMarked
 package io.discovery.backend.forwarding;

@@ -3,6 +3,7 @@ package io.discovery.cli.kv;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.KvJson.Created;
 import io.discovery.api.model.KvJson.KeyJson;
+import io.discovery.backend.forwarding.QueryCursor;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Response;
@@ -42,7 +43,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
   final String session;
   private final long flags;
   private volatile boolean acquired;
-  private long index;
+  private final QueryCursor cursor = new QueryCursor();
   private int monitorRetries = Integer.MAX_VALUE;
   private long renewedAt = System.nanoTime();
 
@@ -104,7 +105,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
         if (acquired) {
           return true;
         }
-        index = 0;
+        cursor.restart();
         LockSupport.parkNanos(RETRY_INTERVAL_NANOS);
       }
       if (longest != null && System.nanoTime() - begun >= longest.toNanos()) {
@@ -146,9 +147,9 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
         Response now =
             client
                 .withReadTimeout(longest.plus(RESPONSE_TIMEOUT))
-                .send("GET", holdersQuery() + "index=" + index + "&wait=" + millis + "ms")
+                .send("GET", cursor.next(holdersQuery(), millis + "ms"))
                 .okOr(404);
-        index = now.index();
+        cursor.answered(now.index());
         return checkFlags(now.list(KeyJson.class));
       } catch (ApiException e) {
         if (e instanceof PermanentFailure
@@ -156,7 +157,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
             || System.nanoTime() - renewedAt > TIMEOUT.toNanos()) {
           throw e;
         }
-        index = 0;
+        cursor.restart();
         LockSupport.parkNanos(RETRY_INTERVAL_NANOS);
       }
     }

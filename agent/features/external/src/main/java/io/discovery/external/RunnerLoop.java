@@ -4,8 +4,8 @@ import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.QueryFollower;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.Command;
 import io.discovery.checks.CheckRun;
@@ -21,6 +21,7 @@ import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.os.Failures;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,7 @@ final class RunnerLoop {
   private static final Duration UNFIT = Duration.ofMinutes(1);
 
   private final AgentParts agent;
-  private final RequestForwarder api;
+  private final QueryFollower.Owner owner;
   private final CheckRunners runners;
   private final Scheduler clock;
   private final Loop loop;
@@ -56,11 +56,10 @@ final class RunnerLoop {
   private final Queue<Event> events = new ConcurrentLinkedQueue<>();
 
   private final Map<Long, CheckRun> runs = new HashMap<>();
-  private @Nullable CompletableFuture<ForwardedResponse> asked;
-  private @Nullable CompletableFuture<ExternalAssignments> reading;
+  private final QueryFollower<ExternalAssignments> query =
+      new QueryFollower<>(RETRY, MAX_BYTES, RunnerLoop::parse, ExternalAssignments::index);
+  private final WarnOnChange problem = new WarnOnChange(LOG);
   private @Nullable ExternalAssignments last;
-  private long retryAt;
-  private String warned = "";
   private volatile long probedAt;
   private volatile long unfitUntil;
   private volatile boolean ready;
@@ -69,12 +68,12 @@ final class RunnerLoop {
 
   RunnerLoop(AgentParts agent, RequestForwarder api, CheckRunners runners, Scheduler clock) {
     this.agent = agent;
-    this.api = api;
     this.runners = runners;
     this.clock = clock;
     checks = new ExternalChecks(agent.node(), agent.node().hashCode());
     probedAt = clock.nanos();
     loop = clock.loop("external-checks", this::step);
+    owner = new QueryFollower.Owner(api, agent.node(), loop);
   }
 
   /** Sets the declarations that this machine has itself. Any thread. */
@@ -116,25 +115,22 @@ final class RunnerLoop {
     if (last != null && checks.needsAssignments()) {
       failed("");
     }
-    if (reading == null) {
+    if (!query.isOpen()) {
       read();
     }
     return clock.until(wakeAt);
   }
 
   private void receive() {
-    CompletableFuture<ExternalAssignments> done = reading;
-    if (done == null || !done.isDone()) {
-      return;
-    }
-    reading = null;
-    ready = !done.isCompletedExceptionally();
-    if (ready) {
-      last = done.join();
-      warned = "";
-      apply(new Event.Assigned(last));
-    } else {
-      failed(String.valueOf(done.exceptionNow().getMessage()));
+    QueryFollower.Result<ExternalAssignments> result = query.receive(clock.nanos());
+    if (result instanceof QueryFollower.Answered<ExternalAssignments> answer) {
+      ready = true;
+      last = answer.value();
+      problem.clear();
+      apply(new Event.Assigned(answer.value()));
+    } else if (result instanceof QueryFollower.Failed<ExternalAssignments> failure) {
+      ready = false;
+      failed(failure.why());
     }
   }
 
@@ -143,30 +139,18 @@ final class RunnerLoop {
     if (count == 0 && now - probedAt > REST_AFTER.toNanos()) {
       ready = false;
       last = null;
-      return;
-    }
-    if (now < retryAt) {
-      loop.wakeWithin(clock.until(retryAt));
+      query.cancel();
       return;
     }
     // A client that registers its check again resets the status, and that wakes no query.
     boolean hasRegistered =
         last != null && last.items().stream().anyMatch(ExternalAssignments.Item::registered);
-    String target =
-        "/v1/external/runner/%s?wait=%s&index=%s"
-            .formatted(
-                PercentEncoding.encode(agent.node()),
-                hasRegistered ? "10s" : "1m",
-                last == null ? 0 : last.index());
-    asked = api.ask(new ForwardedRequest("GET", target, List.of(), new byte[0], agent.node()));
-    reading =
-        asked.thenCompose(
-            it -> it.body().whole(MAX_BYTES).thenApply(body -> parse(it.status(), body)));
-    var _ = reading.whenComplete((_, _) -> loop.wake());
+    String target = "/v1/external/runner/" + PercentEncoding.encode(agent.node());
+    query.follow(now, owner, target, hasRegistered ? "10s" : "1m");
   }
 
-  private static ExternalAssignments parse(int status, byte[] body) {
-    if (status != 200) {
+  private static ExternalAssignments parse(ForwardedResponse response, byte[] body) {
+    if (response.status() != 200) {
       throw new IllegalStateException(new String(body, StandardCharsets.UTF_8).strip());
     }
     return Json.read(body, ExternalAssignments.class);
@@ -174,20 +158,14 @@ final class RunnerLoop {
 
   /** Reads the assignments anew after a pause. A conflict, which is normal, has no reason. */
   private void failed(String why) {
-    if (!why.isEmpty() && !why.equals(warned)) {
-      warned = why;
-      LOG.log(
-          System.Logger.Level.WARNING,
+    if (!why.isEmpty()) {
+      problem.warn(
           "cannot fetch external checks from the servers or report their results ("
               + why
               + "); the agent will retry");
     }
-    if (asked != null) {
-      asked.cancel(false);
-    }
-    reading = null;
     last = null;
-    retryAt = clock.nanos() + RETRY.toNanos();
+    query.restartAfter(clock.nanos(), RETRY);
   }
 
   /** Returns when the checks want their next step. */

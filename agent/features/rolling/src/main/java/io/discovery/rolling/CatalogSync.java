@@ -6,6 +6,7 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.QueryFollower;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.RollingCommands;
@@ -15,6 +16,7 @@ import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.Turns;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -35,6 +37,18 @@ final class CatalogSync {
   private static final Duration RETRY = Duration.ofSeconds(1);
   private static final int NOT_FOUND = 404;
 
+  /** Far more than the turns of one node need. */
+  private static final int MAX_BYTES = 16 << 20;
+
+  /** The server lacks the route. */
+  private static final class OldServer extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    OldServer() {
+      super("a server runs a version of discovery that does not support rolling restarts");
+    }
+  }
+
   private final AgentParts agent;
   private final RequestForwarder api;
   private final Scheduler scheduler;
@@ -43,12 +57,11 @@ final class CatalogSync {
   /** By the ids of the turns that drain. */
   private final Map<String, TemplateWait> waits = new HashMap<>();
 
-  private @Nullable CompletableFuture<ForwardedResponse> reading;
+  private final QueryFollower<CatalogTurns> query =
+      new QueryFollower<>(RETRY, MAX_BYTES, CatalogSync::parse, CatalogTurns::index);
+  private final WarnOnChange problem = new WarnOnChange(LOG);
   private @Nullable CompletableFuture<CatalogAccess.Applied> writing;
-  private long index;
   private @Nullable CatalogTurns latest;
-  private long retryAt;
-  private String warned = "";
 
   /** The version that an applied declaration has replaced; the query will show the next one. */
   private long outdated = -1;
@@ -71,15 +84,17 @@ final class CatalogSync {
         failed(refused.why(), turns);
       } else if (written.join().result() instanceof Command.Result.Conflict) {
         reset(turns);
+      } else {
+        problem.clear();
       }
     }
-    CompletableFuture<ForwardedResponse> read = reading;
-    if (read != null && read.isDone()) {
-      reading = null;
-      if (read.isCompletedExceptionally()) {
-        failed(String.valueOf(read.exceptionNow().getMessage()), turns);
-      } else {
-        received(read.join(), turns);
+    QueryFollower.Result<CatalogTurns> read = query.receive(scheduler.nanos());
+    if (read instanceof QueryFollower.Answered<CatalogTurns> answer) {
+      received(answer.value());
+    } else if (read instanceof QueryFollower.Failed<CatalogTurns> failure) {
+      failed(failure.why(), turns);
+      if (failure.cause() instanceof OldServer) {
+        turns.observe(new CatalogTurns(0, false, false, 0, List.of()));
       }
     }
     CatalogTurns view = latest;
@@ -116,34 +131,32 @@ final class CatalogSync {
     return waiting;
   }
 
-  private void received(ForwardedResponse answer, Turns turns) {
-    answer.body().drop();
-    if (answer.status() == 200) {
-      CatalogTurns view = Json.read(answer.body().content(), NodeJson.class).catalog();
-      // An upgrade of the servers changes no index.
-      index = view.supported() ? view.index() : 0;
-      retryAt = view.supported() ? 0 : scheduler.nanos() + RETRY.toNanos();
-      latest = latest == null || view.index() >= latest.index() ? view : latest;
-    } else if (answer.status() == NOT_FOUND) {
-      failed("a server runs a version of discovery that does not support rolling restarts", turns);
-      turns.observe(new CatalogTurns(0, false, false, 0, List.of()));
-    } else {
-      failed(new String(answer.body().content(), StandardCharsets.UTF_8).strip(), turns);
+  private static CatalogTurns parse(ForwardedResponse response, byte[] body) {
+    if (response.status() == NOT_FOUND) {
+      throw new OldServer();
     }
+    if (response.status() != 200) {
+      throw new IllegalStateException(new String(body, StandardCharsets.UTF_8).strip());
+    }
+    return Json.read(body, NodeJson.class).catalog();
+  }
+
+  private void received(CatalogTurns view) {
+    if (!view.supported()) {
+      // An upgrade of the servers changes no index.
+      query.restartAfter(scheduler.nanos(), RETRY);
+    }
+    latest = latest == null || view.index() >= latest.index() ? view : latest;
   }
 
   private void failed(String why, Turns turns) {
-    if (!why.equals(warned)) {
-      warned = why;
-      LOG.log(System.Logger.Level.WARNING, "cannot sync restart turns with the servers: " + why);
-    }
-    retryAt = scheduler.nanos() + RETRY.toNanos();
+    problem.warn("cannot sync restart turns with the servers: " + why);
+    query.restartAfter(scheduler.nanos(), RETRY);
     reset(turns);
   }
 
   private void reset(Turns turns) {
     cancel();
-    index = 0;
     outdated = -1;
     turns.observe(null);
     latest = null;
@@ -155,18 +168,15 @@ final class CatalogSync {
       reset(turns);
       return;
     }
-    if (scheduler.nanos() < retryAt) {
-      loop.wakeWithin(scheduler.until(retryAt));
-      return;
-    }
-    RollingCommands.Declare command = writing == null ? turns.declare() : null;
+    long now = scheduler.nanos();
+    RollingCommands.Declare command =
+        writing == null && !query.isPaused(now) ? turns.declare() : null;
     if (command != null && command.version() != outdated) {
       outdated = command.version();
-      writing = waking(agent.catalog().submit(command).toCompletableFuture());
+      writing = agent.catalog().submit(command).toCompletableFuture();
+      var _ = writing.whenComplete((_, _) -> loop.wake());
     }
-    if (reading == null) {
-      reading = waking(api.ask(request(agent.node(), "wait=1m&index=" + index)));
-    }
+    query.follow(now, new QueryFollower.Owner(api, agent.node(), loop), path(agent.node()), "1m");
   }
 
   /** The request for the turns of a node, in its own name. */
@@ -175,20 +185,16 @@ final class CatalogSync {
   }
 
   static ForwardedRequest request(String asker, String node, String query) {
-    String target = "/v1/rolling/node/" + PercentEncoding.encode(node) + "?" + query;
+    String target = path(node) + "?" + query;
     return new ForwardedRequest("GET", target, List.of(), new byte[0], asker);
   }
 
-  private <T> CompletableFuture<T> waking(CompletableFuture<T> result) {
-    var _ = result.whenComplete((_, _) -> loop.wake());
-    return result;
+  private static String path(String node) {
+    return "/v1/rolling/node/" + PercentEncoding.encode(node);
   }
 
   /** Ends the query in progress. */
   void cancel() {
-    if (reading != null) {
-      reading.cancel(false);
-      reading = null;
-    }
+    query.cancel();
   }
 }

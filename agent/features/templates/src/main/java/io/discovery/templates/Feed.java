@@ -2,15 +2,11 @@ package io.discovery.templates;
 
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
-import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.backend.forwarding.QueryFollower;
 import io.discovery.catalog.refusal.RefusalCode;
-import io.discovery.runtime.Loop;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One blocking query of a template. Belongs to the {@link TemplateLoop}. */
@@ -33,13 +29,12 @@ final class Feed {
   private final String target;
   private final boolean mayBeDenied;
   private boolean denied;
-  private @Nullable CompletableFuture<ForwardedResponse> asked;
-  private @Nullable CompletableFuture<Source.Answer> result;
+  private final QueryFollower<Source.Answer> query =
+      new QueryFollower<>(RETRY, MAX_BYTES, Feed::parse, Source.Answer::index);
   private Source.@Nullable Answer answer;
   private Source.@Nullable Answer lastAnswer;
   private boolean tried;
   private String problem = "no answer has arrived yet";
-  private long retryAt;
 
   /**
    * @param mayBeDenied whether the template can do without the permission for this request
@@ -76,41 +71,29 @@ final class Feed {
 
   /** Takes the result that has arrived; returns whether there was one. */
   boolean receive(long now) {
-    CompletableFuture<Source.Answer> done = result;
-    if (done == null || !done.isDone()) {
-      return false;
-    }
-    result = null;
-    tried = true;
-    if (done.isCompletedExceptionally()) {
-      answer = null;
-      problem = String.valueOf(done.exceptionNow().getMessage());
-      denied |= mayBeDenied && done.exceptionNow() instanceof Denied;
-      retryAt = now + (isDenied() ? RETRY_DENIED : RETRY).toNanos();
-    } else {
-      answer = answer == null ? done.join() : done.join().completedBy(answer);
+    QueryFollower.Result<Source.Answer> result = query.receive(now);
+    if (result instanceof QueryFollower.Answered<Source.Answer> next) {
+      answer = answer == null ? next.value() : next.value().completedBy(answer);
       lastAnswer = answer;
+    } else if (result instanceof QueryFollower.Failed<Source.Answer> failed) {
+      answer = null;
+      problem = failed.why();
+      denied |= mayBeDenied && failed.cause() instanceof Denied;
+      if (isDenied()) {
+        query.restartAfter(now, RETRY_DENIED);
+      }
     }
-    return true;
+    tried |= result != null;
+    return result != null;
   }
 
   /** Asks for the next change, unless a request is in progress. */
-  void follow(long now, RequestForwarder api, String node, Loop loop) {
-    if (result != null) {
-      return;
-    }
-    if (now < retryAt) {
-      loop.wakeWithin(Duration.ofNanos(retryAt - now));
-      return;
-    }
+  void follow(long now, QueryFollower.Owner owner) {
     String changes =
         answer == null || answer.cluster().isEmpty()
             ? ""
             : "&changes=" + PercentEncoding.encode(answer.cluster());
-    String blocking = target + changes + "&wait=1m&index=" + (answer == null ? 0 : answer.index());
-    asked = api.ask(new ForwardedRequest("GET", blocking, List.of(), new byte[0], node));
-    result = asked.thenCompose(it -> it.body().whole(MAX_BYTES).thenApply(body -> parse(it, body)));
-    var _ = result.whenComplete((_, _) -> loop.wake());
+    query.follow(now, owner, target + changes, "1m");
   }
 
   private static Source.Answer parse(ForwardedResponse response, byte[] body) {
@@ -135,8 +118,6 @@ final class Feed {
   }
 
   void cancel() {
-    if (asked != null) {
-      asked.cancel(false);
-    }
+    query.cancel();
   }
 }

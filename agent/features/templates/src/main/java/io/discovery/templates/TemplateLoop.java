@@ -1,6 +1,7 @@
 package io.discovery.templates;
 
 import io.discovery.api.parts.AgentParts;
+import io.discovery.backend.forwarding.QueryFollower;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.document.secret.CommandLine;
@@ -34,7 +35,7 @@ final class TemplateLoop {
   private static final System.Logger LOG = System.getLogger("io.discovery.templates");
 
   private final AgentParts agent;
-  private final RequestForwarder api;
+  private final QueryFollower.Owner owner;
   private final Helper helper;
   private final Scheduler scheduler;
   private final Loop loop;
@@ -59,10 +60,10 @@ final class TemplateLoop {
       HostNames.Lookup lookup,
       Scheduler scheduler) {
     this.agent = agent;
-    this.api = api;
     this.helper = helper;
     this.scheduler = scheduler;
     loop = scheduler.loop("templates", this::step);
+    owner = new QueryFollower.Owner(api, agent.node(), loop);
     check = new TemplateCheck(agent.local());
     names = new HostNames(lookup, helper, loop);
   }
@@ -99,7 +100,7 @@ final class TemplateLoop {
     }
     followers.values().stream()
         .flatMap(each -> each.feeds().stream())
-        .forEach(feed -> feed.follow(now, api, agent.node(), loop));
+        .forEach(feed -> feed.follow(now, owner));
     publish(followers.values().stream().map(each -> each.state(now, helper)).toList(), now);
     boolean unconfirmed = followers.values().stream().anyMatch(Follower::isUnconfirmed);
     Duration pause = unconfirmed ? retries.peek() : RESYNC;

@@ -23,7 +23,6 @@ public final class ChangeDetector {
 
   private final boolean events;
   private final boolean checks;
-  private long index;
   private String mark;
   private String next = "";
 
@@ -38,20 +37,13 @@ public final class ChangeDetector {
     this.mark = mark;
   }
 
-  /** The index for the next blocking query. */
-  public long index() {
-    return index;
-  }
-
   /**
    * Compares a response with the last one that was handled. Returns the part that must be handled,
    * or null. It counts as new until {@link #handled} is called.
    *
    * @param shown from {@link WatchQuery#shown}
    */
-  public @Nullable String seen(long newIndex, String shown) {
-    // An index that went back belongs to another state, such as a restored one: miss no change.
-    index = Long.compareUnsigned(newIndex, index) < 0 && !events ? 0 : newIndex;
+  public @Nullable String seen(String shown) {
     return events ? newEvents(shown) : newContent(shown);
   }
 

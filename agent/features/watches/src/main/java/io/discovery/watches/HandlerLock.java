@@ -3,6 +3,7 @@ package io.discovery.watches;
 import io.discovery.api.model.KvJson.Created;
 import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.api.model.KvJson.SessionJson;
+import io.discovery.backend.forwarding.QueryCursor;
 import io.discovery.command.Response;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,10 +41,10 @@ final class HandlerLock {
 
   /** Waits for the lock; returns what was handled last, or an empty text. */
   String await() throws IOException, InterruptedException {
-    long index = 0;
+    QueryCursor cursor = new QueryCursor();
     while (true) {
-      Response answer = api.ask("GET", lockKey + "?index=" + index + "&wait=" + WAIT, "");
-      index = answer.index();
+      Response answer = api.ask("GET", cursor.next(lockKey, WAIT), "");
+      cursor.answered(answer.index());
       String holder =
           answer.list(KeyJson.class).stream().map(KeyJson::session).findFirst().orElse("");
       if (!holder.isEmpty() && isFromThisNode(holder)) {

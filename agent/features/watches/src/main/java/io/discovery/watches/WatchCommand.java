@@ -1,5 +1,6 @@
 package io.discovery.watches;
 
+import io.discovery.backend.forwarding.QueryCursor;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
@@ -95,9 +96,11 @@ public final class WatchCommand extends ApiVerb {
     // The watched data may not change for hours.
     ApiClient client = client().withReadTimeout(Duration.ZERO);
     ChangeDetector changes = new ChangeDetector(query.type(), "");
+    QueryCursor cursor = new QueryCursor();
     while (true) {
-      Response now = client.send("GET", query.since(changes.index(), "10m")).okOr(404);
-      String change = changes.seen(now.index(), query.shown(now.status(), now.body()));
+      Response now = client.send("GET", cursor.next(query.target(), "10m")).okOr(404);
+      cursor.answered(now.index());
+      String change = changes.seen(query.shown(now.status(), now.body()));
       if (change != null) {
         run(change, now.index());
         changes.handled();

@@ -1,8 +1,11 @@
 package io.discovery.watches;
 
+import io.discovery.backend.forwarding.QueryCursor;
 import io.discovery.command.ApiException;
 import io.discovery.command.Response;
+import io.discovery.runtime.retry.Backoff;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The loop of one watch, on its own thread; ends when the thread is interrupted. */
@@ -18,15 +21,14 @@ final class WatchLoop implements Runnable {
   /** Pause between two queries, ms, so that a burst is one change. */
   private static final long BURST_MILLIS = 50;
 
-  /** Pause after the first failure, ms; it doubles up to the longest one. */
-  private static final long FIRST_PAUSE_MILLIS = 500;
-
-  private static final long MAX_PAUSE_MILLIS = 30_000;
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
   private final Watch watch;
   private final LocalApi api;
   private final WatchHandlers handlers;
-  private long pause = FIRST_PAUSE_MILLIS;
+  private final QueryCursor cursor = new QueryCursor();
+  private final Backoff pauses = new Backoff(FIRST_PAUSE, MAX_PAUSE);
   final LongAdder done = new LongAdder();
   final LongAdder failed = new LongAdder();
 
@@ -65,10 +67,10 @@ final class WatchLoop implements Runnable {
    */
   private void pauseAfter(Exception why) throws InterruptedException {
     LOG.log(
-        pause == FIRST_PAUSE_MILLIS ? System.Logger.Level.INFO : System.Logger.Level.DEBUG,
+        pauses.hasBegun() ? System.Logger.Level.DEBUG : System.Logger.Level.INFO,
         "the watch on " + watch.title() + " is paused and will be retried: " + why.getMessage());
-    Thread.sleep(pause);
-    pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
+    cursor.restart();
+    Thread.sleep(pauses.next());
   }
 
   private void follow(ChangeDetector changes) throws IOException, InterruptedException {
@@ -81,6 +83,7 @@ final class WatchLoop implements Runnable {
     HandlerLock lock = new HandlerLock(api, watch);
     try {
       String handled = lock.await();
+      cursor.restart();
       ChangeDetector changes = new ChangeDetector(watch.view().type(), handled);
       while (lock.renew()) {
         poll(changes, SHORT_WAIT);
@@ -101,9 +104,10 @@ final class WatchLoop implements Runnable {
   }
 
   private void poll(ChangeDetector changes, String wait) throws IOException, InterruptedException {
-    Response answer = api.ask("GET", watch.view().since(changes.index(), wait), "");
-    pause = FIRST_PAUSE_MILLIS;
-    String data = changes.seen(answer.index(), watch.view().shown(answer.status(), answer.body()));
+    Response answer = api.ask("GET", cursor.next(watch.view().target(), wait), "");
+    pauses.reset();
+    cursor.answered(answer.index());
+    String data = changes.seen(watch.view().shown(answer.status(), answer.body()));
     if (data != null) {
       handle(answer.index(), data);
       changes.handled();

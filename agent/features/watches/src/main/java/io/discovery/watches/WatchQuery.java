@@ -170,11 +170,6 @@ public record WatchQuery(Type type, String target) {
     return value.isEmpty() ? "" : "&" + name + "=" + encode(value);
   }
 
-  /** The request that returns when there is something newer than the index. */
-  public String since(long index, String wait) {
-    return with("index=" + Long.toUnsignedString(index) + "&wait=" + wait);
-  }
-
   /** The request with further parameters. */
   public String with(String parameters) {
     return target + (target.endsWith("?") ? "" : "&") + parameters;

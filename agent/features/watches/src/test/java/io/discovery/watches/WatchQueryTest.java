@@ -65,11 +65,11 @@ class WatchQueryTest {
   @Test
   void handlersGetTheSameDataAsFromConsul() throws Exception {
     WatchQuery key = WatchQuery.of("key", given("key=a"));
-    assertEquals("/v1/kv/a?index=7&wait=5m", key.since(7, "5m"));
+    assertEquals("/v1/kv/a?", key.target());
     assertEquals("{\"Key\":\"a\"}", key.shown(200, bytes("[{\"Key\":\"a\"}]")));
     assertEquals("null", key.shown(404, bytes("")));
     WatchQuery nodes = WatchQuery.of("nodes", given("datacenter=home"));
-    assertEquals("/v1/catalog/nodes?dc=home&index=7&wait=5m", nodes.since(7, "5m"));
+    assertEquals("/v1/catalog/nodes?dc=home", nodes.target());
     assertEquals("[]", nodes.shown(200, bytes("[]")));
   }
 
