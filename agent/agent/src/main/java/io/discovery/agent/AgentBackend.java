@@ -1,16 +1,17 @@
 package io.discovery.agent;
 
-import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.dns.LastKnown;
 import io.discovery.agent.risks.RiskMonitor;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.topics.AnswerSources;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Node;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.federation.source.Freshness;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.serf.Gossip;
@@ -31,8 +32,13 @@ import org.jspecify.annotations.Nullable;
  */
 interface AgentBackend extends AgentParts.Backend {
 
-  /** The catalog in which DNS looks up names. */
-  DnsCatalog names();
+  /** Where DNS looks up the names of this datacenter. */
+  AnswerSources sources();
+
+  @Override
+  default Freshness freshness() {
+    return sources().freshness();
+  }
 
   /** What DNS can answer without a leader; null if nothing. Blocks. */
   @Nullable LastKnown lastKnown();

@@ -46,6 +46,7 @@ record AgentRisks(
     Map<Risk, Supplier<String>> sources = new TreeMap<>(backend.risks(members));
     sources.put(Risk.CONFIGURATION, fallback::risk);
     sources.put(Risk.DESCRIPTORS, RiskMonitor::descriptors);
+    sources.put(Risk.STALE, () -> backend.freshness().risk());
     sources.put(Risk.THREADS, RiskMonitor::threads);
     if (!config.server()) {
       sources.put(

@@ -1,7 +1,6 @@
 package io.discovery.agent;
 
-import io.discovery.agent.dns.DnsCache;
-import io.discovery.agent.dns.DnsCatalog;
+import io.discovery.agent.dns.DiskCopy;
 import io.discovery.agent.dns.LastKnown;
 import io.discovery.agent.info.RemoteServerInfo;
 import io.discovery.agent.members.KeyFollower;
@@ -15,9 +14,8 @@ import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.forwarding.LocalAgentHandler;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.sessions.Renewals;
-import io.discovery.catalog.Topic;
+import io.discovery.backend.topics.AnswerSources;
 import io.discovery.catalog.registry.Node;
-import io.discovery.catalog.registry.Registry;
 import io.discovery.client.RemoteCatalog;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.DnsKeys;
@@ -70,7 +68,7 @@ final class ClientBackend implements AgentBackend {
   private final KnownServers directory;
   private final AccessControl access;
   private final ClientDatacenters datacenters;
-  private final DnsCache dnsCache;
+  private final DiskCopy dnsCache;
   private final WarnOnChange serverKeys = new WarnOnChange(LOG);
 
   /** Opens the data directory and starts to connect to servers. */
@@ -102,7 +100,13 @@ final class ClientBackend implements AgentBackend {
     node = config.nodeName();
     servers = new RemoteServerInfo(catalog);
     access = files.control(catalog.identities());
-    dnsCache = new DnsCache(data, config.datacenter(), config.get(DnsKeys.KEEP_SERVICES), catalog);
+    dnsCache =
+        new DiskCopy(
+            Scheduler.SYSTEM,
+            DiskCopy.in(data),
+            config.datacenter(),
+            config.get(DnsKeys.KEEP_SERVICES),
+            catalog);
     if (config.get(DnsKeys.PORT) >= 0) {
       parts.started(dnsCache::close);
       dnsCache.start();
@@ -144,18 +148,8 @@ final class ClientBackend implements AgentBackend {
   }
 
   @Override
-  public DnsCatalog names() {
-    return new DnsCatalog() {
-      @Override
-      public @Nullable Registry registry(Topic topic) {
-        return catalog.registry(topic);
-      }
-
-      @Override
-      public CompletionStage<?> fetch(Topic topic) {
-        return catalog.fetchForDns(topic);
-      }
-    };
+  public AnswerSources sources() {
+    return catalog;
   }
 
   @Override

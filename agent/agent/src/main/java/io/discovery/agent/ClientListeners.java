@@ -1,11 +1,9 @@
 package io.discovery.agent;
 
-import io.discovery.agent.dns.AllDatacentersCatalog;
-import io.discovery.agent.dns.DnsCatalog;
+import io.discovery.agent.dns.AgentDnsCatalog;
 import io.discovery.agent.dns.DnsServer;
-import io.discovery.agent.dns.FallbackDnsCatalog;
 import io.discovery.agent.dns.NodeDistances;
-import io.discovery.agent.dns.QueryDnsCatalog;
+import io.discovery.agent.dns.StoredAnswers;
 import io.discovery.agent.dns.UdpSockets;
 import io.discovery.agent.dns.ZoneTransfers;
 import io.discovery.agent.info.SelfInfo;
@@ -253,21 +251,20 @@ final class ClientListeners {
     }
     AgentBackend backend = host.backend();
     DnsSettings settings = dnsSettings(config);
-    DnsCatalog catalog =
-        new QueryDnsCatalog(
-            new AllDatacentersCatalog(backend.names(), backend.datacenters()),
-            backend.catalog(),
+    StoredAnswers stored =
+        new StoredAnswers(
+            Scheduler.SYSTEM,
+            Threads.droppingPool("dns-fallback", MAX_FALLBACKS),
+            backend.sources().choice(),
+            host.forStoredAnswers());
+    metrics.add(stored);
+    AgentDnsCatalog answers =
+        new AgentDnsCatalog(
+            backend.sources(),
             backend.datacenters(),
             backend.access().identities(),
-            new NodeDistances(config.nodeName(), members::coordinates));
-    FallbackDnsCatalog answers =
-        new FallbackDnsCatalog(
-            catalog,
-            host,
-            config.get(DnsKeys.MAX_STALE),
-            Scheduler.SYSTEM,
-            Threads.droppingPool("dns-fallback", MAX_FALLBACKS));
-    metrics.add(answers);
+            new NodeDistances(config.nodeName(), members::coordinates),
+            stored);
     DnsServer server =
         new DnsServer(
             vertx,
@@ -284,7 +281,7 @@ final class ClientListeners {
           new ZoneTransfers(
               settings,
               transfers,
-              catalog,
+              answers.withoutDisk(),
               () -> whole.published().snapshot(),
               () -> whole.published().leader().equals(self)));
     }

@@ -1,6 +1,5 @@
 package io.discovery.agent;
 
-import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.dns.LastKnown;
 import io.discovery.agent.info.PeerInfo;
 import io.discovery.agent.info.SelfInfo;
@@ -24,10 +23,9 @@ import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.sessions.Renewals;
 import io.discovery.backend.sessions.SessionKeeper;
+import io.discovery.backend.topics.AnswerSources;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSizeLimit;
-import io.discovery.catalog.TopicView;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.catalog.registry.Node;
@@ -51,6 +49,7 @@ import io.discovery.serf.Gossip;
 import io.discovery.server.ClusterSettings;
 import io.discovery.server.ConfirmedLeadership;
 import io.discovery.server.ConnectedAgents;
+import io.discovery.server.ReplicaSources;
 import io.discovery.server.RpcServices;
 import io.discovery.server.ServerCluster;
 import io.discovery.server.ServerMember;
@@ -95,6 +94,7 @@ final class ServerBackend implements AgentBackend {
   private final ServerCluster cluster;
   private final ReplicatedCatalog catalog;
   private final ConfirmedLeadership leadership;
+  private final ReplicaSources sources;
   private final PeerInfo peers;
   private final ClientAuthorization authorization;
   private final ServerDatacenters datacenters;
@@ -120,6 +120,13 @@ final class ServerBackend implements AgentBackend {
     this.cluster = cluster;
     serverTls = tls.servers();
     catalog = cluster.catalog();
+    sources =
+        new ReplicaSources(
+            Scheduler.SYSTEM,
+            cluster.connections(),
+            Scheduler.SYSTEM.thread("leader-topics"),
+            catalog,
+            config.get(DnsKeys.MAX_STALE));
     leadership = new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config));
     peers = new PeerInfo(cluster, catalog);
     ServerIdentities identities =
@@ -155,6 +162,8 @@ final class ServerBackend implements AgentBackend {
 
     parts.started(opened.datacenters::close);
     cluster.start();
+    parts.started(opened.sources::close);
+    opened.sources.start();
     parts.started(ReturningServer.start(config, data, cluster.membership())::close);
     opened.sessions.start();
     parts.started(() -> ShutdownStack.await(opened.sessions.stop()));
@@ -243,20 +252,13 @@ final class ServerBackend implements AgentBackend {
   }
 
   @Override
-  public DnsCatalog names() {
-    return new ServerDnsSource(catalog, cluster);
+  public AnswerSources sources() {
+    return sources;
   }
 
   @Override
   public LastKnown lastKnown() {
-    Snapshot state = catalog.unconfirmed();
-    // The cluster's time stands still without writes, so the age is rather too high.
-    long confirmed =
-        catalog.hasCaughtUp()
-            ? System.currentTimeMillis() - catalog.lastContactMillis()
-            : state.clusterTime();
-    return new LastKnown(
-        topic -> TopicView.of(state, topic), authorization.identities().dnsIn(state), confirmed);
+    return LastKnown.ofServer(Scheduler.SYSTEM, catalog, authorization.identities());
   }
 
   @Override
@@ -296,12 +298,18 @@ final class ServerBackend implements AgentBackend {
   @Override
   public Map<Risk, Supplier<String>> risks(Gossip members) {
     return ServerRisks.of(
-        config, cluster, catalog, leadership, members::members, stateLimit(config).bytes());
+        config,
+        cluster,
+        sources,
+        catalog,
+        leadership,
+        members::members,
+        stateLimit(config).bytes());
   }
 
   @Override
   public CompletionStage<CatalogAccess.Applied> submitOwn(Command command) {
-    return cluster.relay().submit(catalog, command);
+    return sources.submit(command);
   }
 
   @Override
@@ -389,7 +397,7 @@ final class ServerBackend implements AgentBackend {
         new ServerStatusReporter(
             cluster.local(),
             catalog,
-            cluster.relay()::isLagging,
+            sources::isLagging,
             datacenters,
             config.get(ServerKeys.SERVICE));
     ClientRpcHandler clients =

@@ -9,6 +9,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
+import io.discovery.federation.source.SourceChoice;
 import io.discovery.os.Failures;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
@@ -26,7 +27,7 @@ final class PollSender implements TopicFollower.Sender {
 
   private final Scheduler scheduler;
   private final ServerClient servers;
-  private final NewCluster newCluster = new NewCluster();
+  private final SourceChoice choice;
 
   /** Whether a server has not known POLL_LOCAL. All versions answer FOLLOW. */
   private volatile boolean older;
@@ -34,7 +35,8 @@ final class PollSender implements TopicFollower.Sender {
   /** The cluster of the last answer to FOLLOW. */
   private volatile @Nullable UUID cluster;
 
-  PollSender(Scheduler scheduler, ServerClient servers) {
+  PollSender(Scheduler scheduler, ServerClient servers, SourceChoice choice) {
+    this.choice = choice;
     this.scheduler = scheduler;
     this.servers = servers;
   }
@@ -89,14 +91,14 @@ final class PollSender implements TopicFollower.Sender {
                     deliver(poll, updates, result);
                   } else if (Failures.cause(failure) instanceof ResponsePart.TooLong) {
                     result.complete(List.of(new Update.TooLarge()));
-                  } else {
-                    result.completeExceptionally(failure);
+                  } else if (result.completeExceptionally(failure)) {
+                    choice.pollFailed(scheduler.nanos(), poll);
                   }
                 });
   }
 
   private void deliver(Poll poll, List<Update> updates, CompletableFuture<List<Update>> result) {
-    Duration wait = newCluster.delay(scheduler.nanos(), poll, updates);
+    Duration wait = choice.holdBack(scheduler.nanos(), poll, updates);
     if (wait.isZero()) {
       result.complete(updates);
       return;

@@ -13,6 +13,7 @@ import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ForwardingCodec;
 import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.backend.topics.AnswerSources;
 import io.discovery.backend.topics.TopicFollower;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
@@ -22,6 +23,9 @@ import io.discovery.catalog.registry.Registry;
 import io.discovery.federation.Reachability;
 import io.discovery.federation.Scope;
 import io.discovery.federation.TopicCache;
+import io.discovery.federation.source.Freshness;
+import io.discovery.federation.source.Source;
+import io.discovery.federation.source.SourceChoice;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Ids;
@@ -36,12 +40,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The catalog of a client agent, which has no log. Any thread; returns at once. */
-public final class RemoteCatalog implements CatalogAccess, RequestForwarder, AutoCloseable {
+public final class RemoteCatalog
+    implements CatalogAccess, AnswerSources, RequestForwarder, AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.remote");
 
   /** Pause between two requests for this agent's node, ms. */
@@ -53,11 +58,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   /** Timeout of a command, ms. It is longer than a server tries to add the command to the log. */
   private static final int COMMAND_MILLIS = 9_000;
 
-  /**
-   * The last state that a server sent, when it arrived, ns, and whether servers can still be
-   * reached.
-   */
-  private record Contact(ServerStatus status, @Nullable UUID cluster, long at, boolean reachable) {}
+  /** The last state that a server sent. */
+  private record Contact(ServerStatus status, @Nullable UUID cluster) {}
 
   /** This agent's own access settings, which hold until a server has answered, and its tokens. */
   public record Access(AccessSettings settings, AccessMode mode, AgentTokens tokens) {}
@@ -73,7 +75,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private final LeaderRetry retry;
   private final Executor thread;
   private final Topic.OfNode own;
-  private final long maxStaleNanos;
+  private final SourceChoice choice;
+  private final LongSupplier clock;
   private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
   private volatile Contact contact;
   private volatile Consumer<@Nullable List<Reachability>> datacenters = _ -> {};
@@ -102,15 +105,16 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
       Access access) {
     this.scheduler = scheduler;
     retry = new LeaderRetry(scheduler);
-    contact = new Contact(ServerStatus.getDefaultInstance(), null, scheduler.nanos(), false);
+    contact = new Contact(ServerStatus.getDefaultInstance(), null);
     this.directory = directory;
     this.thread = thread;
     own = new Topic.OfNode(node);
-    maxStaleNanos = maxStale.toNanos();
-    servers = new ServerClient(scheduler, connections, directory, access.tokens());
+    clock = scheduler::nanos;
+    choice = new SourceChoice(scheduler.nanos(), Source.COPY, maxStale);
+    servers = new ServerClient(scheduler, connections, directory, access.tokens(), choice);
 
-    polls = new PollSender(scheduler, servers);
-    follower = new TopicFollower(scheduler, Scope.LOCAL, thread, polls, () -> contact.reachable());
+    polls = new PollSender(scheduler, servers, choice);
+    follower = new TopicFollower(scheduler, Scope.LOCAL, thread, polls, choice::isReachable);
     follower.cache().pin(own);
     writes = new OwnWrites(scheduler, follower, thread, own);
     identities =
@@ -172,22 +176,28 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   private void reached(String which, ServerStatus status) {
     UUID cluster = Ids.decodeCluster(status.getCluster());
-    boolean first = !contact.reachable();
+    boolean first = !choice.isReachable();
     boolean changed = !which.equals(server);
     boolean hadNoLeader = !first && !changed && contact.status().getLeader().isEmpty();
     if (first) {
       LOG.log(System.Logger.Level.INFO, "server reached server=" + which);
       directory.reached(which);
+      follower.cache().verify();
     }
     // In this order, so that an agent that has joined knows the datacenters.
     datacenters.accept(ForwardingCodec.datacenters(status));
-    contact = new Contact(status, cluster, scheduler.nanos(), true);
+    contact = new Contact(status, cluster);
     servers.unreachable(false);
     servers.setMembers(status.getServersList());
     if (!status.getLeader().isEmpty()) {
       // A server that has just started does not know all nodes.
       servers.setPacing(new Pacing(status.getNodes()));
     }
+    long valid = (long) servers.pacing().stateMillis() + servers.pacing().answerMillis();
+    choice.reported(
+        scheduler.nanos(),
+        new SourceChoice.Report(
+            !status.getLeader().isEmpty(), status.getLagging(), status.getContactMillis(), valid));
     if (status.getLeader().isEmpty() && hadNoLeader && servers.mayMove()) {
       // No mere election, which must not make all agents move. Another server may know the leader.
       servers.avoid(which);
@@ -215,11 +225,11 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private void unreachable(String why) {
     datacenters.accept(null);
     servers.unreachable(true);
-    if (contact.reachable()) {
+    if (choice.isReachable()) {
       LOG.log(
           System.Logger.Level.WARNING,
           "no server can be reached; queries are answered with the last known data; cause: " + why);
-      contact = new Contact(contact.status(), contact.cluster(), contact.at(), false);
+      choice.unreachable();
     } else if (server.isEmpty() && ++failures == FAILURES_BEFORE_WARNING) {
       LOG.log(
           System.Logger.Level.WARNING,
@@ -241,8 +251,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   }
 
   private PublishedState published(Snapshot snapshot) {
-    Contact last = contact;
-    return new PublishedState(snapshot, 0, last.reachable() ? last.status().getLeader() : "");
+    return new PublishedState(
+        snapshot, 0, choice.isReachable() ? contact.status().getLeader() : "");
   }
 
   @Override
@@ -261,19 +271,28 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     return follower.fetch((Topic.Subscribable) topics.getFirst());
   }
 
-  /**
-   * Returns a registry with all that DNS needs of the topic, or null if the topic is unknown or its
-   * data is too old.
-   */
-  public @Nullable Registry registry(Topic topic) {
-    Snapshot known = follower.viewForDns(topic);
-    Contact last = contact;
-    return known == null || (!last.reachable() && scheduler.nanos() - last.at() > maxStaleNanos)
-        ? null
-        : known.registry();
+  @Override
+  public SourceChoice choice() {
+    return choice;
   }
 
-  /** Completes when {@link #registry} has the topic. */
+  @Override
+  public Freshness freshness() {
+    return choice.freshness(scheduler.nanos());
+  }
+
+  @Override
+  public @Nullable Snapshot viewForDns(Topic topic) {
+    return choice.choose(null, follower.viewForDns(topic), clock);
+  }
+
+  /** Returns the registry of {@link #viewForDns}. */
+  public @Nullable Registry registry(Topic topic) {
+    Snapshot view = viewForDns(topic);
+    return view == null ? null : view.registry();
+  }
+
+  @Override
   public CompletionStage<?> fetchForDns(Topic topic) {
     return follower.fetchForDns(topic);
   }
@@ -311,19 +330,11 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   /** Returns for how long the connections to servers have kept stalling, ms; 0 if they work. */
   public long stallingMillis() {
-    return servers.stallingMillis();
+    return choice.stallingMillis(scheduler.nanos());
   }
 
-  /**
-   * Returns the age of the data, ms. It is 0 while a server can be reached, because the server
-   * reports every change at once.
-   */
   private long age() {
-    Contact last = contact;
-    long silent = TimeUnit.NANOSECONDS.toMillis(scheduler.nanos() - last.at());
-    // A server that is late may have failed, although no other one has been tried yet.
-    long late = (long) servers.pacing().stateMillis() + servers.pacing().answerMillis();
-    return last.reachable() && silent <= late ? 0 : silent;
+    return choice.silentMillis(scheduler.nanos());
   }
 
   @Override

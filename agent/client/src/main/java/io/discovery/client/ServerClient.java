@@ -6,6 +6,7 @@ import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ForwardingCodec;
 import io.discovery.backend.forwarding.RemoteResponse;
+import io.discovery.federation.source.SourceChoice;
 import io.discovery.os.Failures;
 import io.discovery.raft.retry.RetryPolicy;
 import io.discovery.rpc.Call;
@@ -64,7 +65,7 @@ final class ServerClient {
   private final ServerSelection selection;
   private final AgentTokens tokens;
   private final CurrentServer current;
-  private final Stalls stalls = new Stalls();
+  private final SourceChoice choice;
   private volatile Pacing pacing = new Pacing(0);
   private volatile Runnable failed = () -> {};
   private volatile List<String> members = List.of();
@@ -79,7 +80,9 @@ final class ServerClient {
       Scheduler scheduler,
       ServerConnections connections,
       ServerDirectory directory,
-      AgentTokens tokens) {
+      AgentTokens tokens,
+      SourceChoice choice) {
+    this.choice = choice;
     this.scheduler = scheduler;
     current = new CurrentServer(scheduler::nanos);
     answeredAt = scheduler.nanos() - RetryPolicy.NANOS;
@@ -122,14 +125,10 @@ final class ServerClient {
   /** A call that every running server answers. */
   private Call stateCall() {
     byte[] body =
-        stallingMillis() == 0
+        choice.stallingMillis(scheduler.nanos()) == 0
             ? new byte[0]
             : AgentStatus.newBuilder().setStalling(true).build().toByteArray();
     return withTokens(new Call(Call.Method.SERVER_STATE, "", pacing.answerMillis(), body));
-  }
-
-  long stallingMillis() {
-    return stalls.millis(scheduler.nanos());
   }
 
   /** Adds this agent's tokens to that of the call. */
@@ -219,7 +218,7 @@ final class ServerClient {
         .thenApply(
             answer -> {
               answeredAt = scheduler.nanos();
-              stalls.answered();
+              choice.answered();
               order.subList(0, order.indexOf(answer.server())).forEach(this::avoid);
               return answer;
             });
@@ -239,7 +238,7 @@ final class ServerClient {
         reply.whenComplete(
             (_, failure) -> {
               if (failure != null && late.get()) {
-                stalls.late(scheduler.nanos());
+                choice.late(scheduler.nanos());
               }
             });
     return reply;

@@ -49,7 +49,6 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
   private final ClusterPeers peers;
   private final LeaderProxy leader;
   private final ReplicatedCatalog catalog;
-  private final Consumer<Status> statusListener;
   private final Consumer<String> fatal;
   private final JoinRequest joinRequest;
   private final BootstrapLoop bootstrap;
@@ -63,7 +62,6 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
 
   /**
    * @param found the bootstrap state in the directory
-   * @param statusListener gets each new status; must not block
    * @param fatal called when the process must stop, with the cause and the remedy
    */
   ClusterMembership(
@@ -75,7 +73,6 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
       ClusterPeers peers,
       LeaderProxy leader,
       ReplicatedCatalog catalog,
-      Consumer<Status> statusListener,
       Consumer<String> fatal)
       throws IOException {
     this.directory = directory;
@@ -85,7 +82,6 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
     this.peers = peers;
     this.leader = leader;
     this.catalog = catalog;
-    this.statusListener = statusListener;
     this.fatal = fatal;
     joinRequest =
         new JoinRequest(
@@ -255,7 +251,6 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
 
   private void statusChanged(Status status) {
     peers.statusChanged(status);
-    statusListener.accept(status);
     AutopilotLoop loop = autopilot;
     if (loop != null) {
       loop.wake();

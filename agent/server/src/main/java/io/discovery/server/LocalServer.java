@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * has a cluster, and so before it has a log. Any thread.
  */
 public final class LocalServer {
-  /** A server that is so far behind lags, ns. A busy one is behind by milliseconds. */
+  /** A leader whose entries wait so long is stalled, ns. A busy one needs milliseconds. */
   private static final long LAG_NANOS = 2_000_000_000L;
 
   private final Scheduler scheduler;
@@ -83,17 +83,6 @@ public final class LocalServer {
   public LogIndexes indexes() {
     Consensus<?> opened = log;
     return opened == null ? LogIndexes.NONE : opened.indexes();
-  }
-
-  /**
-   * Returns whether the log shows that other servers have a state that this one should have by now.
-   */
-  public boolean isBehind() {
-    Consensus<?> opened = log;
-    // With a full disk it does not even learn what the others commit.
-    return opened != null
-        && (opened.lagNanos() > LAG_NANOS
-            || !(opened.status().writable() || opened.status().soleVoter()));
   }
 
   /** Returns how long this server has waited for its disk, or has been behind the others. */

@@ -33,7 +33,6 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   private final ServerPort port;
   private final ConnectedAgents agents;
   private final HeardAgents heard;
-  private final RelayServer relay;
   private final NodeNames names;
   private final ClusterMembership membership;
 
@@ -72,20 +71,10 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     port = new ServerPort(rpc, settings, local, connections);
     agents = new ConnectedAgents(settings, connections, port::server);
     heard = new HeardAgents(local, catalog, connections, settings.timing());
-    relay = new RelayServer(local, connections);
     names = new NodeNames(scheduler::nanos);
     membership =
         new ClusterMembership(
-            directory,
-            found,
-            settings,
-            local,
-            connections,
-            peers,
-            leader,
-            catalog,
-            relay::statusChanged,
-            fatal);
+            directory, found, settings, local, connections, peers, leader, catalog, fatal);
   }
 
   /**
@@ -152,11 +141,6 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     return heard;
   }
 
-  /** Returns the way around a leader that only this server lacks. */
-  public RelayServer relay() {
-    return relay;
-  }
-
   /** Returns which machine has which node name. */
   public NodeNames names() {
     return names;
@@ -180,7 +164,6 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   @Override
   public void close() {
     membership.close();
-    relay.close();
     port.close();
     connections.close();
     try {

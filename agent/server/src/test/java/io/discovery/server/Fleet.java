@@ -124,7 +124,13 @@ final class Fleet implements AutoCloseable {
               new ServerStatusReporter(
                   cluster.local(),
                   catalog,
-                  cluster.relay()::isLagging,
+                  new ReplicaSources(
+                          Scheduler.SYSTEM,
+                          cluster.connections(),
+                          Runnable::run,
+                          cluster.catalog(),
+                          Duration.ofDays(1))
+                      ::isLagging,
                   DatacenterService.NONE,
                   "consul"),
               request -> fleet.http.ask(request),

@@ -1,8 +1,12 @@
 package io.discovery.agent.dns;
 
 import io.discovery.acl.Permissions;
+import io.discovery.backend.access.ServerIdentities;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.TopicView;
+import io.discovery.runtime.Scheduler;
+import io.discovery.server.replica.ReplicatedCatalog;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -16,4 +20,16 @@ import org.jspecify.annotations.Nullable;
 public record LastKnown(
     Function<Topic.Subscribable, @Nullable Snapshot> views,
     Permissions permissions,
-    long confirmedMillis) {}
+    long confirmedMillis) {
+  /** Returns what a server knows from its log. Blocks. */
+  public static LastKnown ofServer(
+      Scheduler scheduler, ReplicatedCatalog catalog, ServerIdentities identities) {
+    Snapshot state = catalog.unconfirmed();
+    // The cluster's time stands still without writes, so the age is rather too high.
+    long confirmed =
+        catalog.hasCaughtUp()
+            ? scheduler.millis() - catalog.lastContactMillis()
+            : state.clusterTime();
+    return new LastKnown(topic -> TopicView.of(state, topic), identities.dnsIn(state), confirmed);
+  }
+}

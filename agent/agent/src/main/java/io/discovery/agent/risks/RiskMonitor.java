@@ -38,6 +38,9 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
   /** After a start, the features have this time to connect before they are asked for faults. */
   private static final Duration SETTLING = Duration.ofSeconds(20);
 
+  /** After an outage of the servers all agents have this risk, which must end before it is sent. */
+  private static final Duration WHILE_STALE = Duration.ofSeconds(5);
+
   private final long started = Scheduler.SYSTEM.nanos();
   private final Map<Risk, Supplier<String>> sources;
   private final AgentFaults faults;
@@ -83,7 +86,8 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
           }
         });
     boolean registered = register(now.keySet());
-    unchanged = unchanged.plus(interval);
+    Duration pause = now.containsKey(Risk.STALE) ? WHILE_STALE : interval;
+    unchanged = unchanged.plus(pause);
     if (registered || !now.equals(found) || unchanged.compareTo(REPEAT) >= 0) {
       unchanged = Duration.ZERO;
       now.forEach(
@@ -92,7 +96,7 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
           });
     }
     found = now;
-    return interval;
+    return pause;
   }
 
   private Map<Risk, String> look() {

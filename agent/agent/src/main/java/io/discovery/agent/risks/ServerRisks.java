@@ -15,6 +15,7 @@ import io.discovery.config.keys.ServerKeys;
 import io.discovery.gossip.Member;
 import io.discovery.os.HostPort;
 import io.discovery.runtime.Scheduler;
+import io.discovery.server.ReplicaSources;
 import io.discovery.server.ServerCluster;
 import io.discovery.server.replica.ReplicatedCatalog;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ public final class ServerRisks {
   public static Map<Risk, Supplier<String>> of(
       AgentConfig config,
       ServerCluster cluster,
+      ReplicaSources sources,
       ReplicatedCatalog catalog,
       Leadership leadership,
       Supplier<List<Member>> members,
@@ -60,6 +62,7 @@ public final class ServerRisks {
         () ->
             replication(
                 cluster,
+                sources.relayDuration(),
                 state.get().registry().instances(config.get(ServerKeys.SERVICE)),
                 unhealthy,
                 config,
@@ -92,6 +95,7 @@ public final class ServerRisks {
   /** The leader speaks for a server that cannot get its own report through. */
   private static String replication(
       ServerCluster cluster,
+      Duration relayed,
       List<Instance> servers,
       Lasting unhealthy,
       AgentConfig config,
@@ -101,7 +105,7 @@ public final class ServerRisks {
         unhealthy.step(
             Scheduler.SYSTEM.nanos(), cluster.membership().unhealthy(), MAX_UNHEALTHY.toNanos());
     String own =
-        cluster.relay().duration().compareTo(MAX_DELAY) < 0
+        relayed.compareTo(MAX_DELAY) < 0
             ? lag(config.nodeName(), cluster.local().delay(), data)
             : cutOff(data, port);
     return others.isEmpty() || !own.isEmpty()

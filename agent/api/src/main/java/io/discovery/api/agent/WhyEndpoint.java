@@ -20,7 +20,9 @@ import io.discovery.backend.access.LocalUsers;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
+import io.discovery.federation.source.Freshness;
 import io.discovery.local.why.QueryExplainer;
+import io.discovery.localstate.explanation.AgeText;
 import io.discovery.localstate.explanation.Explanation;
 import io.discovery.localstate.explanation.ExplanationRequest;
 import io.discovery.localstate.explanation.ExplanationStep;
@@ -33,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -171,6 +174,15 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
             steps.add(
                 new ExplanationStep(
                     ExplanationStep.Link.CLUSTER, ExplanationStep.Finding.NOTE, text, remedy));
+    Freshness data = agent.backend().freshness();
+    if (data.isOld()) {
+      note.accept(
+          "this agent's data is %s old, because %s"
+              .formatted(
+                  AgeText.text(TimeUnit.MILLISECONDS.toNanos(data.ageMillis())),
+                  data.cause().text()),
+          data.cause().remedy());
+    }
     features.forEach(each -> each.explain(exchange, service, note));
     String clients = exchange.access().toleratedClients();
     if (!clients.isEmpty()) {

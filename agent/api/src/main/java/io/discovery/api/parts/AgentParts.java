@@ -11,6 +11,8 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.NodeCoordinate;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.config.keys.HttpConfig;
+import io.discovery.federation.source.Freshness;
+import io.discovery.federation.source.Source;
 import io.discovery.gossip.message.Coordinate;
 import io.discovery.local.LocalAgent;
 import io.discovery.local.why.ServiceExplainer;
@@ -67,6 +69,11 @@ public record AgentParts(
 
     /** Completes when the catalog shows the current state of this agent's node. */
     CompletionStage<?> ready();
+
+    /** How current the answers of this agent are. */
+    default Freshness freshness() {
+      return new Freshness(Source.REPLICA, Freshness.Cause.NONE, 0, false);
+    }
 
     /** The other datacenters. */
     Datacenters datacenters();

@@ -2,6 +2,7 @@ package io.discovery.backend.clientrpc;
 
 import io.discovery.acl.Permissions;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.backend.topics.CatalogTopics;
 import io.discovery.backend.topics.FollowCodec;
@@ -14,6 +15,7 @@ import io.discovery.federation.Publisher;
 import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
+import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Call;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
@@ -26,6 +28,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the polls of client agents for topics of this datacenter. Any thread. */
 final class LocalPolls {
@@ -37,6 +40,9 @@ final class LocalPolls {
 
   /** Shorter pauses are added up, because the kernel makes each one some 50 µs longer. */
   private static final long MIN_PAUSE_NANOS = 1_000_000;
+
+  /** The least time after the arrival of a poll that an answer can state. */
+  private static final long AFTER_ARRIVAL_NANOS = 1_000_000;
 
   private record Response(Update update, byte[] body) {}
 
@@ -86,25 +92,66 @@ final class LocalPolls {
     }
     // A little less than the timeout, so that the response arrives in time.
     Duration hold = Duration.ofMillis(call.timeoutMillis() - call.timeoutMillis() / 10);
-    long epoch = Version.epoch(cluster);
+    // The answer to FOLLOW has no epoch, by which it could tell of a revert.
     HeldPoll.Source source =
-        mayWait -> {
-          Snapshot state = catalog.published().snapshot();
-          // The answer states no age, because a client agent learns it from SERVER_STATE.
-          return new HeldPoll.Attempt(
-              Publisher.answer(
-                  poll,
-                  topic -> topics.find(state, topic, epoch, 0, () -> permissions.apply(topic)),
-                  0,
-                  mayWait),
-              wake -> topics.watch(state, poll, wake));
-        };
+        new Held(poll, Version.epoch(cluster), permissions, method != Call.Method.FOLLOW);
     return HeldPoll.answer(
         scheduler,
         thread,
         source,
         hold,
         updates -> paced(encode(method, updates.getFirst(), cluster, tickets)));
+  }
+
+  /** If the subscriber is ahead, the leader decides whether this server lags or was reverted. */
+  private final class Held implements HeldPoll.Source {
+    private final Poll poll;
+    private final long epoch;
+    private final Function<Topic, Permissions> permissions;
+    private final boolean confirms;
+    private @Nullable CompletableFuture<?> confirmation;
+
+    Held(Poll poll, long epoch, Function<Topic, Permissions> permissions, boolean confirms) {
+      this.poll = poll;
+      this.epoch = epoch;
+      this.permissions = permissions;
+      this.confirms = confirms;
+    }
+
+    @Override
+    public HeldPoll.Attempt attempt(boolean mayWait) {
+      boolean confirmed = isConfirmed();
+      Snapshot state = catalog.published().snapshot();
+      Poll.Wanted wanted = poll.topics().getFirst();
+      // The answer states no age, because a client agent learns it from SERVER_STATE.
+      Publisher.Content content =
+          topics.find(
+              state,
+              wanted.topic(),
+              epoch,
+              confirmed ? AFTER_ARRIVAL_NANOS : 0,
+              () -> permissions.apply(wanted.topic()));
+      boolean ahead = confirms && content.version().precedes(wanted.seen());
+      return new HeldPoll.Attempt(
+          Publisher.answer(poll, _ -> content, 0, mayWait),
+          wake -> ahead ? confirm(wake) : topics.watch(state, poll, wake));
+    }
+
+    private boolean isConfirmed() {
+      if (confirmation == null || !confirmation.isDone()) {
+        return false;
+      }
+      if (confirmation.isCompletedExceptionally()) {
+        throw CommandFailure.noLeader();
+      }
+      return true;
+    }
+
+    private CatalogAccess.Watch confirm(Runnable wake) {
+      confirmation = catalog.current(ReadConsistency.LEASE).toCompletableFuture();
+      var _ = confirmation.whenComplete((_, _) -> wake.run());
+      return () -> {};
+    }
   }
 
   private byte[] encode(

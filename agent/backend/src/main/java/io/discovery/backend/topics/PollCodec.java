@@ -53,7 +53,8 @@ public final class PollCodec {
           WantedTopic.newBuilder()
               .setEpoch(each.seen().epoch())
               .setIndex(each.seen().index())
-              .setBase(each.base());
+              .setBase(each.base())
+              .setDigest(each.digest());
       request.addTopics(
           switch (each.topic()) {
             case Topic.OfService t -> m.setService(t.name());
@@ -91,7 +92,9 @@ public final class PollCodec {
       if (!scope.covers(topic)) {
         throw new IllegalArgumentException("other datacenters cannot follow " + topic);
       }
-      wanted.add(new Poll.Wanted(topic, new Version(m.getEpoch(), m.getIndex()), m.getBase()));
+      wanted.add(
+          new Poll.Wanted(
+              topic, new Version(m.getEpoch(), m.getIndex()), m.getBase(), m.getDigest()));
     }
     return new AddressedPoll(request.getDatacenter(), new Poll(scope, wanted, request.getAtOnce()));
   }

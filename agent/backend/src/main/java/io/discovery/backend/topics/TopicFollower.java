@@ -329,7 +329,15 @@ public final class TopicFollower {
 
     private void completed(Poll poll, List<Update> updates, @Nullable Throwable failure) {
       if (failure == null) {
+        int reverts = cache.reverts();
         take(poller.answered(poll, updates, scheduler.nanos()), null);
+        if (cache.reverts() != reverts) {
+          LOG.log(
+              System.Logger.Level.WARNING,
+              "the servers have lost changes that this agent has seen, as after a return to older"
+                  + " disks; the agent reads all its data again");
+          restart();
+        }
       } else {
         TopicCache.Outcome outcome =
             poller.failed(poll, Failures.reason(failure), scheduler.nanos());

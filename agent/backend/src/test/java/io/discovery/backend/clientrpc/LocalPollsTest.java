@@ -91,6 +91,15 @@ class LocalPollsTest {
   }
 
   @Test
+  void aSubscriberThatIsAheadOfTheLeaderLearnsOfTheRevert() {
+    Version lost = new Version(Version.epoch(CLUSTER), 1_000_000);
+    assertTrue(
+        assertInstanceOf(Update.Changed.class, update(poll("web", lost, 60_000)))
+            .version()
+            .reverts(lost));
+  }
+
+  @Test
   void aPollWithoutNewsIsAnsweredBeforeItsTimeout() {
     Version seen =
         assertInstanceOf(Update.Changed.class, update(poll("web", Version.NONE, 60_000))).version();

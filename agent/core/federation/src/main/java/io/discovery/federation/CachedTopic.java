@@ -34,6 +34,9 @@ public final class CachedTopic {
   /** Whether the next poll asks for the whole content, because a difference did not fit. */
   boolean needsWhole;
 
+  /** Whether polls have the publisher compare the content, and not only its version. */
+  boolean unverified;
+
   /** Has read the encoded content. */
   private StateStream.Decoder decoder = new StateStream.Decoder();
 
@@ -67,7 +70,11 @@ public final class CachedTopic {
     Content now = content;
     return now == null
         ? new Poll.Wanted(topic, Version.NONE)
-        : new Poll.Wanted(topic, now.version(), needsWhole ? 0 : now.encoded().checksum());
+        : new Poll.Wanted(
+            topic,
+            now.version(),
+            needsWhole ? 0 : now.encoded().checksum(),
+            unverified ? now.encoded().digest() : 0);
   }
 
   /**

@@ -69,6 +69,14 @@ public final class EncodedTopic {
     return checksum;
   }
 
+  /** Omits the first record, which has the indexes of the whole catalog. Never 0. */
+  long digest() {
+    int from = bytes.length == 0 ? 0 : Integer.BYTES + ByteBuffer.wrap(bytes).getInt();
+    CRC32C sum = new CRC32C();
+    sum.update(bytes, from, bytes.length - from);
+    return sum.getValue() + 1;
+  }
+
   EncodedTopic withoutDifferences() {
     return new EncodedTopic(bytes, checksum, List.of());
   }

@@ -21,6 +21,11 @@ final class IndexOffset {
     return index + offset;
   }
 
+  /** Has the next content count as one of a new cluster. */
+  void endEpoch() {
+    epoch = ~epoch;
+  }
+
   /** Converts a new content. */
   Snapshot changed(Snapshot view, long epochOfView) {
     if (epochOfView != epoch) {

@@ -17,11 +17,12 @@ public record Poll(Scope scope, List<Wanted> topics, boolean atOnce) {
    *
    * @param base checksum of the content to which the subscriber can apply a difference; 0 if there
    *     is none
+   * @param digest of that content, if the publisher is to compare it with its own; else 0
    */
-  public record Wanted(Topic.Subscribable topic, Version seen, long base) {
+  public record Wanted(Topic.Subscribable topic, Version seen, long base, long digest) {
     /** Asks for whole contents. */
     public Wanted(Topic.Subscribable topic, Version seen) {
-      this(topic, seen, 0);
+      this(topic, seen, 0, 0);
     }
   }
 

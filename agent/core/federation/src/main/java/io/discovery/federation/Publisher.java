@@ -67,7 +67,12 @@ public final class Publisher {
       Content content, Poll.Wanted wanted, long arrivedAt, boolean hasRoom, int maxBytes) {
     Version seen = wanted.seen();
     long current = Math.floorDiv(content.currentAt() - arrivedAt, NANOS_PER_MILLI);
-    if (!content.version().replaces(seen)) {
+    // A content that was current after the poll was sent cannot be older than the subscriber's.
+    Version version =
+        current > 0 && content.version().precedes(seen)
+            ? content.version().reverted()
+            : content.version();
+    if (!version.replaces(seen) && !differs(content, wanted)) {
       return new Update.Unchanged(current, content.version().equals(seen) ? content.index() : 0);
     }
     if (!hasRoom) {
@@ -79,8 +84,15 @@ public final class Publisher {
     }
     byte[] difference = encoded.since(wanted.base());
     return difference == null
-        ? new Update.Changed(content.version(), encoded.bytes(), current)
-        : new Update.Changed(content.version(), difference, true, current);
+        ? new Update.Changed(version, encoded.bytes(), current)
+        : new Update.Changed(version, difference, true, current);
+  }
+
+  /** Reverted servers use their indexes again, so one version can have two contents. */
+  private static boolean differs(Content content, Poll.Wanted wanted) {
+    return wanted.digest() != 0
+        && content.version().equals(wanted.seen())
+        && content.encoded().get().digest() != wanted.digest();
   }
 
   /** Encodes the view of a topic. Of one that is too large, it returns only enough to show that. */

@@ -48,6 +48,7 @@ public final class TopicCache {
   private final Map<Topic, CachedTopic> byTopic = new ConcurrentHashMap<>();
   private final IndexOffset indexes = new IndexOffset();
   private @Nullable Topic pinned;
+  private int reverts;
 
   /** Creates an empty cache. */
   public TopicCache(Scope scope) {
@@ -94,12 +95,41 @@ public final class TopicCache {
     }
   }
 
+  /** Has the next polls compare the contents: after an outage, the servers may have other disks. */
+  public void verify() {
+    byTopic.values().forEach(each -> each.unverified = true);
+  }
+
+  /** Returns how often the servers were found reverted. Each time, all polls must be replaced. */
+  public int reverts() {
+    return reverts;
+  }
+
+  /** Any content may be from the lost history, so all count as those of a replaced cluster. */
+  private void revert(long epoch) {
+    for (CachedTopic each : byTopic.values()) {
+      CachedTopic.Content old = each.content;
+      if (old != null && old.version().epoch() == epoch) {
+        each.content =
+            new CachedTopic.Content(
+                old.view(), old.encoded(), old.version().reverted(), old.currentAt());
+      }
+    }
+    indexes.endEpoch();
+    reverts++;
+  }
+
   /** Takes the answer to a poll that was sent at that time. */
   void apply(CachedTopic cached, Update update, long sentAt, Outcome outcome) {
     CachedTopic.Content before = cached.content;
     switch (update) {
       case Update.Changed changed -> {
-        if (before == null || changed.version().replaces(before.version())) {
+        Version seen = before == null ? Version.NONE : before.version();
+        if (scope == Scope.LOCAL && changed.version().reverts(seen)) {
+          revert(seen.epoch());
+        } else if (before == null
+            || changed.version().replaces(seen)
+            || (cached.unverified && changed.version().equals(seen))) {
           replace(cached, changed, sentAt, outcome);
         }
       }
@@ -146,6 +176,7 @@ public final class TopicCache {
                 version,
                 currentAt)
             : new CachedTopic.Content(view, encoded, version, currentAt);
+    cached.unverified = false;
     cached.bytes = encoded.bytes().length;
     outcome.changed().add(cached.topic);
   }
@@ -159,6 +190,7 @@ public final class TopicCache {
     long currentAt = sentAt + same.currentMillis() * NANOS_PER_MILLI;
     Version version = before.version();
     if (scope == Scope.LOCAL && same.index() > 0) {
+      cached.unverified = false;
       Snapshot view = indexes.validAt(before.view(), version.epoch(), same.index());
       cached.content = new CachedTopic.Content(view, before.encoded(), version, currentAt);
       outcome.changed().add(cached.topic);

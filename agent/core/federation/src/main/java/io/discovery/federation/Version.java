@@ -13,9 +13,32 @@ public record Version(long epoch, long index) {
   /** The version of a topic without content. */
   public static final Version NONE = new Version(0, 0);
 
+  private static final long REVERTED = 1L << 62;
+
   /** Returns whether a subscriber with that version needs this one. */
   public boolean replaces(Version other) {
     return epoch != other.epoch || index > other.index;
+  }
+
+  /**
+   * Returns whether a subscriber has a later version of the same epoch. Then this one is outdated,
+   * or the servers have returned to older disks.
+   */
+  public boolean precedes(Version seen) {
+    return epoch == seen.epoch && index < seen.index;
+  }
+
+  /**
+   * Returns this version in an epoch that marks a revert. Subscribers of all releases take a lower
+   * index only from another epoch; their next poll returns them to the real one.
+   */
+  Version reverted() {
+    return new Version(epoch + REVERTED, index);
+  }
+
+  /** Returns whether this version tells a subscriber that the servers have lost its own. */
+  public boolean reverts(Version seen) {
+    return epoch == seen.epoch + REVERTED;
   }
 
   /** Returns the epoch of a cluster's contents. */

@@ -179,6 +179,23 @@ class LocalTopicCacheTest {
   }
 
   @Test
+  void aRevertOfOneTopicReplacesAllWithRisingIndexes() {
+    register("web");
+    Snapshot backup = whole;
+    register("db");
+    CachedTopic web = follow(service("web"), 0);
+    CachedTopic db = follow(service("db"), 0);
+    long before = indexOf(db);
+
+    answer(db, new Update.Changed(new Version(CLUSTER, 1).reverted(), new byte[0], 1));
+    assertTrue(db.exists(), "the old content stays until the next answer");
+    take(web, backup, CLUSTER);
+    take(db, backup, CLUSTER);
+    assertFalse(db.exists());
+    assertTrue(indexOf(web) > before && indexOf(db) > before);
+  }
+
+  @Test
   void aServiceMissingInANewClusterIsAChange() {
     register("web");
     CachedTopic web = follow(service("web"), 0);

@@ -91,6 +91,33 @@ class TopicCacheTest {
   }
 
   @Test
+  void anOlderContentCountsIfALeaderHasConfirmedItAfterThePoll() {
+    register("web");
+    Snapshot backup = state;
+    register("web", "lost");
+    poller.add(WEB, 0);
+    var _ = exchange(0, state, 1, 0);
+
+    assertEquals(List.of(WEB), exchange(10 * SECOND, backup, 1, SECOND).changed());
+    var _ = exchange(20 * SECOND, backup, 1, 0);
+    assertEquals(new Version(1, 1), content(WEB).version());
+  }
+
+  @Test
+  void verifyingSendsOnlyAContentThatDiffersAtTheSameVersion() {
+    register("web", "lost");
+    poller.add(WEB, 0);
+    var _ = exchange(0, state, 1, 0);
+    register("db");
+    cache.verify();
+    assertEquals(List.of(), exchange(10 * SECOND, state, 1, 0).changed());
+
+    state = Snapshot.EMPTY;
+    register("web", "new");
+    assertEquals(List.of(WEB), exchange(20 * SECOND, state, 1, 0).changed());
+  }
+
+  @Test
   void aNewTopicReplacesAWaitingPollButNotOneThatFetches() {
     poller.add(WEB, 0);
     Poll first = poll(0);

@@ -133,6 +133,11 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     return stored == null ? published.snapshot() : stored.snapshot();
   }
 
+  /** Returns the log; null until this server has a cluster. */
+  public @Nullable Consensus<?> log() {
+    return consensus;
+  }
+
   /** Returns the size of the applied state. */
   public StateSize size() {
     return stateMachine.size();

@@ -28,6 +28,7 @@ public enum Risk {
   QUOTA("the state is nearly full"),
   SILENT("agents do not reach the servers"),
   SNAPSHOTS("automatic snapshots are overdue"),
+  STALE("agents answer with old data"),
   THREADS("an agent cannot start threads or programs"),
   UNITS("a systemd unit of discovery is broken");
 
@@ -75,7 +76,17 @@ public enum Risk {
   /** The feature level that its incident needs: an older leader would never end it. */
   public int level() {
     return switch (this) {
-      case CLOCKS, DATACENTER, DEFINITIONS, EDITS, EXTERNAL, GIT, MIRROR, PEERS, SNAPSHOTS, UNITS ->
+      case CLOCKS,
+          DATACENTER,
+          DEFINITIONS,
+          EDITS,
+          EXTERNAL,
+          GIT,
+          MIRROR,
+          PEERS,
+          SNAPSHOTS,
+          STALE,
+          UNITS ->
           FeatureLevel.FEATURE_RISKS;
       default -> FeatureLevel.RISKS;
     };

@@ -1,7 +1,7 @@
 package io.discovery.localstate.explanation;
 
 /** Formats ages as one number with one unit. */
-final class AgeText {
+public final class AgeText {
   private static final long SECOND = 1_000_000_000L;
   private static final long MINUTE = 60 * SECOND;
   private static final long HOUR = 60 * MINUTE;
@@ -10,7 +10,7 @@ final class AgeText {
   private AgeText() {}
 
   /** {@code 12s}, {@code 5m}, {@code 3h}, {@code 2d}; each unit is used from two of it. */
-  static String text(long nanos) {
+  public static String text(long nanos) {
     if (nanos < 2 * MINUTE) {
       return nanos / SECOND + "s";
     }

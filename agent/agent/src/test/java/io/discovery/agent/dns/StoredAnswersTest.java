@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acl.Permissions;
+import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
+import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
@@ -16,8 +18,9 @@ import io.discovery.catalog.TopicView;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
-import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.federation.source.Source;
+import io.discovery.federation.source.SourceChoice;
 import io.discovery.localstate.LocalView;
 import io.discovery.runtime.Scheduler;
 import java.io.ByteArrayInputStream;
@@ -28,63 +31,51 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** DNS of an agent that has started without servers, from a file as it is really stored. */
-class FallbackDnsCatalogTest implements FallbackDnsCatalog.Host {
+class StoredAnswersTest {
   private static final Topic.OfService WEB = new Topic.OfService("web");
   private static final Service SERVICE = Service.of("web", "web", 80);
   private static final long HOUR = 3_600_000;
 
   private boolean leader;
-  private String self = "self";
   private Permissions permissions = Permissions.BuiltIn.ALL;
   private long confirmed = System.currentTimeMillis() - HOUR;
   private LocalView local = new LocalView(new TreeMap<>(), new TreeMap<>());
-  private final FallbackDnsCatalog catalog =
-      new FallbackDnsCatalog(
-          new DnsCatalog() {
-            @Override
-            public @Nullable Registry registry(Topic topic) {
-              return null;
-            }
+  private StoredAnswers stored = on("self");
 
-            @Override
-            public CompletionStage<?> fetch(Topic topic) {
-              return CompletableFuture.failedFuture(CommandFailure.noLeader());
-            }
-          },
-          this,
-          Duration.ofHours(2),
-          Scheduler.SYSTEM,
-          Runnable::run);
+  private StoredAnswers on(String node) {
+    CatalogAccess servers =
+        new CatalogAccess() {
+          @Override
+          public PublishedState published() {
+            return new PublishedState(Snapshot.EMPTY, 0, leader ? "192.0.2.8:8300" : "");
+          }
 
-  @Override
-  public boolean hasLeader() {
-    return leader;
+          @Override
+          public CompletionStage<CatalogAccess.Applied> submit(Command command) {
+            return CompletableFuture.failedFuture(CommandFailure.noLeader());
+          }
+
+          @Override
+          public CatalogAccess.Watch watch(Topic topic, long index, Runnable wake) {
+            return () -> {};
+          }
+        };
+    return new StoredAnswers(
+        Scheduler.SYSTEM,
+        Runnable::run,
+        new SourceChoice(0, Source.COPY, Duration.ofHours(2)),
+        new StoredAnswers.Host(
+            servers, this::lastKnown, Node.ofAgent(node, "", "192.0.2.9"), () -> local, Set.of()));
   }
 
-  @Override
-  public Node node() {
-    return Node.ofAgent(self, "", "192.0.2.9");
-  }
-
-  @Override
-  public boolean isBuiltIn(Topic topic) {
-    return false;
-  }
-
-  @Override
-  public LocalView local() {
-    return local;
-  }
-
-  @Override
-  public LastKnown lastKnown() {
+  private LastKnown lastKnown() {
     try {
       return DnsCacheFile.decode(new ByteArrayInputStream(file())).lastKnown();
     } catch (IOException e) {
@@ -113,12 +104,15 @@ class FallbackDnsCatalogTest implements FallbackDnsCatalog.Host {
         .encode();
   }
 
-  private boolean answers(Topic topic) {
-    return !catalog.fetch(topic).toCompletableFuture().isCompletedExceptionally();
+  private boolean answers(Topic.Subscribable topic) {
+    return !stored
+        .unlessFetched(topic, CompletableFuture.failedFuture(CommandFailure.noLeader()))
+        .toCompletableFuture()
+        .isCompletedExceptionally();
   }
 
   private List<String> healthy() {
-    return Objects.requireNonNull(catalog.registry(WEB)).instances("web").stream()
+    return Objects.requireNonNull(stored.view(WEB)).registry().instances("web").stream()
         .filter(it -> it.status() == CheckStatus.PASSING)
         .map(it -> it.node().value().name())
         .toList();
@@ -132,13 +126,13 @@ class FallbackDnsCatalogTest implements FallbackDnsCatalog.Host {
 
   @Test
   void storedInstancesAndTheirNodesAreAnsweredUntilThereIsALeader() {
-    assertNull(catalog.registry(WEB), "the servers are asked first");
+    assertNull(stored.view(WEB), "the servers are asked first");
     assertTrue(answers(WEB));
     assertEquals(List.of("up"), healthy());
     assertTrue(answers(new Topic.OfNode("up")));
     assertFalse(answers(new Topic.OfService("other")), "it may exist");
     leader = true;
-    assertNull(catalog.registry(WEB));
+    assertNull(stored.view(WEB));
     assertFalse(answers(WEB));
   }
 
@@ -178,7 +172,7 @@ class FallbackDnsCatalogTest implements FallbackDnsCatalog.Host {
 
   @Test
   void aRemovedOrFailedOwnInstanceIsNeitherAnsweredNorDenied() {
-    self = "up";
+    stored = on("up");
     assertFalse(answers(WEB));
     runOwn(CheckStatus.CRITICAL);
     assertFalse(answers(WEB));

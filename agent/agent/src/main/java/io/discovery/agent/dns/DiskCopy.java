@@ -7,10 +7,12 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
 import io.discovery.client.RemoteCatalog;
 import io.discovery.federation.CachedTopic;
+import io.discovery.federation.source.DiskSchedule;
 import io.discovery.os.FileFailure;
 import io.discovery.os.PrivateFile;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,35 +22,52 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the names that a client agent follows on its disk, for a start without servers. Any thread.
+ * Reads and writes the topics of a client agent on its disk, for a start without servers. {@link
+ * DiskSchedule} says when. Any thread.
  */
-public final class DnsCache implements AutoCloseable {
+public final class DiskCopy implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.dns");
-
-  /** New names and permissions are stored within this time. */
-  private static final Duration STEP = Duration.ofSeconds(5);
-
-  /** Changes of health are stored at most this often, ms, because some flap all day. */
-  private static final long CHANGED_MILLIS = 30_000;
-
-  /** An unchanged file is written this often, ms, so that its age is known after a crash. */
-  private static final long UNCHANGED_MILLIS = 600_000;
-
-  /** Servers that have just started may refuse a name for a while; the file stays so long. */
-  private static final int MAX_ATTEMPTS = 60;
-
-  private static final long FETCH_SECONDS = 30;
+  private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
 
-  private final Path file;
+  /** The file. Its methods block, and {@code toString} names it in the log. */
+  public interface Storage {
+    /** Returns null if there is no file. */
+    @Nullable InputStream open() throws IOException;
+
+    /** Replaces the content atomically. */
+    void replace(byte[] content) throws IOException;
+  }
+
+  private record InFile(Path file) implements Storage {
+    @Override
+    public @Nullable InputStream open() throws IOException {
+      return Files.isRegularFile(file) ? Files.newInputStream(file) : null;
+    }
+
+    @Override
+    public void replace(byte[] content) throws IOException {
+      PrivateFile.replace(file, content);
+    }
+
+    @Override
+    public String toString() {
+      return file.toString();
+    }
+  }
+
+  private final Scheduler scheduler;
+  private final Storage file;
   private final String datacenter;
   private final List<String> kept;
   private final RemoteCatalog catalog;
-  private final Loop loop = Scheduler.SYSTEM.loop("dns-cache", this::step);
+  private final Loop loop;
+  private final DiskSchedule schedule = new DiskSchedule();
+  private final WarnOnChange unwritable = new WarnOnChange(LOG);
   private volatile boolean closing;
 
   /**
@@ -57,24 +76,35 @@ public final class DnsCache implements AutoCloseable {
   private @Nullable DnsCacheFile restored;
 
   private boolean read;
-  private Map<Topic, Long> writtenMarks = Map.of();
   private @Nullable Permissions writtenPermissions;
-  private long writtenAt;
-  private boolean failing;
-  private int attempts;
+
+  /** The attempt to follow all names; completes with whether it has succeeded. */
+  private @Nullable CompletableFuture<Boolean> following;
 
   /**
    * @param kept services that are followed even if nobody asks for them
    */
-  public DnsCache(Path data, String datacenter, List<String> kept, RemoteCatalog catalog) {
-    file = data.resolve("dns-cache");
+  public DiskCopy(
+      Scheduler scheduler,
+      Storage file,
+      String datacenter,
+      List<String> kept,
+      RemoteCatalog catalog) {
+    this.scheduler = scheduler;
+    this.file = file;
     this.datacenter = datacenter;
     this.kept = kept;
     this.catalog = catalog;
+    loop = scheduler.loop("dns-cache", this::step);
+  }
+
+  /** Returns the file in a data directory. */
+  public static Storage in(Path data) {
+    return new InFile(data.resolve("dns-cache"));
   }
 
   public void start() {
-    loop.wakeWithin(STEP);
+    loop.wakeWithin(DiskSchedule.STEP);
   }
 
   /** Returns null if this agent has never reached a server. Blocks. */
@@ -85,10 +115,10 @@ public final class DnsCache implements AutoCloseable {
   }
 
   private synchronized @Nullable DnsCacheFile restored() {
-    if (!read && Files.isRegularFile(file)) {
-      try (InputStream in = Files.newInputStream(file)) {
-        DnsCacheFile found = DnsCacheFile.decode(in);
-        restored = found.datacenter().equals(datacenter) ? found : null;
+    if (!read) {
+      try (InputStream in = file.open()) {
+        DnsCacheFile found = in == null ? null : DnsCacheFile.decode(in);
+        restored = found != null && found.datacenter().equals(datacenter) ? found : null;
       } catch (IOException e) {
         LOG.log(
             System.Logger.Level.WARNING,
@@ -120,27 +150,38 @@ public final class DnsCache implements AutoCloseable {
     }
     return new DnsCacheFile(
         datacenter,
-        System.currentTimeMillis() - catalog.lastContactMillis(),
+        scheduler.millis() - Math.max(catalog.lastContactMillis(), catalog.freshness().ageMillis()),
         catalog.identities().settings().acls() ? token.withAcls() : Permissions.BuiltIn.ALL,
         views);
   }
 
   private Duration step() {
     boolean last = closing;
-    if (!last && catalog.published().knownLeader()) {
-      follow();
+    if (following == null && !last && hasLeader()) {
+      following = follow();
+      if (!following.isDone()) {
+        var _ = following.thenRun(loop::wake);
+      }
     }
-    DnsCacheFile now = restored() == null ? inMemory() : null;
+    if (following != null && following.isDone()) {
+      followed(following.resultNow());
+      following = null;
+    }
+    DnsCacheFile now = (following == null || last) && restored() == null ? inMemory() : null;
     if (now != null) {
       store(now, last);
     }
     if (last) {
       loop.close();
     }
-    return STEP;
+    return DiskSchedule.STEP;
   }
 
-  private void follow() {
+  private boolean hasLeader() {
+    return catalog.published().knownLeader();
+  }
+
+  private CompletableFuture<Boolean> follow() {
     List<Topic> topics = new ArrayList<>();
     kept.forEach(name -> topics.add(new Topic.OfService(name)));
     DnsCacheFile old = restored();
@@ -148,23 +189,23 @@ public final class DnsCache implements AutoCloseable {
       topics.addAll(old.views().keySet());
     }
     // One at a time: a cache takes only few topics without content, and a fleet boots together.
-    boolean complete = true;
+    CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
     for (Topic each : topics) {
-      complete &=
-          catalog
-              .fetchForDns(each)
-              .toCompletableFuture()
-              .orTimeout(FETCH_SECONDS, TimeUnit.SECONDS)
-              .handle((_, failure) -> failure == null)
-              .join();
-      if (!catalog.published().knownLeader()) {
-        return;
-      }
+      all = all.thenCompose(before -> fetch(each).thenApply(fetched -> before && fetched));
     }
-    if (old == null || (!complete && ++attempts < MAX_ATTEMPTS)) {
-      return;
-    }
-    synchronized (this) {
+    return all.exceptionally(_ -> false);
+  }
+
+  private CompletableFuture<Boolean> fetch(Topic topic) {
+    return closing || !hasLeader()
+        ? CompletableFuture.completedFuture(false)
+        : scheduler
+            .orTimeout(catalog.fetchForDns(topic).toCompletableFuture(), FETCH_TIMEOUT)
+            .handle((_, failure) -> failure == null);
+  }
+
+  private synchronized void followed(boolean all) {
+    if (restored != null && hasLeader() && schedule.supersedes(all)) {
       restored = null;
     }
   }
@@ -172,25 +213,20 @@ public final class DnsCache implements AutoCloseable {
   private void store(DnsCacheFile now, boolean last) {
     Map<Topic, Long> marks = new HashMap<>();
     now.views().forEach((topic, view) -> marks.put(topic, TopicView.mark(view, topic)));
-    long pause = !marks.equals(writtenMarks) ? (last ? 0 : CHANGED_MILLIS) : UNCHANGED_MILLIS;
-    if (writtenMarks.keySet().containsAll(marks.keySet())
-        && now.permissions().equals(writtenPermissions)
-        && Math.abs(now.confirmedMillis() - writtenAt) < pause) {
+    boolean newPermissions = !now.permissions().equals(writtenPermissions);
+    if (!schedule.isDue(marks, now.confirmedMillis(), newPermissions, last)) {
       return;
     }
     try {
-      PrivateFile.replace(file, now.encode());
-      writtenMarks = marks;
+      file.replace(now.encode());
+      schedule.stored(marks, now.confirmedMillis());
       writtenPermissions = now.permissions();
-      writtenAt = now.confirmedMillis();
-      failing = false;
+      unwritable.clear();
     } catch (IOException e) {
-      LOG.log(
-          failing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+      unwritable.warnFirst(
           ("cannot write the DNS cache to %s (%s); if the agent restarts while no server is"
                   + " reachable, some names may not resolve")
               .formatted(file, FileFailure.why(e)));
-      failing = true;
     }
   }
 

@@ -1,0 +1,166 @@
+package io.discovery.federation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import io.discovery.federation.source.Freshness;
+import io.discovery.federation.source.Freshness.Cause;
+import io.discovery.federation.source.Source;
+import io.discovery.federation.source.SourceChoice;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** The sources of answers, in virtual time. */
+class SourceChoiceTest {
+  private static final Topic.Subscribable WEB = new Topic.OfService("web");
+  private static final Version OLD = new Version(1, 50);
+  private static final Snapshot EARLIER = Snapshot.EMPTY.at(5, 0);
+  private static final Snapshot LATER = Snapshot.EMPTY.at(6, 0);
+
+  private final SourceChoice client = new SourceChoice(0, Source.COPY, Duration.ofHours(1));
+  private final SourceChoice server = new SourceChoice(0, Source.REPLICA, Duration.ofHours(1));
+  private long now;
+
+  private void pass(int seconds) {
+    now += TimeUnit.SECONDS.toNanos(seconds);
+  }
+
+  private void report(SourceChoice to, boolean leader, boolean lagging) {
+    to.reported(now, new SourceChoice.Report(leader, lagging, 0, 3_500));
+  }
+
+  private static Poll poll(Topic.Subscribable topic, Version seen) {
+    return new Poll(Scope.LOCAL, List.of(new Poll.Wanted(topic, seen)), false);
+  }
+
+  private long held(Topic.Subscribable topic, Version seen, Version sent) {
+    return client
+        .holdBack(now, poll(topic, seen), List.of(new Update.Changed(sent, new byte[0], 0)))
+        .toSeconds();
+  }
+
+  private void stall(int times, int secondsApart) {
+    for (int i = 0; i < times; i++) {
+      client.answered();
+      pass(secondsApart);
+      client.late(now);
+    }
+  }
+
+  @Test
+  void aCopyIsCurrentThenLastKnownThenARiskAndThenFails() {
+    assertEquals(Freshness.State.FAILURE, client.freshness(now).state());
+    report(client, true, false);
+    assertEquals(Freshness.State.CURRENT, client.freshness(now).state());
+    pass(4);
+    assertEquals(new Freshness(Source.COPY, Cause.NO_SERVER, 4_000, false), client.freshness(now));
+    client.unreachable();
+    pass(56);
+    assertTrue(client.freshness(now).isRisk());
+    assertSame(LATER, client.choose(null, LATER, () -> now));
+    pass(3_600);
+    assertNull(client.choose(null, LATER, () -> now));
+    assertEquals(new Freshness(Source.NONE, Cause.NO_SERVER, 0, true), client.freshness(now));
+    report(client, true, false);
+    assertEquals("", client.freshness(now).risk());
+  }
+
+  @Test
+  void aServerThatAnswersWithoutCurrentDataIsARisk() {
+    for (Cause cause : List.of(Cause.NO_LEADER, Cause.LAGGING, Cause.NO_UPDATES)) {
+      report(client, true, false);
+      for (int i = 0; i <= 30; i++) {
+        pass(i == 0 ? 0 : 2);
+        report(client, cause != Cause.NO_LEADER, cause == Cause.LAGGING);
+        if (cause == Cause.NO_UPDATES) {
+          client.pollFailed(now, poll(WEB, OLD));
+        }
+      }
+      assertEquals(new Freshness(Source.COPY, cause, 60_000, true), client.freshness(now));
+    }
+  }
+
+  @Test
+  void aServerTakesTheNewerOfItsReplicaAndTheFollowedTopic() {
+    assertSame(LATER, server.choose(EARLIER, LATER, () -> now));
+    assertSame(LATER, server.choose(LATER, EARLIER, () -> now));
+    assertSame(EARLIER, server.choose(EARLIER, null, () -> now));
+  }
+
+  @Test
+  void aRelayIsSoughtAfterAnElectionAndOutlastsOneMissedAnswer() {
+    assertFalse(server.searchesRelay(now, false));
+    pass(2);
+    assertTrue(server.searchesRelay(now, false));
+    server.relayFound(now, List.of("b"));
+    pass(2);
+    server.relayFound(now, List.of("a", "b"));
+    server.relayFound(now, List.of());
+    assertEquals("b", server.relay(false));
+    assertEquals(Duration.ofSeconds(2), server.relayDuration(now, false));
+    report(server, false, server.isLagging(false, 0, true));
+    assertEquals(Source.RELAY, server.freshness(now).source());
+    assertFalse(server.isLagging(true, 0, true));
+    server.relayFound(now, List.of());
+    assertEquals("", server.relay(false));
+  }
+
+  @Test
+  void theDiskHasItsOwnAgeUntilThereIsALeader() {
+    client.answeredFromDisk(now, 100_000);
+    assertFalse(client.freshness(now).isRisk());
+    pass(60);
+    assertEquals(new Freshness(Source.DISK, Cause.NO_SERVER, 160_000, true), client.freshness(now));
+    report(client, true, false);
+    assertFalse(client.usesDisk());
+  }
+
+  @Test
+  void onlyServicesOfTheOldClusterWait_andAllUntilTheSameTime() {
+    Version rebuilt = new Version(2, 5);
+    assertEquals(10, held(WEB, OLD, rebuilt));
+    pass(4);
+    assertEquals(0, held(new Topic.OfNode("own"), OLD, rebuilt));
+    assertEquals(0, held(WEB, Version.NONE, rebuilt));
+    assertEquals(0, held(WEB, new Version(2, 4), rebuilt));
+    assertEquals(6, held(new Topic.OfBriefService("db"), OLD, rebuilt));
+    pass(6);
+    assertEquals(0, held(WEB, OLD, rebuilt));
+  }
+
+  @Test
+  void servicesWaitAfterEachRevert() {
+    for (int i = 0; i < 2; i++) {
+      assertEquals(0, held(WEB, OLD, OLD.reverted()));
+      assertEquals(10, held(WEB, OLD.reverted(), OLD));
+      pass(100);
+    }
+  }
+
+  @Test
+  void repeatedStallsCountFromTheFirst_untilHalfAMinuteHasNone() {
+    stall(5, 10);
+    assertEquals(0, client.stallingMillis(now));
+    stall(1, 10);
+    assertEquals(50_000, client.stallingMillis(now));
+    pass(31);
+    assertEquals(0, client.stallingMillis(now));
+  }
+
+  @Test
+  void neitherRareStallsNorOneOutageAddUp() {
+    stall(20, 31);
+    for (int i = 0; i < 20; i++) {
+      pass(1);
+      client.late(now);
+    }
+    assertEquals(0, client.stallingMillis(now));
+  }
+}
