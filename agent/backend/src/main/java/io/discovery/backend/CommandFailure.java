@@ -79,6 +79,13 @@ public final class CommandFailure extends RuntimeException {
     return cause instanceof CommandFailure known && known.kind == kind;
   }
 
+  /** Whether the servers work, but do not accept this command. They may accept others. */
+  public static boolean isRefusal(@Nullable Throwable failure) {
+    return is(failure, Kind.REFUSED)
+        || is(failure, Kind.STORAGE_FULL)
+        || is(failure, Kind.TOO_LARGE);
+  }
+
   /** Blocks until the stage completes. A failure of this type is thrown without its wrapper. */
   public static <T extends @Nullable Object> T await(CompletionStage<T> stage) {
     try {

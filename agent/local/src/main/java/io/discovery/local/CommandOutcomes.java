@@ -1,6 +1,7 @@
 package io.discovery.local;
 
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
 import io.discovery.localstate.CommandOutcome;
 import io.discovery.os.Failures;
@@ -14,7 +15,9 @@ public final class CommandOutcomes {
   public static CommandOutcome of(
       CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
     if (applied == null) {
-      return new CommandOutcome.Failed(failure == null ? "no result" : Failures.reason(failure));
+      return new CommandOutcome.Failed(
+          failure == null ? "no result" : Failures.reason(failure),
+          CommandFailure.isRefusal(failure));
     }
     return switch (applied.result()) {
       case Command.Result.Done _, Command.Result.Conflict _ ->

@@ -6,9 +6,10 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.localstate.SyncStates.State;
+import io.discovery.runtime.retry.Backoff;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates commands for the differences between the desired state and the catalog.
  *
- * <p>An item is <em>dirty</em> if it may differ. Planning compares the dirty items and unmarks
- * those that are equal. While a command for an item is in flight, no other command for it is sent.
- * This lasts until the outcome of the command is known <em>and</em> the agent has a view of the
- * catalog that includes it; then the item is dirty again. So no command is repeated only because
- * its result is not visible yet. If a command takes effect late, or after the agent gave it up,
- * that change in the catalog causes another comparison, which corrects it.
+ * <p>Each item has one {@link State}. It is <em>dirty</em> if it may differ. Planning compares the
+ * dirty items and unmarks those that are equal. While a command for an item is in flight, no other
+ * command for it is sent. This lasts until the outcome of the command is known <em>and</em> the
+ * agent has a view of the catalog that includes it; then the item is dirty again. So no command is
+ * repeated only because its result is not visible yet. If a command takes effect late, or after the
+ * agent gave it up, that change in the catalog causes another comparison, which corrects it.
  */
 final class AntiEntropy {
   /**
@@ -41,10 +42,10 @@ final class AntiEntropy {
   /** Time after which a command without a response counts as failed: 10 s in ns. */
   static final long TIMEOUT = 10_000_000_000L;
 
-  /** First and longest pause after consecutive failures: 50 ms and 5 s in ns. */
-  static final long MIN_PAUSE = 50_000_000L;
+  /** First and longest pause after consecutive failures. */
+  private static final Duration MIN_PAUSE = Duration.ofMillis(50);
 
-  static final long MAX_PAUSE = 5_000_000_000L;
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
 
   /** Pause before an item that was refused in a command of its own is retried: 30 s in ns. */
   static final long REFUSED_PAUSE = 30_000_000_000L;
@@ -63,12 +64,8 @@ final class AntiEntropy {
   private final TimerQueue timers;
   private final long seed;
   private final CatalogState catalog = new CatalogState();
-  private final LinkedHashSet<SyncItem> dirty = new LinkedHashSet<>();
+  private final SyncStates states = new SyncStates();
   private final Map<Long, InFlightCommand> inFlightCommands = new HashMap<>();
-  private final Set<SyncItem> itemsInFlight = new HashSet<>();
-
-  /** Items that must be sent in a command of their own, because a shared command was refused. */
-  private final Set<SyncItem> separate = new HashSet<>();
 
   /**
    * Items whose last write the view of the catalog lacks, with its index, as on a server whose disk
@@ -76,7 +73,7 @@ final class AntiEntropy {
    */
   private final Map<SyncItem, Long> unseenWrites = new HashMap<>();
 
-  private final SyncBackoff backoff = new SyncBackoff();
+  private final Backoff failures = new Backoff(MIN_PAUSE, MAX_PAUSE);
   private final StaleCatalogEntries staleEntries;
   private final WriteConflicts conflicts = new WriteConflicts();
   private final UndeclaredEntries undeclared = new UndeclaredEntries(catalog);
@@ -84,7 +81,6 @@ final class AntiEntropy {
   private final FullComparison comparison;
   private final Function<SyncItem, String> source;
   private long commands;
-  private int failures;
   private String lastFailure = "the agent has not read the catalog yet";
 
   /**
@@ -104,10 +100,10 @@ final class AntiEntropy {
     this.source = source;
     MirroredEntries mirrored = new MirroredEntries(desired, catalog);
     this.staleEntries =
-        new StaleCatalogEntries(node.name(), desired, catalog, backoff, undeclared, mirrored);
+        new StaleCatalogEntries(node.name(), desired, catalog, states, undeclared, mirrored);
     this.notices = new SyncNotices(catalog, desired, undeclared);
     this.comparison = new FullComparison(seed);
-    dirty.add(new SyncItem.OfNode());
+    states.changed(new SyncItem.OfNode());
   }
 
   CatalogState catalog() {
@@ -118,16 +114,16 @@ final class AntiEntropy {
   void markDirty(SyncItem subject) {
     conflicts.desiredChanged(subject);
     notices.desiredChanged(subject);
-    dirty.add(subject);
+    states.changed(subject);
     if (subject instanceof SyncItem.OfService s) {
       // Its checks are desired only together with it.
-      desired.checksOf(s.id()).forEach(id -> dirty.add(new SyncItem.OfCheck(id)));
+      desired.checksOf(s.id()).forEach(id -> states.changed(new SyncItem.OfCheck(id)));
     }
   }
 
-  /** Whether the item may still differ in the catalog. */
+  /** Whether the item may still differ in the catalog, and will be written soon. */
   boolean mayDiffer(SyncItem subject) {
-    return dirty.contains(subject) || itemsInFlight.contains(subject);
+    return states.of(subject) != State.CLEAN && !states.isRefused(subject);
   }
 
   /** Whether all these items are known to be equal in the catalog. */
@@ -144,7 +140,7 @@ final class AntiEntropy {
 
   /** Why the item cannot be written to the catalog now, or null. */
   @Nullable String problem(SyncItem subject) {
-    return waiting() ? lastFailure : backoff.why(subject);
+    return waiting() ? lastFailure : states.pause(subject);
   }
 
   /** Sets the number of cluster members, on which the interval of full comparisons depends. */
@@ -156,10 +152,10 @@ final class AntiEntropy {
     conflicts.clean(now);
     notices.compared();
     undeclared.compared(catalog.index());
-    dirty.addAll(undeclared.expireIndeterminate(now));
-    dirty.add(new SyncItem.OfNode());
-    dirty.addAll(desired.all());
-    catalog.each(dirty::add);
+    undeclared.expireIndeterminate(now).forEach(states::changed);
+    states.changed(new SyncItem.OfNode());
+    desired.all().forEach(states::changed);
+    catalog.each(states::changed);
     timers.set(new ScheduledEvent.Comparison(), comparison.after(now));
   }
 
@@ -180,12 +176,13 @@ final class AntiEntropy {
   }
 
   private void differs(SyncItem subject) {
-    dirty.add(subject);
+    states.changed(subject);
     if (subject instanceof SyncItem.OfService s) {
       for (String id : desired.checksOf(s.id())) {
         SyncItem check = new SyncItem.OfCheck(id);
-        if (backoff.endIfRefused(check)) {
-          dirty.add(check);
+        if (states.isRefused(check)) {
+          // The reason may have been its missing service.
+          states.resume(check);
         }
       }
     }
@@ -198,7 +195,7 @@ final class AntiEntropy {
     }
     switch (outcome) {
       case CommandOutcome.Done done -> {
-        failures = 0;
+        failures.reset();
         conflicts.done(flight.subjects(), step.now);
         undeclared.answered(done.index());
         if (done.index() <= catalog.index()) {
@@ -214,20 +211,30 @@ final class AntiEntropy {
         undeclared.answered(catalog.index());
         refused(command, flight, no, step);
       }
-      case CommandOutcome.Failed failed -> failed(command, failed.why(), step);
+      case CommandOutcome.Failed failed -> {
+        failed(command, failed, step);
+        if (failed.denied()) {
+          // One item that the servers do not accept must not hold back the health of the others.
+          separate(flight);
+        }
+      }
     }
   }
 
   /** The command got no response, or its effect did not appear in the catalog. */
   void unanswered(long command, StepContext step) {
-    failed(command, "no answer", step);
+    failed(command, new CommandOutcome.Failed("no answer"), step);
+  }
+
+  private void separate(InFlightCommand flight) {
+    flight.subjects().forEach(each -> states.set(each, State.DIRTY_ALONE));
   }
 
   private void refused(
       long command, InFlightCommand flight, CommandOutcome.Refused no, StepContext step) {
     complete(command);
     if (flight.units() > 1) {
-      separate.addAll(flight.subjects());
+      separate(flight);
       return;
     }
     step.warn(
@@ -242,14 +249,9 @@ final class AntiEntropy {
           && no.code() == RefusalCode.NAME_RESERVED) {
         continue;
       }
-      backoff.refused(subject, no);
-      pause(subject, step.now + REFUSED_PAUSE);
+      states.refused(subject, no);
+      timers.set(new ScheduledEvent.RetryOf(subject), step.now + REFUSED_PAUSE);
     }
-  }
-
-  private void pause(SyncItem subject, long until) {
-    dirty.remove(subject);
-    timers.set(new ScheduledEvent.RetryOf(subject), until);
   }
 
   /**
@@ -261,12 +263,12 @@ final class AntiEntropy {
     if (until <= now) {
       return false;
     }
-    backoff.conflict(subject);
-    pause(subject, until);
+    states.conflict(subject);
+    timers.set(new ScheduledEvent.RetryOf(subject), until);
     return true;
   }
 
-  private void failed(long command, String why, StepContext step) {
+  private void failed(long command, CommandOutcome.Failed failure, StepContext step) {
     InFlightCommand flight = inFlightCommands.get(command);
     if (flight != null) {
       undeclared.unknown(flight.subjects(), step.now);
@@ -280,47 +282,44 @@ final class AntiEntropy {
       }
     }
     complete(command);
-    lastFailure = why;
+    lastFailure = failure.why();
     if (timers.has(new ScheduledEvent.Retry())) {
       return; // another command failed at the same time and started the pause
     }
-    failures++;
-    long longest = Math.min(MAX_PAUSE, MIN_PAUSE << Math.min(failures - 1, 10));
-    long pause = longest / 2 + DeterministicJitter.below(longest / 2, commands, seed);
-    if (failures == 1) {
-      step.notice("cannot update the catalog (" + why + "); the agent keeps retrying");
-    }
+    notices.failed(failure, !failures.hasBegun(), step);
+    long pause =
+        failures
+            .nextWithJitter(bound -> DeterministicJitter.below(bound, commands, seed))
+            .toNanos();
     timers.set(new ScheduledEvent.Retry(), step.now + pause);
   }
 
   void retry(SyncItem subject) {
-    backoff.end(subject);
-    dirty.add(subject);
+    states.resume(subject);
   }
 
   private void complete(long command) {
     InFlightCommand flight = inFlightCommands.remove(command);
     timers.cancel(new ScheduledEvent.Unanswered(command));
     if (flight != null) {
-      itemsInFlight.removeAll(flight.subjects());
-      dirty.addAll(flight.subjects());
+      flight.subjects().forEach(each -> states.set(each, State.DIRTY));
     }
   }
 
   /** Submits commands for the differences, up to the maximum in flight. */
   void plan(StepContext step) {
-    if (!waiting() && !dirty.isEmpty() && !isFull()) {
+    if (!waiting() && states.anyDirty() && !isFull()) {
       submit(step);
     }
-    if (dirty.isEmpty() && inFlightCommands.isEmpty()) {
+    if (!states.anyDirty() && inFlightCommands.isEmpty()) {
       notices.idle(step);
     }
   }
 
   private void submit(StepContext step) {
-    new RegistrationBatches(this, desired, step).fill();
+    new RegistrationBatches(this, states, desired, step).fill();
     if (desired.complete() && !mayBelongToAnother()) {
-      for (SyncItem subject : dirty()) {
+      for (SyncItem subject : states.dirty()) {
         if (!isFull()) {
           remove(subject, step);
         }
@@ -331,57 +330,26 @@ final class AntiEntropy {
   /** Whether the node has another address, and the servers do not accept this agent. */
   private boolean mayBelongToAnother() {
     Node known = catalog.node();
-    return (!undeclared.begun() || failures > 0)
+    return (!undeclared.begun() || failures.hasBegun())
         && known != null
         && !known.address().equals(node.address());
-  }
-
-  List<SyncItem> dirty() {
-    return List.copyOf(dirty);
   }
 
   boolean isFull() {
     return inFlightCommands.size() >= MAX_IN_FLIGHT;
   }
 
-  boolean isInFlight(SyncItem subject) {
-    return itemsInFlight.contains(subject);
-  }
-
-  /** Clears the mark that the item needs a command of its own. Returns whether it was set. */
-  boolean clearSeparate(SyncItem subject) {
-    return separate.remove(subject);
-  }
-
-  void endPause(SyncItem subject) {
-    backoff.end(subject);
-  }
-
-  /** Unmarks an item that is part of the next command. */
-  void unmark(SyncItem subject) {
-    dirty.remove(subject);
-  }
-
-  /** Marks an item again whose command could not be sent. */
-  void mark(SyncItem subject) {
-    dirty.add(subject);
-  }
-
-  boolean busy(SyncItem subject) {
-    return itemsInFlight.contains(subject) || backoff.has(subject);
-  }
-
   /** Whether a reservation has refused the item. */
   boolean isReserved(SyncItem subject) {
-    return backoff.refusal(subject) == RefusalCode.NAME_RESERVED;
+    return states.of(subject) == State.RESERVED;
   }
 
   private void remove(SyncItem subject, StepContext step) {
-    if (busy(subject)) {
+    if (states.isBusy(subject)) {
       return;
     }
     if (staleEntries.mirrored().keeps(subject)) {
-      dirty.remove(subject);
+      states.set(subject, State.CLEAN);
       return;
     }
     Command command = staleEntries.removal(subject, unseenWrites.containsKey(subject));
@@ -390,11 +358,10 @@ final class AntiEntropy {
     }
     if (command != null) {
       submit(command, Set.of(subject), 1, step);
-      dirty.remove(subject);
     } else if (isSynced(subject)) {
       onSynced(subject, step);
     } else if (!desired.has(subject) && !undeclared.isDue(subject)) {
-      dirty.remove(subject);
+      states.set(subject, State.CLEAN);
       if (undeclared.leave(subject)) {
         notices.left(subject, step);
       }
@@ -412,10 +379,9 @@ final class AntiEntropy {
 
   /** Handles an item that is in the catalog as desired and has no command in flight. */
   void onSynced(SyncItem subject, StepContext step) {
-    dirty.remove(subject);
-    separate.remove(subject);
+    states.set(subject, State.CLEAN);
     catalog.settled(subject);
-    staleEntries.mirrored().remainders(subject, dirty::add);
+    staleEntries.mirrored().remainders(subject, states::changed);
     if (desired.has(subject)) {
       undeclared.declared(subject, source.apply(subject));
     }
@@ -440,7 +406,7 @@ final class AntiEntropy {
     inFlightCommands.put(
         number,
         new InFlightCommand(Set.copyOf(subjects), units, command instanceof Command.Register, -1));
-    itemsInFlight.addAll(subjects);
+    subjects.forEach(each -> states.set(each, State.IN_FLIGHT));
     subjects.forEach(notices::submitted);
     conflicts.sent(subjects);
     timers.set(new ScheduledEvent.Unanswered(number), step.now + TIMEOUT);

@@ -20,6 +20,15 @@ public sealed interface CommandOutcome {
     }
   }
 
-  /** The command was not applied, or its outcome is unknown. */
-  record Failed(String why) implements CommandOutcome {}
+  /**
+   * The command was not applied, or its outcome is unknown.
+   *
+   * @param denied whether a server did not accept it, as for a missing permission or a full state
+   */
+  record Failed(String why, boolean denied) implements CommandOutcome {
+    /** A failure that any other command would have had, too. */
+    public Failed(String why) {
+      this(why, false);
+    }
+  }
 }

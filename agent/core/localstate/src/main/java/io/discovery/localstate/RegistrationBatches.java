@@ -2,6 +2,7 @@ package io.discovery.localstate;
 
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Service;
+import io.discovery.localstate.SyncStates.State;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.Set;
 /** Combines registrations into few commands. */
 final class RegistrationBatches {
   private final AntiEntropy sync;
+  private final SyncStates states;
   private final DesiredState desired;
   private final CatalogState catalog;
   private final StepContext step;
@@ -19,19 +21,20 @@ final class RegistrationBatches {
   private final Set<SyncItem> subjects = new HashSet<>();
   private int units;
 
-  RegistrationBatches(AntiEntropy sync, DesiredState desired, StepContext step) {
+  RegistrationBatches(AntiEntropy sync, SyncStates states, DesiredState desired, StepContext step) {
     this.sync = sync;
+    this.states = states;
     this.desired = desired;
     this.catalog = sync.catalog();
     this.step = step;
   }
 
   void fill() {
-    for (SyncItem subject : sync.dirty()) {
+    for (SyncItem subject : states.dirty()) {
       if (sync.isFull()) {
         break;
       }
-      if (!subjects.contains(subject) && !sync.busy(subject)) {
+      if (!subjects.contains(subject) && !states.isBusy(subject)) {
         add(subject);
       }
       if (subjects.size() >= AntiEntropy.MAX_BATCH) {
@@ -51,7 +54,7 @@ final class RegistrationBatches {
     if (sync.pauseOnConflict(subject, step.now)) {
       return;
     }
-    boolean single = sync.clearSeparate(subject);
+    boolean single = states.of(subject) == State.DIRTY_ALONE;
     if (single && !subjects.isEmpty()) {
       flush();
     }
@@ -77,10 +80,9 @@ final class RegistrationBatches {
     for (String id : desired.checksOf(subject.id())) {
       SyncItem.OfCheck with = new SyncItem.OfCheck(id);
       Check check = desired.check(id);
-      boolean free = isNew || !sync.busy(with);
+      boolean free = isNew || !states.isBusy(with);
       if (check != null && free && !catalog.isSynced(check) && !subjects.contains(with)) {
-        sync.endPause(with);
-        include(with);
+        subjects.add(with);
         checks.add(check);
       }
     }
@@ -92,12 +94,12 @@ final class RegistrationBatches {
    */
   private boolean anyCheckInFlight(String serviceId) {
     return desired.checksOf(serviceId).stream()
-        .anyMatch(id -> sync.isInFlight(new SyncItem.OfCheck(id)));
+        .anyMatch(id -> states.of(new SyncItem.OfCheck(id)) == State.IN_FLIGHT);
   }
 
   private boolean announcementInFlight(String serviceId) {
     String announcement = AnnouncePolicy.checkId(serviceId);
-    return desired.check(announcement) != null && sync.busy(new SyncItem.OfCheck(announcement));
+    return desired.check(announcement) != null && states.isBusy(new SyncItem.OfCheck(announcement));
   }
 
   private void addCheck(SyncItem.OfCheck subject) {
@@ -117,23 +119,16 @@ final class RegistrationBatches {
     return serviceId.isEmpty()
         || subjects.contains(service)
         || (catalog.service(serviceId) != null
-            && (!sync.busy(service) || sync.isReserved(service)));
+            && (!states.isBusy(service) || sync.isReserved(service)));
   }
 
   private void take(SyncItem subject) {
     units++;
-    include(subject);
-  }
-
-  private void include(SyncItem subject) {
     subjects.add(subject);
-    sync.unmark(subject);
   }
 
   private void flush() {
-    if (sync.isFull()) {
-      subjects.forEach(sync::mark);
-    } else {
+    if (!sync.isFull()) {
       sync.register(services, checks, subjects, units, step);
     }
     services.clear();

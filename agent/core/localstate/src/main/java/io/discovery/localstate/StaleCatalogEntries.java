@@ -14,7 +14,7 @@ record StaleCatalogEntries(
     String node,
     DesiredState desired,
     CatalogState catalog,
-    SyncBackoff backoff,
+    SyncStates states,
     UndeclaredEntries undeclared,
     MirroredEntries mirrored) {
   /**
@@ -73,6 +73,8 @@ record StaleCatalogEntries(
 
   private boolean isRegisteredOrPaused(String checkId) {
     Check expected = desired.check(checkId);
-    return expected == null || catalog.has(expected) || backoff.has(new SyncItem.OfCheck(checkId));
+    return expected == null
+        || catalog.has(expected)
+        || states.isPaused(new SyncItem.OfCheck(checkId));
   }
 }

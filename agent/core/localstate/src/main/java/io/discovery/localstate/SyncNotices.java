@@ -21,6 +21,12 @@ final class SyncNotices {
    */
   static final int MAX_LINES = 50;
 
+  /** Denials are a warning after this time, ns: a new agent may wait for its token. */
+  private static final long DENIED_NANOS = 10_000_000_000L;
+
+  /** Denials that are further apart are unrelated: several retries, ns. */
+  private static final long DENIAL_GAP_NANOS = 30_000_000_000L;
+
   private static final String NOT_DECLARED =
       " reason=\"not registered with this node's agent\"; register it with the agent, or in the"
           + " catalog under a node that runs no agent";
@@ -45,6 +51,8 @@ final class SyncNotices {
   /** Items whose repair was logged since the last full comparison. */
   private final Set<SyncItem> repaired = new HashSet<>();
 
+  private long deniedUntil = Long.MIN_VALUE;
+  private long warnAt;
   private int lines;
   private int services;
   private int checks;
@@ -186,6 +194,30 @@ final class SyncNotices {
 
   private static String nameOf(@Nullable Check check) {
     return check == null ? "" : check.name();
+  }
+
+  /**
+   * Logs each outage once, and warns once of denials that last. Other commands may succeed between
+   * them.
+   *
+   * @param first whether the command before it succeeded
+   */
+  void failed(CommandOutcome.Failed failure, boolean first, StepContext step) {
+    boolean repeated = failure.denied() && step.now < deniedUntil;
+    if (failure.denied()) {
+      deniedUntil = step.now + DENIAL_GAP_NANOS;
+      warnAt = repeated ? warnAt : step.now + DENIED_NANOS;
+    }
+    if (repeated && step.now >= warnAt) {
+      warnAt = Long.MAX_VALUE;
+      step.warn(
+          "the servers refuse updates of this node ("
+              + failure.why()
+              + "), so the catalog may show outdated services and health; the agent keeps"
+              + " retrying");
+    } else if (first && !repeated) {
+      step.notice("cannot update the catalog (" + failure.why() + "); the agent keeps retrying");
+    }
   }
 
   /** Handles the end of a burst: all changes are in the catalog. */

@@ -125,4 +125,36 @@ class AntiEntropyTest {
       m.commit();
     }
   }
+
+  @Test
+  void aDeniedServiceIsOneWarningAndDoesNotHoldBackTheHealthOfOthers() {
+    m.file("web.json", declares(service("web", ttl("a", "web"))));
+    m.commit();
+    m.file("db.json", declares(service("db", ttl("b", "db"))));
+    denyServicesFor(20);
+    m.take(new Input.Report(m.ticket(), "a", PASSING, ""));
+    denyServicesFor(6);
+    assertEquals(PASSING, m.status("a"));
+    denyServicesFor(60);
+    assertEquals(1, m.warnings.stream().filter(it -> it.contains("Permission denied")).count());
+    assertEquals(1, m.logged("cannot update the catalog").size());
+    m.pass(5 * SECOND);
+    m.commit();
+    assertTrue(m.hasService("db"));
+  }
+
+  private void denyServicesFor(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      m.pass(SECOND);
+      for (Output.Submission each : List.copyOf(m.submitted)) {
+        if (each.command() instanceof Command.Register c && !c.services().isEmpty()) {
+          m.submitted.remove(each);
+          m.take(
+              new Input.Settled(
+                  each.number(), new CommandOutcome.Failed("Permission denied", true)));
+        }
+      }
+      m.commit();
+    }
+  }
 }
