@@ -65,7 +65,7 @@ interface AgentBackend extends AgentParts.Backend {
   }
 
   /** The risks that only this backend sees; see {@link RiskMonitor}. */
-  default Map<Risk, Supplier<String>> risks(Gossip members) {
+  default Map<Risk, Supplier<String>> risks() {
     return Map.of();
   }
 

@@ -3,8 +3,10 @@ package io.discovery.agent;
 import io.discovery.agent.fallback.ConfigFallback;
 import io.discovery.agent.risks.AgentFaults;
 import io.discovery.agent.risks.CertificateRisk;
-import io.discovery.agent.risks.JoinRisk;
+import io.discovery.agent.risks.HealthRisks;
+import io.discovery.agent.risks.LastingFaults;
 import io.discovery.agent.risks.RiskMonitor;
+import io.discovery.api.parts.Fault;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.NetworkKeys;
@@ -16,6 +18,7 @@ import io.discovery.telemetry.metrics.MetricsCollector;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -43,19 +46,19 @@ record AgentRisks(
   }
 
   private Map<Risk, Supplier<String>> sources(MetricsCollector metrics) {
-    Map<Risk, Supplier<String>> sources = new TreeMap<>(backend.risks(members));
+    Map<Risk, Supplier<String>> sources = new TreeMap<>(backend.risks());
     sources.put(Risk.CONFIGURATION, fallback::risk);
     sources.put(Risk.DESCRIPTORS, RiskMonitor::descriptors);
     sources.put(Risk.STALE, () -> backend.freshness().risk());
     sources.put(Risk.THREADS, RiskMonitor::threads);
     if (!config.server()) {
+      // Unlike the faults of features, this one is looked for from the start.
+      LastingFaults join = new LastingFaults(Map.of());
       sources.put(
           Risk.GOSSIP,
-          new JoinRisk(
-              () -> members.members().size(),
-              () -> backend.catalog().published().knownLeader(),
-              () -> !members.unreadableSenders().isEmpty(),
-              config.get(NetworkKeys.GOSSIP_PORT)));
+          () ->
+              join.step(Scheduler.SYSTEM.nanos(), List.of(notJoined()))
+                  .getOrDefault(Risk.GOSSIP, ""));
     }
     if (tls.watch() != null) {
       CertificateRisk certificates = new CertificateRisk(tls::expiries, InstantSource.system());
@@ -63,5 +66,13 @@ record AgentRisks(
       metrics.add(certificates);
     }
     return sources;
+  }
+
+  private Fault notJoined() {
+    return HealthRisks.notJoined(
+        members.members().size(),
+        backend.catalog().published().knownLeader(),
+        !members.unreadableSenders().isEmpty(),
+        config.get(NetworkKeys.GOSSIP_PORT));
   }
 }

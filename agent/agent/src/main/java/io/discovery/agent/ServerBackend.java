@@ -27,6 +27,8 @@ import io.discovery.backend.topics.AnswerSources;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.leader.Doubt;
+import io.discovery.catalog.leader.HealthTrust;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
@@ -61,14 +63,14 @@ import io.discovery.tls.Tls;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +108,9 @@ final class ServerBackend implements AgentBackend {
   private volatile boolean firstReachable = true;
 
   private @Nullable KeyDistributor distributor;
-  private volatile BooleanSupplier gossipIsolated = () -> false;
+  private volatile Supplier<CompletableFuture<Boolean>> gossipIsolated =
+      () -> CompletableFuture.completedFuture(false);
+  private volatile Supplier<SortedMap<String, Doubt>> doubts = Collections::emptySortedMap;
 
   private ServerBackend(
       AgentConfig config,
@@ -296,15 +300,9 @@ final class ServerBackend implements AgentBackend {
   }
 
   @Override
-  public Map<Risk, Supplier<String>> risks(Gossip members) {
+  public Map<Risk, Supplier<String>> risks() {
     return ServerRisks.of(
-        config,
-        cluster,
-        sources,
-        catalog,
-        leadership,
-        members::members,
-        stateLimit(config).bytes());
+        config, cluster, sources, catalog, () -> doubts.get(), stateLimit(config).bytes());
   }
 
   @Override
@@ -364,15 +362,17 @@ final class ServerBackend implements AgentBackend {
   public DatacenterMembership.MemberListener memberListener(Node self) throws IOException {
     Reconciler reconciler =
         new Reconciler(
+            Scheduler.SYSTEM,
             catalog,
             leadership,
             self,
             config.datacenter(),
-            config.get(MemberKeys.RECONNECT_TIMEOUT),
-            Scheduler.SYSTEM::nanos,
-            InstantSource.system());
+            new HealthTrust(
+                config.get(MemberKeys.RECONNECT_TIMEOUT), config.get(ServerKeys.SERVICE)),
+            cluster.contacts()::everywhere,
+            () -> gossipIsolated.get());
     parts.started(reconciler::close);
-    reconciler.verifyFailures(cluster.heard()::everywhere, () -> gossipIsolated.getAsBoolean());
+    doubts = reconciler::doubts;
     reconciler.start(peers);
     return members -> {
       List<ServerMember> servers = DatacenterMembership.servers(members, config.datacenter());
@@ -390,7 +390,8 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public void listen(HttpApi api, Gossip members) throws IOException {
-    gossipIsolated = () -> GossipSample.isIsolated(members, config.nodeName());
+    gossipIsolated =
+        () -> GossipSample.isIsolated(members, config.nodeName(), Scheduler.SYSTEM.random());
     ConnectedAgents agents = cluster.agents();
     agents.answerBy(api);
     ServerStatusReporter status =

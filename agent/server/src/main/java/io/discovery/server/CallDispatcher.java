@@ -1,6 +1,7 @@
 package io.discovery.server;
 
 import io.discovery.acl.Caller;
+import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.clientrpc.ClientAuthorization;
 import io.discovery.backend.clientrpc.LeaderCalls;
@@ -12,6 +13,7 @@ import io.discovery.rpc.Reply;
 import io.discovery.server.replica.ReplicatedCatalog;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -36,7 +38,7 @@ public final class CallDispatcher {
   private final LocalServer local;
   private final ReplicatedCatalog catalog;
   private final LeaderProxy leader;
-  private final HeardAgents heard;
+  private final ContactExchange contacts;
   private final NodeNames names;
   private final Function<byte[], CompletionStage<Reply>> bootstrap;
   private final RpcServices services;
@@ -49,14 +51,14 @@ public final class CallDispatcher {
       LocalServer local,
       ReplicatedCatalog catalog,
       LeaderProxy leader,
-      HeardAgents heard,
+      ContactExchange contacts,
       NodeNames names,
       Function<byte[], CompletionStage<Reply>> bootstrap,
       RpcServices services) {
     this.local = local;
     this.catalog = catalog;
     this.leader = leader;
-    this.heard = heard;
+    this.contacts = contacts;
     this.names = names;
     this.bootstrap = bootstrap;
     this.services = services;
@@ -65,7 +67,7 @@ public final class CallDispatcher {
 
   /** Called when the connection of an agent broke. */
   public void disconnected(PeerIdentity other) {
-    heard.disconnected(other);
+    contacts.disconnected(other);
     services.clients().disconnected(other);
   }
 
@@ -83,7 +85,7 @@ public final class CallDispatcher {
       return Reply.refused("only servers may send this kind of request").now();
     }
     if (call.method() == Call.Method.SERVER_STATE && from.client()) {
-      heard.called(from, call.body());
+      contacts.called(from, call.body());
       authorization.access().reservations().called(from.caller());
     }
     return switch (call.method()) {
@@ -94,7 +96,7 @@ public final class CallDispatcher {
           services.clients().called(from, call);
       case INTRODUCE, GOSSIP_KEYS -> gossipKeys(from, call);
       case POLL, ANNOUNCE, CHANGE_DATACENTERS -> services.datacenters().called(from, call);
-      case HEARD_AGENTS -> Reply.done(heard.here().toByteArray()).now();
+      case HEARD_AGENTS -> Reply.done(ContactExchange.encode(contacts.here())).now();
       case JOIN -> leader.call(call);
       case RENEW -> SessionRenewals.renewed(services.renewals(), call.body());
       case OPERATE ->
@@ -132,9 +134,25 @@ public final class CallDispatcher {
     try {
       Command command = ReplicatedCatalog.submitted(call.body());
       names.check(from.principal(), command);
-      return authorization.submit(from, call, command).handle(LeaderCalls::reply);
+      return authorized(from, call, command)
+          .handle(
+              (applied, failure) -> {
+                if (CommandFailure.isRefusal(failure)) {
+                  contacts.refused(from, command);
+                }
+                return LeaderCalls.reply(applied, failure);
+              });
     } catch (CommandFailure e) {
       return LeaderCalls.reply(null, e).now();
+    }
+  }
+
+  private CompletionStage<CatalogAccess.Applied> authorized(
+      PeerIdentity from, Call call, Command command) {
+    try {
+      return authorization.submit(from, call, command);
+    } catch (CommandFailure e) {
+      return CompletableFuture.failedStage(e);
     }
   }
 

@@ -32,7 +32,7 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   private final ReplicatedCatalog catalog;
   private final ServerPort port;
   private final ConnectedAgents agents;
-  private final HeardAgents heard;
+  private final ContactExchange contacts;
   private final NodeNames names;
   private final ClusterMembership membership;
 
@@ -70,7 +70,14 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
         new ReplicatedCatalog(scheduler, leader::address, leader, sizeLimit, Applier.STANDARD);
     port = new ServerPort(rpc, settings, local, connections);
     agents = new ConnectedAgents(settings, connections, port::server);
-    heard = new HeardAgents(local, catalog, connections, settings.timing());
+    contacts =
+        new ContactExchange(
+            scheduler,
+            local,
+            catalog,
+            connections,
+            connections::lastContactMillis,
+            settings.timing());
     names = new NodeNames(scheduler::nanos);
     membership =
         new ClusterMembership(
@@ -92,7 +99,7 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     membership.listening(authorization.identities());
     CallDispatcher calls =
         new CallDispatcher(
-            local, catalog, leader, heard, names, membership::exchangeBootstrapStatus, services);
+            local, catalog, leader, contacts, names, membership::exchangeBootstrapStatus, services);
     ServerRpcHandler handler =
         new ServerRpcHandler(
             local,
@@ -137,8 +144,8 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   }
 
   /** Returns the agents that talk to the servers. */
-  public HeardAgents heard() {
-    return heard;
+  public ContactExchange contacts() {
+    return contacts;
   }
 
   /** Returns which machine has which node name. */

@@ -6,10 +6,10 @@ import io.discovery.backend.access.LocalUsers;
 import io.discovery.backend.clientrpc.ClientAuthorization;
 import io.discovery.catalog.Addresses;
 import io.discovery.catalog.Versioned;
-import io.discovery.catalog.leader.GossipOutage;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.os.SocketOwners;
 import io.discovery.raft.Message;
 import io.discovery.rpc.Call;
@@ -67,7 +67,7 @@ final class ServerRpcHandler implements RpcHandler {
     Registry registry = registry();
     Versioned<Node> node = registry.nodeAt(address.getHostAddress());
     return node != null
-        && GossipOutage.isKept(registry.findNode(node.value().name()))
+        && SerfHealth.isWithoutGossip(registry.findNode(node.value().name()))
         && isKnownToGossip(address);
   }
 

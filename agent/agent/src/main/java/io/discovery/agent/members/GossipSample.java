@@ -1,12 +1,12 @@
 package io.discovery.agent.members;
 
 import io.discovery.gossip.Member;
-import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
 
 /** Tests whether gossip reaches anybody, by probing a few members that count as alive. */
 public final class GossipSample {
@@ -16,13 +16,14 @@ public final class GossipSample {
   private GossipSample() {}
 
   /**
-   * Whether there are such members, and none answers. Blocks until the first answer, or for
+   * Whether there are such members, and none answers. Completes at the first answer, or after
    * seconds.
    */
-  public static boolean isIsolated(Gossip gossip, String self) {
+  public static CompletableFuture<Boolean> isIsolated(
+      Gossip gossip, String self, RandomGenerator random) {
     List<Member> others = new ArrayList<>(gossip.members());
     others.removeIf(each -> each.status() != Member.Status.ALIVE || each.name().equals(self));
-    Collections.shuffle(others, Scheduler.SYSTEM.random());
+    Collections.shuffle(others, random);
     CompletableFuture<Boolean> isolated = new CompletableFuture<>();
     CompletableFuture<?>[] probes =
         others.stream()
@@ -42,6 +43,6 @@ public final class GossipSample {
     var _ =
         CompletableFuture.allOf(probes)
             .whenComplete((_, _) -> isolated.complete(probes.length > 0));
-    return isolated.join();
+    return isolated;
   }
 }

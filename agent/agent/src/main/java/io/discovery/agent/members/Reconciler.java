@@ -8,33 +8,36 @@ import io.discovery.backend.PublishedState;
 import io.discovery.backend.TopicWakeup;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.expected.TimedMaintenance;
 import io.discovery.catalog.leader.AbandonedRestore;
+import io.discovery.catalog.leader.ContactReport;
+import io.discovery.catalog.leader.Doubt;
 import io.discovery.catalog.leader.ExpiryTimer;
-import io.discovery.catalog.leader.GossipOutage;
+import io.discovery.catalog.leader.HealthTrust;
+import io.discovery.catalog.leader.HealthTrust.Evidence;
 import io.discovery.catalog.leader.Reconciliation;
 import io.discovery.catalog.registry.Node;
 import io.discovery.gossip.Member;
 import io.discovery.os.Failures;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.WarnOnChange;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@link Reconciliation} whenever the members, the nodes or the leader change, and writes its
+ * Runs {@link HealthTrust} whenever the members, the nodes or the leader change, and writes its
  * commands to the catalog. {@link AbandonedRestore}, {@link TimedMaintenance} and {@link
- * ExpiryTimer} run with it. Any thread; idle while nothing changes.
+ * ExpiryTimer} run with it. Any thread; no step blocks.
  */
 public final class Reconciler implements LeaderTask.Work, AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.members");
@@ -48,20 +51,23 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
   /** Time until a failed write is repeated, ns. */
   private static final long RETRY_NANOS = 1_000_000_000L;
 
-  private final CatalogAccess catalog;
+  /** A question of the core, with the members at that time: no answer may be older than they. */
+  private record Inquiry(Reconciliation.Input members, CompletableFuture<Evidence> answer) {}
 
+  private final Scheduler scheduler;
+  private final CatalogAccess catalog;
   private final AgentStatuses statuses;
-  private final Reconciliation reconciliation;
+  private final HealthTrust trust;
+  private final Supplier<CompletableFuture<ContactReport>> contacts;
+  private final Supplier<CompletableFuture<Boolean>> isolated;
   private final ExpiryTimer expiry = new ExpiryTimer();
   private final AbandonedRestore abandoned = new AbandonedRestore();
-  private final LongSupplier clock;
-  private final InstantSource wallClock;
+  private final WarnOnChange failure = new WarnOnChange(LOG);
   private final LeaderTask task;
   private final TopicWakeup nodes;
-  private boolean failing;
-  private GossipOutage outage = new GossipOutage();
-  private volatile Supplier<Set<String>> heard = Set::of;
-  private volatile BooleanSupplier isolated = () -> false;
+  private volatile SortedMap<String, Doubt> doubts = Collections.emptySortedMap();
+  private @Nullable Inquiry inquiry;
+  private @Nullable CompletableFuture<?> writes;
 
   /** Earliest time of the next run. */
   private long earliest;
@@ -70,25 +76,25 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
    * Creates a reconciler; {@link #start} starts it.
    *
    * @param self this agent's node
-   * @param reconnect how long the node of a failed agent is kept
-   * @param clock monotonic, ns
+   * @param contacts asks all servers
+   * @param isolated probes whether gossip reaches no other member
    */
   public Reconciler(
+      Scheduler scheduler,
       CatalogAccess catalog,
       Leadership leadership,
       Node self,
       String datacenter,
-      Duration reconnect,
-      LongSupplier clock,
-      InstantSource wallClock) {
-    this.wallClock = wallClock;
-    this.clock = clock;
-
+      HealthTrust trust,
+      Supplier<CompletableFuture<ContactReport>> contacts,
+      Supplier<CompletableFuture<Boolean>> isolated) {
+    this.scheduler = scheduler;
     this.catalog = catalog;
-
-    this.statuses = new AgentStatuses(self, datacenter);
-    this.reconciliation = new Reconciliation(reconnect);
-    task = new LeaderTask("reconciler", catalog, leadership, this);
+    this.trust = trust;
+    this.contacts = contacts;
+    this.isolated = isolated;
+    statuses = new AgentStatuses(self, datacenter);
+    task = new LeaderTask("reconciler", catalog, leadership, scheduler, this);
     nodes = new TopicWakeup(catalog, new Topic.Nodes(), task);
   }
 
@@ -103,10 +109,9 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
     task.wake();
   }
 
-  /** Sets the inputs of {@link GossipOutage}, which may block. */
-  public void verifyFailures(Supplier<Set<String>> heardAgents, BooleanSupplier gossipIsolated) {
-    heard = heardAgents;
-    isolated = gossipIsolated;
+  /** See {@link HealthTrust#doubts}. */
+  public SortedMap<String, Doubt> doubts() {
+    return doubts;
   }
 
   /** Sets the members; does not block. */
@@ -117,15 +122,68 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
 
   @Override
   public Duration lead(PublishedState published) {
-    long now = clock.getAsLong();
+    Inquiry asked = inquiry;
+    if ((writes != null && !writes.isDone()) || (asked != null && !asked.answer().isDone())) {
+      return Loop.UNTIL_WOKEN;
+    }
+    long now = scheduler.nanos();
+    finishWrites(now);
     if (now < earliest) {
       return Duration.ofNanos(earliest - now);
     }
+    inquiry = null;
     nodes.renew();
-    Reconciliation.Input state = statuses.input(true, catalog.published().snapshot());
-    Reconciliation.Output output = outage.reconcile(now, reconciliation, state, heard, isolated);
+    Snapshot state = catalog.published().snapshot();
+    Reconciliation.Input current = statuses.input(true, state);
+    Reconciliation.Input members = asked == null ? current : asked.members();
+    HealthTrust.Output output =
+        trust.step(
+            now,
+            new Reconciliation.Input(true, state, members.self(), members.agents(), members.all()),
+            asked == null ? Evidence.NONE : asked.answer().join());
+    doubts = trust.doubts();
+    if (output.question() != null) {
+      inquiry = new Inquiry(members, ask(output.question()));
+      return until(inquiry.answer());
+    }
     List<Command> commands = new ArrayList<>(output.commands());
-    Command.RestoreEnd end = abandoned.step(now, state.snapshot().restoring());
+    addTimeouts(now, state, commands);
+    long time = scheduler.millis();
+    long maintenanceEnd = TimedMaintenance.nextEnd(state);
+    if (maintenanceEnd <= time) {
+      commands.add(new ExpectedCommands.EndMaintenance(time));
+    }
+    if (!commands.isEmpty()) {
+      writes =
+          CompletableFuture.allOf(
+              commands.stream()
+                  .map(each -> catalog.submit(each).toCompletableFuture())
+                  .toArray(CompletableFuture[]::new));
+      return until(writes);
+    }
+    earliest = scheduler.nanos() + PAUSE_NANOS;
+    long wakeAt = members.agents().equals(current.agents()) ? output.wakeAt() : earliest;
+    return Collections.min(
+        List.of(scheduler.until(wakeAt), Duration.ofMillis(maintenanceEnd - time)));
+  }
+
+  private Duration until(CompletableFuture<?> done) {
+    var _ = done.whenComplete((_, _) -> task.wake());
+    return Loop.UNTIL_WOKEN;
+  }
+
+  private CompletableFuture<Evidence> ask(HealthTrust.Question question) {
+    return question == HealthTrust.Question.CONTACTS
+        ? contacts.get().thenApply(report -> new Evidence(report, null))
+        : isolated
+            .get()
+            .thenComposeAsync(
+                alone -> contacts.get().thenApply(report -> new Evidence(report, alone)),
+                scheduler.shared());
+  }
+
+  private void addTimeouts(long now, Snapshot state, List<Command> commands) {
+    Command.RestoreEnd end = abandoned.step(now, state.restoring());
     if (end != null) {
       LOG.log(
           System.Logger.Level.WARNING,
@@ -133,53 +191,36 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
               .formatted(end.parts()));
       commands.add(end);
     }
-    if (expiry.isDue(now, state.snapshot())) {
+    if (expiry.isDue(now, state)) {
       commands.add(new ExpectedCommands.Expire());
     }
-    long time = wallClock.millis();
-    long maintenanceEnd = TimedMaintenance.nextEnd(state.snapshot());
-    if (maintenanceEnd <= time) {
-      commands.add(new ExpectedCommands.EndMaintenance(time));
-    }
-    if (!commands.isEmpty()) {
-      write(commands);
-      return Duration.ZERO;
-    }
-    earliest = clock.getAsLong() + PAUSE_NANOS;
-    if (outage.isActive()) {
-      return Duration.ofNanos(GossipOutage.STEP_NANOS);
-    }
-    Duration pause =
-        output.wakeAt() == Scheduler.NEVER
-            ? Loop.UNTIL_WOKEN
-            : Duration.ofNanos(output.wakeAt() - now);
-    return Collections.min(List.of(pause, Duration.ofMillis(maintenanceEnd - time)));
   }
 
   @Override
   public void follow() {
-    outage = new GossipOutage();
-    long now = clock.getAsLong();
-    Reconciliation.Input state = statuses.input(false, catalog.published().snapshot());
-    var _ = reconciliation.step(now, state);
-    var _ = abandoned.step(now, state.snapshot().restoring());
+    inquiry = null;
+    long now = scheduler.nanos();
+    finishWrites(now);
+    Snapshot state = catalog.published().snapshot();
+    var _ = trust.step(now, statuses.input(false, state), Evidence.NONE);
+    doubts = trust.doubts();
+    var _ = abandoned.step(now, state.restoring());
   }
 
-  private void write(List<Command> commands) {
+  private void finishWrites(long now) {
+    CompletableFuture<?> last = writes;
+    if (last == null || !last.isDone()) {
+      return;
+    }
+    writes = null;
     try {
-      CompletableFuture.allOf(
-              commands.stream()
-                  .map(each -> catalog.submit(each).toCompletableFuture())
-                  .toArray(CompletableFuture[]::new))
-          .join();
-      failing = false;
+      last.join();
+      failure.clear();
     } catch (CompletionException e) {
-      LOG.log(
-          failing ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+      failure.warnFirst(
           "cannot write the status of members to the catalog (%s); the agent retries, so no action is needed"
               .formatted(Failures.reason(e)));
-      failing = true;
-      earliest = clock.getAsLong() + RETRY_NANOS;
+      earliest = now + RETRY_NANOS;
     }
   }
 

@@ -1,18 +1,14 @@
 package io.discovery.agent.risks;
 
-import io.discovery.backend.Leadership;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.kv.KvStore;
-import io.discovery.catalog.leader.GossipOutage;
+import io.discovery.catalog.leader.Doubt;
 import io.discovery.catalog.registry.Instance;
-import io.discovery.catalog.registry.Registry;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.ServerKeys;
-import io.discovery.gossip.Member;
 import io.discovery.os.HostPort;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.ReplicaSources;
@@ -22,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -49,13 +45,10 @@ public final class ServerRisks {
       ServerCluster cluster,
       ReplicaSources sources,
       ReplicatedCatalog catalog,
-      Leadership leadership,
-      Supplier<List<Member>> members,
+      Supplier<SortedMap<String, Doubt>> doubts,
       long limit) {
     Supplier<Snapshot> state = () -> catalog.published().snapshot();
     int port = config.get(NetworkKeys.SERVER_PORT);
-    SilentAgents agents =
-        new SilentAgents(config.get(ServerKeys.SERVICE), () -> living(members.get()));
     Lasting unhealthy = new Lasting();
     return Map.of(
         Risk.LAG,
@@ -68,28 +61,13 @@ public final class ServerRisks {
                 config,
                 port),
         Risk.GOSSIP,
-        () -> gossip(state.get().registry(), config.get(NetworkKeys.GOSSIP_PORT)),
+        () -> HealthRisks.gossip(state.get().registry(), config.get(NetworkKeys.GOSSIP_PORT)),
         Risk.QUOTA,
         () -> quota(state.get().kv(), catalog.size(), limit, !config.access().acl().enabled()),
         Risk.DUPLICATE,
         () -> duplicate(cluster.names().duplicates()),
         Risk.SILENT,
-        () -> {
-          List<String> silent =
-              agents.step(
-                  Scheduler.SYSTEM.nanos(),
-                  leadership.leads(catalog.published()),
-                  state.get(),
-                  cluster.heard()::everywhere);
-          return (silent(silent, port) + " " + stalling(cluster.heard().stalling(), port)).strip();
-        });
-  }
-
-  private static Set<String> living(List<Member> members) {
-    return members.stream()
-        .filter(each -> each.status() == Member.Status.ALIVE)
-        .map(each -> FoldedNames.fold(each.name()))
-        .collect(Collectors.toSet());
+        () -> HealthRisks.silent(doubts.get(), port));
   }
 
   /** The leader speaks for a server that cannot get its own report through. */
@@ -144,24 +122,6 @@ public final class ServerRisks {
             .formatted(named(nodes));
   }
 
-  private static String silent(List<String> nodes, int port) {
-    return nodes.isEmpty()
-        ? ""
-        : ("Gossip reaches %s, but the servers get no requests from those machines, so DNS may"
-                + " show outdated health. Check the certificates and the network path to port"
-                + " %d of the servers; \"discovery doctor\" on such a machine shows the cause.")
-            .formatted(named(nodes), port);
-  }
-
-  private static String stalling(List<String> nodes, int port) {
-    return nodes.isEmpty()
-        ? ""
-        : ("The connections from %s keep stalling, so DNS may show outdated health. Check"
-                + " that packets, including large ones, pass to and from port %d of the servers."
-                + " A wrong MTU or overloaded servers can be the cause.")
-            .formatted(named(nodes), port);
-  }
-
   static String named(List<String> nodes) {
     String first = nodes.stream().limit(NAMED).collect(Collectors.joining(", "));
     return nodes.size() <= NAMED ? first : first + " and " + (nodes.size() - NAMED) + " more";
@@ -179,21 +139,6 @@ public final class ServerRisks {
                 + " the disk that holds %s. The disk hangs if \"top -H\" keeps showing the thread"
                 + " raft-log in state D.")
             .formatted(node, MAX_DELAY.toSeconds(), data);
-  }
-
-  /**
-   * See {@link Risk#GOSSIP}.
-   *
-   * @param port of gossip
-   */
-  public static String gossip(Registry registry, int port) {
-    long kept = registry.nodes().values().stream().filter(GossipOutage::isKept).count();
-    return kept == 0
-        ? ""
-        : ("Gossip does not reach at least %d of the machines. They still reach the servers, so"
-                + " they stay in DNS. Open port %d for UDP and TCP between all machines;"
-                + " \"discovery members\" on the leader shows the affected machines as failed.")
-            .formatted(kept, port);
   }
 
   /**

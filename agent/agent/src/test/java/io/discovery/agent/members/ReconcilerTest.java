@@ -7,9 +7,11 @@ import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.StateSizeLimit;
+import io.discovery.catalog.leader.HealthTrust;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.raft.log.DataDirectory;
+import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
 import io.discovery.serf.Pool;
@@ -24,12 +26,13 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,13 +84,41 @@ class ReconcilerTest {
     cluster.start();
     reconciler =
         new Reconciler(
+            new Ahead(),
             catalog,
             new ConfirmedLeadership(catalog, SELF),
             Node.ofAgent("m1", "id1", "127.0.0.1"),
             "home",
-            Duration.ofDays(3),
-            () -> Scheduler.SYSTEM.nanos() + ahead.get(),
-            InstantSource.system());
+            new HealthTrust(Duration.ofDays(3), "consul"),
+            cluster.contacts()::everywhere,
+            () -> CompletableFuture.completedFuture(false));
+  }
+
+  private final class Ahead implements Scheduler {
+    @Override
+    public long nanos() {
+      return SYSTEM.nanos() + ahead.get();
+    }
+
+    @Override
+    public long millis() {
+      return SYSTEM.millis();
+    }
+
+    @Override
+    public RandomGenerator random() {
+      return SYSTEM.random();
+    }
+
+    @Override
+    public Timer after(Duration delay, Runnable task) {
+      return SYSTEM.after(delay, task);
+    }
+
+    @Override
+    public Loop loop(String name, Loop.Step step) {
+      return SYSTEM.loop(name, step);
+    }
   }
 
   @AfterEach

@@ -83,6 +83,11 @@ public final class FeatureLevel {
   /** The first level with incidents for the risks of features, such as a lost datacenter. */
   public static final int FEATURE_RISKS = 13;
 
+  /**
+   * The first level at which a node's health is marked as unknown; older leaders leave the mark.
+   */
+  public static final int UNKNOWN_HEALTH = 13;
+
   private FeatureLevel() {}
 
   /** The lowest level at which the command may be proposed. */

@@ -3,6 +3,7 @@ package io.discovery.catalog;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.invariant.Invariant;
 import java.util.HashSet;
 import java.util.Set;
@@ -165,7 +166,9 @@ public record StateSizeLimit(long bytes, long heapBytes) {
     NodeEntry on = Invariant.present(state.registry().findNode(c.node().name()), "updated node");
     return (!c.keepNode() && isLarger(c.node(), on.node()))
         || c.services().stream().anyMatch(each -> isLarger(each, on.services().get(each.id())))
-        || c.checks().stream().anyMatch(each -> isLarger(each, on.checks().get(each.id())));
+        || c.checks().stream()
+            .anyMatch(
+                each -> isLarger(each, on.checks().get(each.id())) && !SerfHealth.isState(each));
   }
 
   private static boolean isLarger(Object value, @Nullable Versioned<?> old) {

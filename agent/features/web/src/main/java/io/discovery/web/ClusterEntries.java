@@ -61,7 +61,9 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
               .filter(it -> it.status() != CheckStatus.PASSING)
               .toList();
       // A machine that is down cannot withdraw its report.
-      if (failing.stream().noneMatch(it -> it.id().equals(Check.SERF_HEALTH))) {
+      if (failing.stream()
+          .noneMatch(
+              it -> it.id().equals(Check.SERF_HEALTH) && it.status() == CheckStatus.CRITICAL)) {
         failing.stream()
             .filter(it -> it.id().startsWith(Risk.SERVICE + ":"))
             .forEach(

@@ -7,6 +7,7 @@ import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.notify.core.Phrases;
 import io.discovery.web.HealthSummary.Cause;
@@ -87,6 +88,14 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
     if (status == Status.MAINTENANCE) {
       return new Failure(
           Entry.Kind.MACHINES, status, "is in maintenance", "are in maintenance", "");
+    }
+    if (node.causes().stream().anyMatch(each -> SerfHealth.isUnknown(each.check()))) {
+      return new Failure(
+          Entry.Kind.MACHINES,
+          status,
+          "cannot report its health",
+          "cannot report their health",
+          "run \"discovery doctor\" on the machine");
     }
     if (node.causes().stream().anyMatch(each -> each.check().id().equals(Check.SERF_HEALTH))) {
       return new Failure(

@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +53,6 @@ public final class Reconciliation {
    * meanwhile.
    */
   static final int MAX_AT_ONCE = 64;
-
-  private static final Check PASSING = SerfHealth.ALIVE.check();
 
   private static final Check WITHOUT_GOSSIP = SerfHealth.WITHOUT_GOSSIP.check();
   private static final Check CRITICAL = SerfHealth.FAILED.check();
@@ -104,6 +101,19 @@ public final class Reconciliation {
     }
   }
 
+  /** What {@link HealthTrust} adds to gossip. Names are folded. */
+  interface Verdicts {
+    /** Returns the state of an agent that gossip reaches. */
+    default SerfHealth ofLiving(String name) {
+      return SerfHealth.ALIVE;
+    }
+
+    /** Gets all failed agents, once in a step, and returns those that stay. */
+    default Set<String> kept(Set<String> failed) {
+      return Set.of();
+    }
+  }
+
   private final long reconnectNanos;
 
   /** Ids of agents that were members since this server started, as long as their nodes exist. */
@@ -134,17 +144,11 @@ public final class Reconciliation {
    * @param now by a monotonic clock, ns; never decreases
    */
   public Output step(long now, Input input) {
-    return step(now, input, _ -> Set.of());
+    return step(now, input, new Verdicts() {});
   }
 
-  /**
-   * The same with a second opinion on failed agents.
-   *
-   * @param keeps gets the folded names of all of them, and returns those that stay; see {@link
-   *     GossipOutage}
-   */
-  public Output step(long now, Input input, UnaryOperator<Set<String>> keeps) {
-    return new Comparison(now, input).output(keeps);
+  Output step(long now, Input input, Verdicts verdicts) {
+    return new Comparison(now, input, verdicts).output();
   }
 
   static @Nullable CheckStatus health(@Nullable NodeEntry node) {
@@ -155,6 +159,7 @@ public final class Reconciliation {
   private final class Comparison {
     private final long now;
     private final Input input;
+    private final Verdicts verdicts;
     private final Registry registry;
     private final Map<String, Agent> agents = new HashMap<>();
 
@@ -171,7 +176,8 @@ public final class Reconciliation {
     private final Map<String, Node> failed = new LinkedHashMap<>();
     private long wakeAt;
 
-    Comparison(long now, Input input) {
+    Comparison(long now, Input input, Verdicts verdicts) {
+      this.verdicts = verdicts;
       this.now = now;
       this.input = input;
       this.registry = input.snapshot().registry();
@@ -192,12 +198,12 @@ public final class Reconciliation {
       return one.memberStatus().compareTo(other.memberStatus()) <= 0 ? one : other;
     }
 
-    Output output(UnaryOperator<Set<String>> keeps) {
+    Output output() {
       agents.forEach(this::compare);
       if (input.all()) {
         registry.nodes().forEach(this::compareAbsent);
       }
-      Set<String> kept = keeps.apply(failed.keySet());
+      Set<String> kept = verdicts.kept(failed.keySet());
       failed.forEach((name, node) -> judge(name, node, kept.contains(name)));
       seen.keySet()
           .removeIf(name -> !agents.containsKey(name) && !registry.nodes().containsKey(name));
@@ -209,7 +215,7 @@ public final class Reconciliation {
     }
 
     private void judge(String name, Node node, boolean kept) {
-      if (kept && !GossipOutage.isKept(registry.nodes().get(name))) {
+      if (kept && !SerfHealth.isWithoutGossip(registry.nodes().get(name))) {
         propose(new Command.Register(node, true, List.of(), List.of(WITHOUT_GOSSIP)), arrivals);
       } else if (!kept && health(name) != CheckStatus.CRITICAL) {
         propose(new Command.Register(node, true, List.of(), List.of(CRITICAL)), departures);
@@ -229,15 +235,17 @@ public final class Reconciliation {
       }
       switch (agent.memberStatus()) {
         case ALIVE -> {
-          if (health(name) != CheckStatus.PASSING) {
-            propose(register(agent, PASSING), arrivals);
+          SerfHealth shown = SerfHealth.of(node);
+          SerfHealth verdict = verdicts.ofLiving(name);
+          if (shown == null || shown == SerfHealth.FAILED) {
+            propose(register(agent, verdict.check()), arrivals);
           } else if (before != null && !before.equals(agent.id()) && input.leads()) {
             // Another machine has taken the name. Sessions of the previous machine would hold their
             // keys for ever. They end when the check fails; only then is the new id recorded.
             seen.put(name, before);
             propose(register(agent, CRITICAL), departures);
-          } else if (GossipOutage.isKept(node)) {
-            propose(register(agent, PASSING), arrivals);
+          } else if (shown != verdict) {
+            propose(register(agent, verdict.check()), arrivals);
           }
         }
         case RESTARTING -> {
@@ -285,7 +293,7 @@ public final class Reconciliation {
         return;
       }
       Node known = node.node().value();
-      if (GossipOutage.isKept(node)) {
+      if (SerfHealth.isWithoutGossip(node)) {
         // Gossip forgets a member that has failed long ago.
         failed.put(name, known);
         return;

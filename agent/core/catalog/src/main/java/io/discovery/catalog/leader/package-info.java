@@ -29,6 +29,9 @@
  * command depends on the result of an earlier one. So the next step repairs whatever was lost, late
  * or restored.
  *
+ * <p><b>Health.</b> {@link io.discovery.catalog.leader.HealthTrust} decides what that check says
+ * when gossip and the agents' calls to the servers disagree.
+ *
  * <p><b>Restores.</b> {@link io.discovery.catalog.leader.AbandonedRestore} makes the servers
  * discard a restore that its client does not continue.
  *

@@ -3,6 +3,7 @@ package io.discovery.catalog.registry;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The states of the check {@code serfHealth}, which the leader writes. */
@@ -10,6 +11,17 @@ public enum SerfHealth {
   ALIVE(CheckStatus.PASSING, "", "Agent alive and reachable"),
   /** Only the agent's calls to the servers show that it runs. The next leader continues from it. */
   WITHOUT_GOSSIP(CheckStatus.PASSING, "rpc", ReleasedTexts.WITHOUT_GOSSIP),
+  /** The agent runs, but its writes do not arrive. */
+  UNKNOWN(
+      CheckStatus.WARNING,
+      "stale",
+      "Agent is alive, but the results of its checks do not reach the catalog"),
+  /** The same while a warning would take too many instances from {@code ?passing}. */
+  UNKNOWN_NEEDED(
+      CheckStatus.PASSING,
+      "stale",
+      "Agent is alive, but the results of its checks do not reach the catalog; its instances keep"
+          + " their last health, because too few others could replace them"),
   FAILED(CheckStatus.CRITICAL, "", "Agent not live or unreachable");
 
   private final CheckStatus status;
@@ -39,9 +51,43 @@ public enum SerfHealth {
 
   /** Whether a node stays although gossip does not reach its agent. */
   public static boolean isWithoutGossip(@Nullable NodeEntry node) {
-    Versioned<Check> check = node == null ? null : node.checks().get(Check.SERF_HEALTH);
-    return check != null
-        && (check.value().type().equals(WITHOUT_GOSSIP.type)
-            || ReleasedTexts.isWithoutGossip(check.value().output()));
+    return of(node) == WITHOUT_GOSSIP;
+  }
+
+  /** Whether the other checks of a node may be outdated. */
+  public static boolean isUnknown(@Nullable NodeEntry node) {
+    SerfHealth state = of(node);
+    return state == UNKNOWN || state == UNKNOWN_NEEDED;
+  }
+
+  /** Whether this check says that the other checks of its node may be outdated. */
+  public static boolean isUnknown(Check check) {
+    return check.id().equals(Check.SERF_HEALTH)
+        && check.type().equals(UNKNOWN.type)
+        && check.status() != CheckStatus.CRITICAL;
+  }
+
+  /** The state of a node; null if it lacks the check, or has one that no leader writes. */
+  public static @Nullable SerfHealth of(@Nullable NodeEntry node) {
+    Versioned<Check> found = node == null ? null : node.checks().get(Check.SERF_HEALTH);
+    if (found == null) {
+      return null;
+    }
+    Check check = found.value();
+    if (check.status() == CheckStatus.CRITICAL) {
+      return FAILED;
+    }
+    if (check.status() == CheckStatus.WARNING) {
+      return isUnknown(check) ? UNKNOWN : null;
+    }
+    if (check.type().equals(WITHOUT_GOSSIP.type) || ReleasedTexts.isWithoutGossip(check.output())) {
+      return WITHOUT_GOSSIP;
+    }
+    return isUnknown(check) ? UNKNOWN_NEEDED : ALIVE;
+  }
+
+  /** Whether the check is exactly one of these states. */
+  public static boolean isState(Check check) {
+    return Stream.of(values()).anyMatch(each -> each.check().equals(check));
   }
 }

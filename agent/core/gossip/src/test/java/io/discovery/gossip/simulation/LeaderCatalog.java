@@ -3,15 +3,18 @@ package io.discovery.gossip.simulation;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.leader.GossipOutage;
+import io.discovery.catalog.leader.ContactReport;
+import io.discovery.catalog.leader.HealthTrust;
 import io.discovery.catalog.leader.Reconciliation;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.gossip.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,8 +37,7 @@ final class LeaderCatalog {
   private final World world;
   private final Bug bug;
   private final Machine leader;
-  private final Reconciliation reconciliation = new Reconciliation(Duration.ofDays(3));
-  private final GossipOutage outage = new GossipOutage();
+  private final HealthTrust trust = new HealthTrust(Duration.ofDays(3), "consul");
   private Snapshot state;
 
   LeaderCatalog(World world, Machine leader, Snapshot state, Bug bug) {
@@ -52,10 +54,16 @@ final class LeaderCatalog {
   void step() {
     List<Reconciliation.Agent> agents = members().stream().map(LeaderCatalog::agent).toList();
     var input = new Reconciliation.Input(true, state, leader.name(), agents, true);
-    for (Command each :
-        outage
-            .reconcile(world.now(), reconciliation, input, this::callers, this::isIsolated)
-            .commands()) {
+    HealthTrust.Output output = trust.step(world.now(), input, HealthTrust.Evidence.NONE);
+    while (output.question() != null) {
+      Boolean probe = output.question() == HealthTrust.Question.ISOLATION ? isIsolated() : null;
+      output =
+          trust.step(
+              world.now(),
+              input,
+              new HealthTrust.Evidence(new ContactReport(callers(), Map.of()), probe));
+    }
+    for (Command each : output.commands()) {
       state = Apply.apply(state, state.index() + 1, 0, each).next();
     }
   }
@@ -112,6 +120,6 @@ final class LeaderCatalog {
 
   boolean reportsRisk() {
     return bug != Bug.HIDES_THE_OUTAGE
-        && state.registry().nodes().values().stream().anyMatch(GossipOutage::isKept);
+        && state.registry().nodes().values().stream().anyMatch(SerfHealth::isWithoutGossip);
   }
 }

@@ -3,6 +3,7 @@ package io.discovery.localstate.explanation;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.document.shell.ShellWords;
@@ -63,6 +64,9 @@ final class CheckSteps {
           ? Link.CHECK.fine(text)
           : Link.CHECK.note(text, "");
     }
+    if (SerfHealth.isUnknown(check)) {
+      return unknownHealth(check);
+    }
     if (check.id().equals(Check.SERF_HEALTH) && check.status() != CheckStatus.WARNING) {
       return nodeHealth(check);
     }
@@ -86,6 +90,15 @@ final class CheckSteps {
     return measured.unchanged() == ServiceReport.UNKNOWN || measured.inherited()
         ? 0
         : evidence.now() - TimeUnit.NANOSECONDS.toMillis(measured.unchanged());
+  }
+
+  private ExplanationStep unknownHealth(Check check) {
+    String text =
+        "the updates from " + node + " do not reach the catalog, so its health may be outdated";
+    String remedy = "run \"discovery doctor\" on that node, and read its agent's log";
+    return check.status() == CheckStatus.WARNING && onlyPassing && !protectedNow
+        ? Link.NODE.stops(text, remedy)
+        : Link.NODE.note(text, remedy);
   }
 
   private ExplanationStep nodeHealth(Check check) {

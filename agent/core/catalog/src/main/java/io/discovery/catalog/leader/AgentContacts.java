@@ -1,0 +1,155 @@
+package io.discovery.catalog.leader;
+
+import io.discovery.catalog.Command;
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * One server's evidence for {@link HealthTrust}: the calls of client agents, and their refused
+ * writes. Times are ns of a monotonic clock. Belongs to one thread.
+ */
+public final class AgentContacts {
+  /**
+   * A client agent calls every two seconds, or once in as many milliseconds as there are nodes.
+   * This is less than gossip takes to give up a silent machine.
+   */
+  public static final Duration RECENT = Duration.ofMillis(3_500);
+
+  private static final long RECENT_NANOS_PER_NODE = 1_500_000;
+
+  /** Within this time an agent repeats a refused write, or its report of stalling connections. */
+  private static final long REPEAT_NANOS = Duration.ofSeconds(30).toNanos();
+
+  /** Refusals count after this time. A token that is being replaced is refused for a moment. */
+  private static final long REFUSED_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /** Twice the client agents that a server accepts. */
+  private static final int MAX_AGENTS = 10_000;
+
+  /** An event that an agent keeps causing. */
+  private record Series(String name, long countsFrom, long last) {}
+
+  private final SequencedMap<UUID, Series> calls = new LinkedHashMap<>();
+  private final Map<Doubt, SequencedMap<UUID, Series>> doubts = new EnumMap<>(Doubt.class);
+
+  /** Records the regular call of an agent. */
+  public void called(long now, UUID agent, String name, boolean stalling) {
+    add(calls, agent, name, now, 0);
+    if (stalling) {
+      add(series(Doubt.STALLING), agent, name, now, 0);
+    }
+  }
+
+  /** Forgets the calls of an agent at once, because its process may have been killed. */
+  public void disconnected(UUID agent) {
+    calls.remove(agent);
+  }
+
+  /**
+   * Records a refused write of an agent, if it concerns its own node. A refused new service casts
+   * no doubt on the registered ones.
+   */
+  public void refused(long now, UUID agent, String name, Command command, Registry registry) {
+    String target = target(command);
+    NodeEntry node = registry.findNode(target);
+    if (node == null
+        || !(target.equalsIgnoreCase(name) || node.node().value().id().equals(agent.toString()))) {
+      return;
+    }
+    if (worsens(command, node)) {
+      add(series(Doubt.OUTDATED), agent, name, now, REFUSED_NANOS);
+    }
+    if (updates(command, node)) {
+      add(series(Doubt.REFUSED), agent, name, now, REFUSED_NANOS);
+    }
+  }
+
+  private static String target(Command command) {
+    return switch (command) {
+      case Command.Register c -> c.node().name();
+      case Command.DeregisterService c -> c.node();
+      case Command.DeregisterCheck c -> c.node();
+      default -> "";
+    };
+  }
+
+  private static boolean worsens(Command command, NodeEntry node) {
+    return command instanceof Command.Register c
+        ? c.checks().stream().anyMatch(each -> isWorse(each, node))
+        : command instanceof Command.DeregisterService gone
+            && node.services().containsKey(gone.serviceId());
+  }
+
+  private static boolean isWorse(Check check, NodeEntry node) {
+    Versioned<Check> known = node.checks().get(check.id());
+    CheckStatus shown = known == null ? CheckStatus.PASSING : known.value().status();
+    return check.status().compareTo(shown) > 0
+        && (check.serviceId().isEmpty() || node.services().containsKey(check.serviceId()));
+  }
+
+  private static boolean updates(Command command, NodeEntry node) {
+    return command instanceof Command.Register c
+        ? c.services().stream().anyMatch(each -> node.services().containsKey(each.id()))
+            || c.checks().stream().anyMatch(each -> node.checks().containsKey(each.id()))
+        : command instanceof Command.DeregisterCheck gone
+            && node.checks().containsKey(gone.checkId());
+  }
+
+  private SequencedMap<UUID, Series> series(Doubt doubt) {
+    return doubts.computeIfAbsent(doubt, _ -> new LinkedHashMap<>());
+  }
+
+  private static void add(
+      SequencedMap<UUID, Series> all, UUID agent, String name, long now, long delay) {
+    Series old = all.get(agent);
+    long from = old == null || now - old.last() > REPEAT_NANOS ? now + delay : old.countsFrom();
+    all.putLast(agent, new Series(FoldedNames.fold(name), from, now));
+    if (all.size() > MAX_AGENTS) {
+      all.pollFirstEntry();
+    }
+  }
+
+  /**
+   * Returns what is known now.
+   *
+   * @param self the name of this server
+   * @param nodes their number in the catalog
+   */
+  public ContactReport report(long now, String self, int nodes) {
+    Set<String> callers =
+        current(calls, now - Math.max(RECENT.toNanos(), nodes * RECENT_NANOS_PER_NODE));
+    callers.add(FoldedNames.fold(self));
+    Map<String, Doubt> found = new HashMap<>();
+    doubts.forEach(
+        (doubt, all) ->
+            current(all, now - REPEAT_NANOS).forEach(it -> found.putIfAbsent(it, doubt)));
+    return new ContactReport(callers, found);
+  }
+
+  /** Drops the series that have ended, and returns the ids and names in those that count. */
+  private static Set<String> current(Map<UUID, Series> all, long oldest) {
+    all.values().removeIf(each -> each.last() < oldest);
+    Set<String> agents = new HashSet<>();
+    all.forEach(
+        (id, each) -> {
+          if (each.last() >= each.countsFrom()) {
+            agents.add(id.toString());
+            agents.add(each.name());
+          }
+        });
+    return agents;
+  }
+}

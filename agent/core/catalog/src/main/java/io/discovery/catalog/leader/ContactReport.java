@@ -1,0 +1,39 @@
+package io.discovery.catalog.leader;
+
+import io.discovery.catalog.FoldedNames;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What servers know of the agents that call them. Agents are listed by id and by folded name:
+ * either may differ from the node's, by {@code node_id} or a certificate.
+ *
+ * @param callers the servers, and the client agents that have called them within the last seconds
+ * @param doubts the agents whose writes do not arrive although they call
+ */
+public record ContactReport(Set<String> callers, Map<String, Doubt> doubts) {
+  /** The report of a server that does not answer. */
+  public static final ContactReport NONE = new ContactReport(Set.of(), Map.of());
+
+  /** Adds the report of another server. */
+  public ContactReport plus(ContactReport other) {
+    Set<String> allCallers = new HashSet<>(callers);
+    allCallers.addAll(other.callers);
+    Map<String, Doubt> allDoubts = new HashMap<>(doubts);
+    other.doubts.forEach(
+        (agent, doubt) -> allDoubts.merge(agent, doubt, (a, b) -> a.compareTo(b) < 0 ? a : b));
+    return new ContactReport(allCallers, allDoubts);
+  }
+
+  boolean hasCalled(String name, String id) {
+    return callers.contains(id) || callers.contains(FoldedNames.fold(name));
+  }
+
+  @Nullable Doubt doubt(String name, String id) {
+    Doubt byName = doubts.get(FoldedNames.fold(name));
+    return byName == null ? doubts.get(id) : byName;
+  }
+}
