@@ -131,7 +131,7 @@ class BadDeclarationsTest {
     return kinds;
   }
 
-  private static String file(String kind, String key, String more) throws Exception {
+  static String file(String kind, String key, String more) throws Exception {
     String sample = Objects.requireNonNull(samples().get(kind), "no sample of " + kind);
     return "{\"" + key + "\": " + sample + more + "}";
   }

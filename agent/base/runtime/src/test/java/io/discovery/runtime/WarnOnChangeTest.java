@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class WarnOnChangeTest {
   private final Logger logger = Logger.getLogger("io.discovery.repeated");
   private final List<String> lines = new ArrayList<>();
-  private final WarnOnChange problem = new WarnOnChange(System.getLogger(logger.getName()));
+  private final WarnOnChange problem = new WarnOnChange(System.getLogger("io.discovery.repeated"));
 
   @BeforeEach
   void recordLines() {

@@ -337,10 +337,7 @@ public final class ConfigDirectories implements AutoCloseable {
       changed = take(new DefinitionSet.Input.PuppetRun(live)).changed();
     }
     DefinitionSet.Output output =
-        take(
-            input instanceof DefinitionSet.Input.Seen seen
-                ? new DefinitionSet.Input.Seen(followed.observe(System.nanoTime(), seen.byPath()))
-                : input);
+        take(input instanceof DefinitionSet.Input.Seen seen ? observe(seen) : input);
     FollowedValues values = followed.inEffect();
     changed |= output.changed() || !output.quarantined().equals(quarantined) || !notified;
     PolicyFiles.Declared policies =
@@ -365,6 +362,15 @@ public final class ConfigDirectories implements AutoCloseable {
           "cannot apply the definition files because of an internal error; report this bug",
           e);
     }
+  }
+
+  /** Passes changes to the followed keys; returns them with the problems of these. */
+  private DefinitionSet.Input observe(DefinitionSet.Input.Seen seen) {
+    var evaluated = followed.observe(System.nanoTime(), seen.byPath());
+    for (String path : seen.byPath().keySet()) {
+      DefinitionLog.logRetained(path, followed);
+    }
+    return new DefinitionSet.Input.Seen(evaluated);
   }
 
   private List<ConfigFile> lastGood() {

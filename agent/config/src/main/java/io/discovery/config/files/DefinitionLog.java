@@ -46,7 +46,7 @@ final class DefinitionLog {
   }
 
   private static String refusal(Report.Refused refused, Problem problem, FollowedFiles followed) {
-    FileFollower<?> follower = followed.followerOf(problem);
+    FileFollower<?, ?> follower = followed.followerOf(problem);
     Optional<InEffect> kept =
         follower != null
             ? follower.kept(refused.path())
@@ -58,6 +58,12 @@ final class DefinitionLog {
         (follower == null ? "definition" : follower.subject()) + " refused",
         problem,
         " in_force=" + kept.map(each -> each.name().toLowerCase(Locale.ROOT)).orElse("unchanged"));
+  }
+
+  static void logRetained(String path, FollowedFiles followed) {
+    for (String key : followed.retainedKeys(path)) {
+      log("declarations kept until the end of the Puppet run file=" + path + " key=" + key);
+    }
   }
 
   static void log(String change) {

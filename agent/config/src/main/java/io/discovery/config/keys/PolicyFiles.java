@@ -3,7 +3,7 @@ package io.discovery.config.keys;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.config.keys.PolicyReader.Entry;
 import io.discovery.config.schema.ConfigSchema;
-import io.discovery.config.schema.FileFollower;
+import io.discovery.config.schema.DeclarationKind;
 import io.discovery.document.Fields;
 import io.discovery.document.Keys;
 import io.discovery.document.Problem;
@@ -12,22 +12,18 @@ import io.discovery.document.Value;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.parser.SourceKind;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Determines which policies the files declare. A file is accepted or refused as a whole, because
- * one of its policies may deny what another grants. The result depends only on the present files:
- * the last good policies of a broken file are in the replicated state, where they survive a
- * restart. Unlike a definition, a policy that a Puppet run removes ends at once.
+ * one of its policies may deny what another grants. A broken file is only named: its last good
+ * policies are in the replicated state, where they survive a restart.
  */
-public final class PolicyFiles implements FileFollower<PolicyFiles.Declared> {
+public final class PolicyFiles implements DeclarationKind<Entry, PolicyFiles.Declared> {
   /**
    * What the files declare.
    *
@@ -46,23 +42,18 @@ public final class PolicyFiles implements FileFollower<PolicyFiles.Declared> {
   }
 
   private final ConfigSchema schema;
-  private final SortedMap<String, List<Entry>> accepted = new TreeMap<>();
-  private final Set<String> broken = new HashSet<>();
-  private Declared declared = Declared.NOTHING;
 
   PolicyFiles(ConfigSchema schema) {
     this.schema = schema;
   }
 
   @Override
-  public List<Problem> read(String path, Value.Obj top, DefinitionPermissions trust) {
-    removed(0, path);
+  public Reading<Entry> read(
+      String path, Value.Obj top, DefinitionPermissions trust, List<Entry> lastGood) {
     // An unknown key may be a misspelled "policies", or a line with the wrong indentation.
     if (!top.has(PolicyReader.KEY)) {
-      if (!top.members().keySet().stream().allMatch(this::isKnown)) {
-        broken.add(path);
-      }
-      return List.of();
+      boolean understood = top.members().keySet().stream().allMatch(this::isKnown);
+      return new Reading<>(understood, List.of(), List.of());
     }
     Problems problems = new Problems(path);
     Fields fields = Fields.of(top, problems);
@@ -75,12 +66,7 @@ public final class PolicyFiles implements FileFollower<PolicyFiles.Declared> {
           trust.remedy().replace("\"args\"", "\"policies\""));
     }
     List<Entry> entries = PolicyReader.readAll(top, problems);
-    if (problems.none()) {
-      accepted.put(path, entries);
-    } else {
-      broken.add(path);
-    }
-    return problems.all();
+    return new Reading<>(problems.none(), entries, problems.all());
   }
 
   private boolean isKnown(String key) {
@@ -88,21 +74,22 @@ public final class PolicyFiles implements FileFollower<PolicyFiles.Declared> {
   }
 
   @Override
-  public void unreadable(String path) {
-    accepted.remove(path);
-    broken.add(path);
-  }
-
-  @Override
-  public void removed(long now, String path) {
-    accepted.remove(path);
-    broken.remove(path);
+  public boolean replaces(Entry declared, Entry removed) {
+    return declared.foldedName().equals(removed.foldedName());
   }
 
   /** Both files with a name are refused, so that the order of paths never decides about access. */
   @Override
-  public List<Problem> resolve(Comparator<String> order) {
-    List<Entry> entries = accepted.values().stream().flatMap(List::stream).toList();
+  public Combined<Declared> combine(List<OfFile<Entry>> files) {
+    List<Entry> entries = new ArrayList<>();
+    Set<String> unknown = new HashSet<>();
+    for (OfFile<Entry> file : files) {
+      if (file.status() == Status.ACCEPTED) {
+        entries.addAll(file.items());
+      } else {
+        unknown.add(file.path());
+      }
+    }
     Map<String, Entry> byName = new HashMap<>();
     List<Problem> duplicates = new ArrayList<>();
     for (Entry entry : entries) {
@@ -112,20 +99,13 @@ public final class PolicyFiles implements FileFollower<PolicyFiles.Declared> {
         duplicates.add(other.duplicateOf(entry));
       }
     }
-    Set<String> unknown = new HashSet<>(broken);
     duplicates.forEach(problem -> unknown.add(problem.source()));
     List<AclPolicy> policies =
         entries.stream()
             .map(Entry::policy)
             .filter(policy -> !unknown.contains(policy.file()))
             .toList();
-    declared = new Declared(policies, Set.copyOf(unknown));
-    return duplicates;
-  }
-
-  @Override
-  public Declared inEffect() {
-    return declared;
+    return new Combined<>(new Declared(policies, Set.copyOf(unknown)), duplicates);
   }
 
   @Override

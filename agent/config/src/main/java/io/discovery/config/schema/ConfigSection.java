@@ -166,8 +166,8 @@ public final class ConfigSection {
 
   /** A key of the top level whose changes take effect at once. */
   public <V> FollowedKey<V> follow(
-      String name, String doc, Function<ConfigSchema, FileFollower<V>> follower) {
-    return add(new FollowedKey<>(name, follower, /* forServers= */ false), doc);
+      String name, String doc, Function<ConfigSchema, DeclarationKind<?, V>> kind) {
+    return add(new FollowedKey<>(name, kind, /* forServers= */ false), doc);
   }
 
   private <V> FollowedKey<V> add(FollowedKey<V> key, String doc) {
@@ -191,7 +191,9 @@ public final class ConfigSection {
       BiFunction<T, T, String> conflict) {
     return add(
         new FollowedKey<>(
-            name, _ -> new EntryFiles<>(name, limit, reader, conflict), /* forServers= */ true),
+            name,
+            _ -> new EntryFiles<>(name, limit, reader, conflict, /* awaitsRun= */ true),
+            /* forServers= */ true),
         doc);
   }
 
@@ -202,6 +204,21 @@ public final class ConfigSection {
       int limit,
       Function<Fields, T> reader,
       BiFunction<T, T, String> conflict) {
-    return follow(name, doc, _ -> new EntryFiles<>(name, limit, reader, conflict));
+    return follow(
+        name, doc, _ -> new EntryFiles<>(name, limit, reader, conflict, /* awaitsRun= */ true));
+  }
+
+  /**
+   * Like {@link #localEntries}, for files that another process reads, too. So that the two agree, a
+   * removal does not wait for the end of a Puppet run.
+   */
+  public <T> FollowedKey<Entries<T>> sharedEntries(
+      String name,
+      String doc,
+      int limit,
+      Function<Fields, T> reader,
+      BiFunction<T, T, String> conflict) {
+    return follow(
+        name, doc, _ -> new EntryFiles<>(name, limit, reader, conflict, /* awaitsRun= */ false));
   }
 }

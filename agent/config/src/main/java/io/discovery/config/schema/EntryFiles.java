@@ -7,44 +7,30 @@ import io.discovery.document.Problems;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Determines which entries the files declare under one top-level key. Like a definition, an entry
- * takes effect without a reload, and the last good entries of a broken file stay in effect. Only
- * files that nobody but root and the agent's user can write are accepted.
+ * The objects under one top-level key. A file is accepted or refused as a whole. Only files that
+ * nobody but root and the agent's user can write are accepted.
  */
-final class EntryFiles<T> implements FileFollower<Entries<T>> {
-  private record Entry<T>(T value, String path, Position at, String key) {}
-
-  private final String key;
-  private final int limit;
-  private final Function<Fields, T> reader;
-  private final BiFunction<T, T, String> conflict;
-  private final SortedMap<String, List<Entry<T>>> lastGood = new TreeMap<>();
-  private final Set<String> refused = new HashSet<>();
-  private Entries<T> inEffect = new Entries<>(List.of(), Set.of());
-
-  EntryFiles(String key, int limit, Function<Fields, T> reader, BiFunction<T, T, String> conflict) {
-    this.key = key;
-    this.limit = limit;
-    this.reader = reader;
-    this.conflict = conflict;
-  }
+record EntryFiles<T>(
+    String key,
+    int limit,
+    Function<Fields, T> reader,
+    BiFunction<T, T, String> conflict,
+    boolean awaitsRun)
+    implements DeclarationKind<EntryFiles.Entry<T>, Entries<T>> {
+  record Entry<T>(T value, String path, Position at, String key) {}
 
   @Override
-  public List<Problem> read(String path, Value.Obj top, DefinitionPermissions trust) {
-    refused.remove(path);
+  public Reading<Entry<T>> read(
+      String path, Value.Obj top, DefinitionPermissions trust, List<Entry<T>> lastGood) {
     if (!top.has(key)) {
-      lastGood.remove(path);
-      return List.of();
+      return new Reading<>(true, List.of(), List.of());
     }
     Problems problems = new Problems(path);
     Fields fields = Fields.ofFile(top, problems);
@@ -59,12 +45,7 @@ final class EntryFiles<T> implements FileFollower<Entries<T>> {
           trust.reason().replaceFirst("^commands", "these entries"),
           trust.remedy().replace("\"args\"", '"' + key + '"'));
     }
-    if (problems.none()) {
-      lastGood.put(path, entries);
-    } else {
-      refused.add(path);
-    }
-    return problems.all();
+    return new Reading<>(problems.none(), entries, problems.all());
   }
 
   /** The objects under the key: a list of them, or a single one. */
@@ -75,28 +56,25 @@ final class EntryFiles<T> implements FileFollower<Entries<T>> {
   }
 
   @Override
-  public void unreadable(String path) {
-    refused.remove(path);
-  }
-
-  @Override
-  public void removed(long now, String path) {
-    refused.remove(path);
-    lastGood.remove(path);
+  public boolean replaces(Entry<T> declared, Entry<T> removed) {
+    return !conflict.apply(declared.value(), removed.value()).isEmpty();
   }
 
   /** Of two entries in conflict, the one that is read first is in effect. */
   @Override
-  public List<Problem> resolve(Comparator<String> order) {
+  public Combined<Entries<T>> combine(List<OfFile<Entry<T>>> files) {
     List<Entry<T>> accepted = new ArrayList<>();
     List<Problem> conflicts = new ArrayList<>();
-    List<Entry<T>> entries =
-        lastGood.values().stream()
-            .flatMap(List::stream)
-            .sorted(Comparator.comparing(Entry::path, order))
-            .toList();
+    List<Entry<T>> entries = new ArrayList<>();
+    Set<String> refused = new HashSet<>();
+    for (OfFile<Entry<T>> file : files) {
+      entries.addAll(file.items());
+      if (file.status() == Status.REFUSED) {
+        refused.add(file.path());
+      }
+    }
     for (Entry<T> entry : entries) {
-      String why = conflict(entry, accepted);
+      String why = obstacle(entry, accepted);
       if (why.isEmpty()) {
         accepted.add(entry);
       } else {
@@ -105,11 +83,12 @@ final class EntryFiles<T> implements FileFollower<Entries<T>> {
         conflicts.add(new Problem(entry.path(), entry.at(), entry.key(), "", why, remedy));
       }
     }
-    inEffect = new Entries<>(accepted.stream().map(Entry::value).toList(), Set.copyOf(refused));
-    return conflicts;
+    return new Combined<>(
+        new Entries<>(accepted.stream().map(Entry::value).toList(), Set.copyOf(refused)),
+        conflicts);
   }
 
-  private String conflict(Entry<T> entry, List<Entry<T>> accepted) {
+  private String obstacle(Entry<T> entry, List<Entry<T>> accepted) {
     for (Entry<T> other : accepted) {
       String why = conflict.apply(entry.value(), other.value());
       if (!why.isEmpty()) {
@@ -117,11 +96,6 @@ final class EntryFiles<T> implements FileFollower<Entries<T>> {
       }
     }
     return accepted.size() < limit ? "" : "there are more than " + limit + " entries";
-  }
-
-  @Override
-  public Entries<T> inEffect() {
-    return inEffect;
   }
 
   @Override

@@ -8,10 +8,14 @@ import io.discovery.document.Value;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.files.DefinitionSet.InEffect;
 import io.discovery.localstate.files.DefinitionSet.PathState;
+import io.discovery.localstate.files.Removals;
 import io.discovery.localstate.parser.SourceKind;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,15 +32,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FollowedFiles {
   /** A file with a followed key, and the problems of its content with those who found them. */
-  private record OfFile(PathState.Contents contents, Map<Problem, FileFollower<?>> problems) {}
+  private record OfFile(PathState.Contents contents, Map<Problem, FileFollower<?, ?>> problems) {}
 
-  private final Map<FollowedKey<?>, FileFollower<?>> followers = new LinkedHashMap<>();
+  private final Map<FollowedKey<?>, FileFollower<?, ?>> followers = new LinkedHashMap<>();
   private final Map<String, OfFile> byPath = new HashMap<>();
-  private Map<String, Map<Problem, FileFollower<?>>> conflicts = Map.of();
+  private Map<String, Map<Problem, FileFollower<?, ?>>> conflicts = Map.of();
 
   private final Comparator<String> order;
   private final List<String> configKeys;
   private final Withdrawals withdrawals;
+  private final Removals<String> removals = new Removals<>(Duration.ZERO);
+
+  /** The paths that have had a content. Others, such as directories, have nothing to retain. */
+  private final Set<String> files = new HashSet<>();
 
   /** For files in one directory. */
   public FollowedFiles(ConfigSchema schema) {
@@ -50,7 +58,9 @@ public final class FollowedFiles {
     this.order = order;
     configKeys = schema.names();
     withdrawals = new Withdrawals(schema);
-    schema.followed().forEach(key -> followers.put(key, key.follower().apply(schema)));
+    schema
+        .followed()
+        .forEach(key -> followers.put(key, new FileFollower<>(key.kind().apply(schema))));
   }
 
   /**
@@ -63,7 +73,7 @@ public final class FollowedFiles {
   public SortedMap<String, PathState> observe(long now, SortedMap<String, PathState> changes) {
     SortedMap<String, PathState> evaluated = new TreeMap<>();
     changes.forEach((path, state) -> evaluated.put(path, observe(now, path, state)));
-    Map<String, Map<Problem, FileFollower<?>>> before = conflicts;
+    Map<String, Map<Problem, FileFollower<?, ?>>> before = conflicts;
     conflicts = resolve();
     byPath.forEach(
         (path, file) -> {
@@ -78,13 +88,19 @@ public final class FollowedFiles {
   /** Returns the state for the reader of definitions. */
   private PathState observe(long now, String path, PathState state) {
     byPath.remove(path);
+    removals.cancel(path);
     switch (state) {
       case PathState.Gone _ -> {
         withdrawals.removed(path);
-        followers.values().forEach(each -> each.removed(now, path));
+        if (files.remove(path) && removals.delay(now, path)) {
+          followers.values().forEach(each -> each.retain(path));
+        } else {
+          remove(path);
+        }
       }
       case PathState.Unreadable _ -> unreadable(path);
       case PathState.Contents contents -> {
+        files.add(path);
         try {
           return observe(path, contents, contents.format().readObject(path, contents.bytes()));
         } catch (DocumentException e) {
@@ -96,7 +112,7 @@ public final class FollowedFiles {
   }
 
   private PathState observe(String path, PathState.Contents contents, Value.Obj top) {
-    Map<Problem, FileFollower<?>> problems;
+    Map<Problem, FileFollower<?, ?>> problems;
     try {
       problems = read(path, top, contents.trust());
     } catch (DocumentException e) {
@@ -121,16 +137,20 @@ public final class FollowedFiles {
     return contents;
   }
 
+  private void remove(String path) {
+    followers.values().forEach(each -> each.remove(path));
+  }
+
   private void unreadable(String path) {
     followers.values().forEach(each -> each.unreadable(path));
   }
 
   /** Passes a file to the followers of the keys that it has. */
-  private Map<Problem, FileFollower<?>> read(
+  private Map<Problem, FileFollower<?, ?>> read(
       String path, Value.Obj top, DefinitionPermissions trust) throws DocumentException {
-    Map<Problem, FileFollower<?>> problems = new LinkedHashMap<>();
+    Map<Problem, FileFollower<?, ?>> problems = new LinkedHashMap<>();
     for (var each : followers.entrySet()) {
-      FileFollower<?> follower = each.getValue();
+      FileFollower<?, ?> follower = each.getValue();
       if (top.has(each.getKey().name())) {
         ReadGuard.read(path, () -> follower.read(path, top, trust))
             .forEach(problem -> problems.putIfAbsent(problem, follower));
@@ -149,9 +169,9 @@ public final class FollowedFiles {
     return new FollowedFiles(schema).read(source, top, DefinitionPermissions.FULL).keySet();
   }
 
-  private Map<String, Map<Problem, FileFollower<?>>> resolve() {
-    Map<String, Map<Problem, FileFollower<?>>> found = new HashMap<>();
-    for (FileFollower<?> follower : followers.values()) {
+  private Map<String, Map<Problem, FileFollower<?, ?>>> resolve() {
+    Map<String, Map<Problem, FileFollower<?, ?>>> found = new HashMap<>();
+    for (FileFollower<?, ?> follower : followers.values()) {
       for (Problem conflict : follower.resolve(order)) {
         var ofFile = found.computeIfAbsent(conflict.source(), _ -> new LinkedHashMap<>());
         if (ofFile.size() < Problems.MAX_KEPT) {
@@ -162,22 +182,26 @@ public final class FollowedFiles {
     return found;
   }
 
-  private Map<Problem, FileFollower<?>> problemsOf(String path) {
+  private Map<Problem, FileFollower<?, ?>> problemsOf(String path) {
     OfFile file = byPath.get(path);
-    Map<Problem, FileFollower<?>> all =
+    Map<Problem, FileFollower<?, ?>> all =
         new LinkedHashMap<>(file == null ? Map.of() : file.problems());
     all.putAll(conflicts.getOrDefault(path, Map.of()));
     return all;
   }
 
-  /** Withdraws what a file declares under one key, until the file is read again. */
+  /**
+   * Withdraws what a file declares under one key, until the file is read again. If it turns out to
+   * be gone, no Puppet run retains it: it may have been removed long ago.
+   */
   public void forget(FollowedKey<?> key, String path) {
-    Objects.requireNonNull(followers.get(key)).removed(0, path);
+    Objects.requireNonNull(followers.get(key)).remove(path);
+    files.remove(path);
     conflicts = resolve();
   }
 
   /** Who has found the problem; null if it is one of a definition. */
-  public @Nullable FileFollower<?> followerOf(Problem problem) {
+  public @Nullable FileFollower<?, ?> followerOf(Problem problem) {
     return problemsOf(problem.source()).get(problem);
   }
 
@@ -189,14 +213,30 @@ public final class FollowedFiles {
         .orElse(InEffect.NONE);
   }
 
-  /** See {@link FileFollower#puppetRun}. */
+  /** Sets whether a Puppet run is in progress; called before the changes of the run are read. */
   public void puppetRun(long now, boolean live) {
-    followers.values().forEach(each -> each.puppetRun(now, live));
+    removals.puppetRun(live);
+    List<String> due = removals.takeDue(now);
+    if (!due.isEmpty()) {
+      due.forEach(this::remove);
+      conflicts = resolve();
+    }
   }
 
-  /** See {@link FileFollower#keepsForRun}. */
+  /** Whether a removal waits for the end of the Puppet run. */
   public boolean keepsForRun() {
-    return followers.values().stream().anyMatch(FileFollower::keepsForRun);
+    return removals.awaitsRun();
+  }
+
+  /** The keys under which a removed file is still in effect. */
+  public List<String> retainedKeys(String path) {
+    List<String> keys = new ArrayList<>();
+    for (var each : followers.entrySet()) {
+      if (each.getValue().retains(path)) {
+        keys.add(each.getKey().name());
+      }
+    }
+    return keys;
   }
 
   public FollowedValues inEffect() {

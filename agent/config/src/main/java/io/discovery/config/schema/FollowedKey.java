@@ -5,8 +5,8 @@ import java.util.function.Function;
 /**
  * A key of the top level that is read again whenever a file changes.
  *
- * @param follower creates what determines the value of the key from all files
+ * @param kind creates what reads and combines its declarations
  * @param forServers whether its value is {@link Entries} that client agents ignore
  */
 public record FollowedKey<V>(
-    String name, Function<ConfigSchema, FileFollower<V>> follower, boolean forServers) {}
+    String name, Function<ConfigSchema, DeclarationKind<?, V>> kind, boolean forServers) {}

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -84,11 +85,27 @@ class FollowedPoliciesTest {
   }
 
   @Test
-  void aRemovedPolicyEndsEvenDuringAPuppetRun() throws Exception {
+  void aRetitledPolicyStaysBesideItsSuccessorUntilThePuppetRunEnds() throws Exception {
+    AtomicBoolean running = new AtomicBoolean(true);
+    put(dir.resolve("a.yaml"), policy("a"));
+    try (WatchedDirectories watching = new WatchedDirectories(Duration.ZERO, running::get, dir)) {
+      await(watching, "[a]");
+      Files.delete(dir.resolve("a.yaml"));
+      assertEquals(Map.of(), watching.rescan());
+      put(dir.resolve("b.yaml"), policy("b"));
+      await(watching, "[b, a]");
+      running.set(false);
+      await(watching, "[b]");
+      assertTrue(watching.history().stream().noneMatch(it -> it.policies().policies().isEmpty()));
+    }
+  }
+
+  @Test
+  void withoutAPuppetRunARemovedPolicyEndsAtOnce() throws Exception {
     Path inner = Files.createDirectory(dir.resolve("puppet.d"));
     put(inner.resolve("a.yaml"), policy("a"));
     try (WatchedDirectories watching =
-        new WatchedDirectories(Duration.ofHours(1), () -> true, inner)) {
+        new WatchedDirectories(Duration.ofHours(1), () -> false, inner)) {
       put(inner.resolve("b.yaml"), policy("b"));
       await(watching, "[a, b]");
       Files.delete(inner.resolve("a.yaml"));

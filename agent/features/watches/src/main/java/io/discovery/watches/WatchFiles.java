@@ -1,14 +1,13 @@
 package io.discovery.watches;
 
-import io.discovery.config.schema.FileFollower;
+import io.discovery.config.schema.DeclarationKind;
 import io.discovery.document.Problem;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.files.DefinitionSet.InEffect;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,98 +16,61 @@ import java.util.TreeMap;
 /**
  * Determines which watches of all files are in effect. Each watch is checked separately. If one is
  * refused, the previous watch at the same place of the file stays in effect, and all others take
- * effect. If a Puppet run removes a watch, it stays in effect until the end of the run, because it
- * may return under another file name.
+ * effect.
  */
-final class WatchFiles implements FileFollower<Set<Watch>> {
+final class WatchFiles implements DeclarationKind<WatchFiles.Placed, Set<Watch>> {
   /**
-   * Longest time for which removed watches stay in effect during a Puppet run, ns; as for
-   * definitions.
-   */
-  private static final long MAX_KEPT = 300_000_000_000L;
-
-  private final SortedMap<String, OfFile> byPath = new TreeMap<>();
-
-  /** Watches of removed files that stay in effect, and until when. */
-  private final Map<Watch, Long> kept = new HashMap<>();
-
-  private boolean puppetRuns;
-
-  /**
-   * The watches of one file.
+   * A watch in a file.
    *
-   * @param inEffect by their place, such as {@code watches[0]}
+   * @param place such as {@code watches[0]}
+   * @param outdated whether the present watch at that place is refused
    */
-  private record OfFile(SortedMap<String, Watch> inEffect, InEffect kind) {
-    static final OfFile NOTHING = new OfFile(new TreeMap<>(), InEffect.NONE);
-  }
+  record Placed(String place, Watch watch, boolean outdated) {}
 
   @Override
-  public void removed(long now, String path) {
-    OfFile removed = byPath.remove(path);
-    if (removed != null && puppetRuns) {
-      removed.inEffect().values().forEach(each -> kept.put(each, now + MAX_KEPT));
-    }
-  }
-
-  @Override
-  public void unreadable(String path) {
-    byPath.computeIfPresent(path, (_, before) -> new OfFile(before.inEffect(), InEffect.LAST_GOOD));
-  }
-
-  @Override
-  public List<Problem> read(String path, Value.Obj top, DefinitionPermissions trust) {
+  public Reading<Placed> read(
+      String path, Value.Obj top, DefinitionPermissions trust, List<Placed> lastGood) {
     if (!top.has(WatchKeys.KEY)) {
-      byPath.remove(path);
-      return List.of();
+      return new Reading<>(true, List.of(), List.of());
     }
-    List<WatchKeys.Entry> entries = WatchKeys.readAll(path, top, trust);
-    byPath.put(path, merge(byPath.getOrDefault(path, OfFile.NOTHING), entries));
-    return entries.stream().flatMap(each -> each.problems().stream()).toList();
-  }
-
-  private static OfFile merge(OfFile before, List<WatchKeys.Entry> entries) {
-    SortedMap<String, Watch> inEffect = new TreeMap<>();
-    InEffect kind = InEffect.NONE;
-    for (WatchKeys.Entry entry : entries) {
+    SortedMap<String, Placed> byPlace = new TreeMap<>();
+    List<Problem> problems = new ArrayList<>();
+    for (WatchKeys.Entry entry : WatchKeys.readAll(path, top, trust)) {
+      problems.addAll(entry.problems());
       if (entry.watch().isPresent()) {
-        inEffect.put(entry.place(), entry.watch().get());
-        kind = kind == InEffect.NONE ? InEffect.REST : kind;
+        byPlace.put(entry.place(), new Placed(entry.place(), entry.watch().get(), false));
         continue;
       }
       // If the list is refused as a whole, the watches at all places stay in effect.
-      for (Map.Entry<String, Watch> last : before.inEffect().entrySet()) {
-        if (last.getKey().equals(entry.place()) || entry.place().equals(WatchKeys.KEY)) {
-          inEffect.put(last.getKey(), last.getValue());
-          kind = InEffect.LAST_GOOD;
+      for (Placed last : lastGood) {
+        if (last.place().equals(entry.place()) || entry.place().equals(WatchKeys.KEY)) {
+          byPlace.put(last.place(), new Placed(last.place(), last.watch(), true));
         }
       }
     }
-    return new OfFile(inEffect, kind);
+    return new Reading<>(true, List.copyOf(byPlace.values()), problems);
   }
 
   @Override
-  public void puppetRun(long now, boolean live) {
-    puppetRuns = live;
-    kept.values().removeIf(until -> !live || now - until >= 0);
+  public boolean replaces(Placed declared, Placed removed) {
+    return declared.watch().equals(removed.watch());
   }
 
   @Override
-  public boolean keepsForRun() {
-    return !kept.isEmpty();
-  }
-
-  @Override
-  public Set<Watch> inEffect() {
+  public Combined<Set<Watch>> combine(List<OfFile<Placed>> files) {
     Set<Watch> all = new LinkedHashSet<>();
-    byPath.values().forEach(each -> all.addAll(each.inEffect().values()));
-    all.addAll(kept.keySet());
-    return all;
+    files.forEach(file -> file.items().forEach(each -> all.add(each.watch())));
+    return new Combined<>(all, List.of());
   }
 
   @Override
-  public Optional<InEffect> kept(String path) {
-    return Optional.of(byPath.getOrDefault(path, OfFile.NOTHING).kind());
+  public Optional<InEffect> kept(OfFile<Placed> file) {
+    if (file.items().isEmpty()) {
+      return Optional.of(InEffect.NONE);
+    }
+    boolean outdated =
+        file.status() != Status.ACCEPTED || file.items().stream().anyMatch(Placed::outdated);
+    return Optional.of(outdated ? InEffect.LAST_GOOD : InEffect.REST);
   }
 
   @Override

@@ -19,11 +19,6 @@ public final class Backoff {
     pause = this.first;
   }
 
-  /** Pauses that do not grow. */
-  public static Backoff fixed(Duration pause) {
-    return new Backoff(pause, pause);
-  }
-
   /** Returns the pause before the next attempt, and doubles the one after it. */
   public Duration next() {
     Duration due = pause;

@@ -19,7 +19,6 @@ class BackoffTest {
   @Test
   void pausesDoubleUpToTheLimit() {
     assertEquals(List.of(2L, 4L, 8L, 15L, 15L), seconds(backoff, 5));
-    assertEquals(List.of(3L, 3L), seconds(Backoff.fixed(ofSeconds(3)), 2));
   }
 
   @Test

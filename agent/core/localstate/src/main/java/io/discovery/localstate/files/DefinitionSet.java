@@ -34,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * while it is written or moved.
  *
  * <p>During a Puppet run, definitions that were removed from files stay in effect until the run
- * ends. Puppet purges files before it writes new ones, so a definition that moves to another file
- * is missing for minutes.
+ * ends: see {@link Removals}.
  *
  * <p>Used by one thread.
  */
@@ -208,6 +207,7 @@ public final class DefinitionSet {
   }
 
   private final Collection<String> configKeys;
+  private final Removals<IdClaim> removals;
   private final IdClaims claims;
   private final SortedMap<String, FileState> files = new TreeMap<>();
   private final List<Report> pendingReports = new ArrayList<>();
@@ -215,7 +215,8 @@ public final class DefinitionSet {
 
   public DefinitionSet(Settings settings) {
     this.configKeys = settings.configKeys();
-    this.claims = new IdClaims(settings.settleRemoved().toNanos());
+    this.removals = new Removals<>(settings.settleRemoved());
+    this.claims = new IdClaims(removals);
   }
 
   /**
@@ -227,7 +228,7 @@ public final class DefinitionSet {
     switch (input) {
       case Input.Seen seen ->
           seen.byPath().forEach((path, pathState) -> observe(now, path, pathState));
-      case Input.PuppetRun run -> claims.run(now, run.live());
+      case Input.PuppetRun run -> removals.puppetRun(run.live());
       case Input.ScanComplete _, Input.TimePassed _ -> {}
     }
     claims.resolve(now);
@@ -245,8 +246,8 @@ public final class DefinitionSet {
         changed,
         List.copyOf(reports),
         quarantined(),
-        claims.keepsForRun(now),
-        Math.min(wakeAt, claims.wakeAt()));
+        removals.awaitsRun(),
+        Math.min(wakeAt, removals.wakeAt()));
   }
 
   /** Whether the content of a file is unknown, also before that is reported. */

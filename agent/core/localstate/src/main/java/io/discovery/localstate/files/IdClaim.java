@@ -28,15 +28,6 @@ final class IdClaim {
   /** The definition in effect: an older version while the wanted one cannot get all its ids. */
   @Nullable Item inEffect;
 
-  /** Whether the file no longer declares it, but it stays in effect for a limited time. */
-  boolean lingering;
-
-  /** End of that time, unless a Puppet run extends it. */
-  long lingersUntil;
-
-  /** Until when a Puppet run in progress keeps it in effect. */
-  long keptUntil;
-
   IdClaim(String path, DeclaredId id, long sequence, Item wanted) {
     this.path = path;
     this.id = id;

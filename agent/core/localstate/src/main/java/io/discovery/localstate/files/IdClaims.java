@@ -20,10 +20,8 @@ import org.jspecify.annotations.Nullable;
  * declares it. Then the definition that has waited longest gets the id.
  */
 final class IdClaims {
-  /** Maximum time for which a Puppet run keeps removed definitions in effect: 5 min in ns. */
-  static final long MAX_KEPT = 300_000_000_000L;
-
-  private final long settleRemoved;
+  /** Has the lingering claims: their files no longer declare them, but they are in effect. */
+  private final Removals<IdClaim> removals;
 
   private final SortedMap<Long, IdClaim> bySequence = new TreeMap<>();
   private final Map<String, Map<DeclaredId, IdClaim>> byPath = new HashMap<>();
@@ -31,7 +29,6 @@ final class IdClaims {
   private final Map<DeclaredId, IdClaim> holders = new HashMap<>();
   private long nextSequence;
   private boolean changed;
-  private boolean runLive;
 
   /**
    * A claim that waits for an id.
@@ -41,11 +38,8 @@ final class IdClaims {
    */
   record Conflict(IdClaim claim, DeclaredId taken, String holder) {}
 
-  /**
-   * @param settleRemoved how long a removed definition stays in effect in case it reappears, ns
-   */
-  IdClaims(long settleRemoved) {
-    this.settleRemoved = settleRemoved;
+  IdClaims(Removals<IdClaim> removals) {
+    this.removals = removals;
   }
 
   /**
@@ -64,13 +58,14 @@ final class IdClaims {
         bySequence.put(claim.sequence, claim);
       }
       claim.wanted = item;
-      claim.lingering = false;
+      removals.cancel(claim);
     }
     List<DeclaredId> kept = new ArrayList<>();
     for (IdClaim claim : List.copyOf(own.values())) {
-      if (!declared.contains(claim.id) && !claim.lingering) {
-        relinquish(now, claim);
-        if (claim.lingering && runLive) {
+      if (!declared.contains(claim.id) && !removals.isDelayed(claim)) {
+        if (claim.inEffect == null || !removals.delay(now, claim)) {
+          remove(claim);
+        } else if (removals.isRunLive()) {
           kept.add(claim.id);
         }
       }
@@ -81,55 +76,20 @@ final class IdClaims {
     return kept;
   }
 
-  private void relinquish(long now, IdClaim claim) {
-    if (claim.inEffect == null || (settleRemoved == 0 && !runLive)) {
-      remove(claim);
-    } else {
-      claim.lingering = true;
-      claim.lingersUntil = now + settleRemoved;
-      claim.keptUntil = runLive ? now + MAX_KEPT : now;
-    }
-  }
-
-  /**
-   * Records whether a Puppet run is in progress. When the run ends, it keeps nothing in effect any
-   * more.
-   */
-  void run(long now, boolean live) {
-    runLive = live;
-    for (IdClaim claim : bySequence.values()) {
-      if (!live && claim.lingering) {
-        claim.keptUntil = now;
-      }
-    }
-  }
-
-  /** Whether a removed definition is in effect only because a Puppet run is in progress. */
-  boolean keepsForRun(long now) {
-    for (IdClaim claim : bySequence.values()) {
-      if (claim.lingering && now - claim.keptUntil < 0) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /**
    * Drops removed definitions whose time is over, and puts every definition in effect whose ids are
    * free.
    */
   void resolve(long now) {
-    for (IdClaim claim : List.copyOf(bySequence.values())) {
-      if (claim.lingering && now - claim.lingersUntil >= 0 && now - claim.keptUntil >= 0) {
-        remove(claim);
-      }
+    for (IdClaim claim : removals.takeDue(now)) {
+      remove(claim);
     }
     // Each round puts at least one more claim in effect permanently, so the loop terminates.
     boolean progress = true;
     while (progress) {
       progress = false;
       for (IdClaim claim : List.copyOf(bySequence.values())) {
-        if (!claim.lingering && !claim.satisfied() && conflict(claim) == null) {
+        if (!removals.isDelayed(claim) && !claim.satisfied() && conflict(claim) == null) {
           activate(claim);
           progress = true;
         }
@@ -140,7 +100,7 @@ final class IdClaims {
   private @Nullable Conflict conflict(IdClaim claim) {
     for (DeclaredId id : claim.wanted.ids()) {
       IdClaim holder = holders.get(id);
-      if (holder != null && holder != claim && !holder.lingering) {
+      if (holder != null && holder != claim && !removals.isDelayed(holder)) {
         return new Conflict(claim, id, holder.path);
       }
     }
@@ -174,6 +134,7 @@ final class IdClaims {
 
   private void remove(IdClaim claim) {
     release(claim);
+    removals.cancel(claim);
     claim.inEffect = null;
     bySequence.remove(claim.sequence);
     Map<DeclaredId, IdClaim> own = byPath.get(claim.path);
@@ -198,7 +159,7 @@ final class IdClaims {
   List<Conflict> conflicts() {
     List<Conflict> conflicts = new ArrayList<>();
     for (IdClaim claim : bySequence.values()) {
-      Conflict conflict = claim.lingering || claim.satisfied() ? null : conflict(claim);
+      Conflict conflict = removals.isDelayed(claim) || claim.satisfied() ? null : conflict(claim);
       if (conflict != null) {
         conflicts.add(conflict);
       }
@@ -242,16 +203,5 @@ final class IdClaims {
             inEffect.put(path, new Declaration(own, checks.getOrDefault(path, List.of()))));
     checks.forEach((path, own) -> inEffect.putIfAbsent(path, new Declaration(List.of(), own)));
     return Collections.unmodifiableSortedMap(inEffect);
-  }
-
-  /** When the next lingering claim expires; {@link Long#MAX_VALUE} for never. */
-  long wakeAt() {
-    long earliest = Long.MAX_VALUE;
-    for (IdClaim claim : bySequence.values()) {
-      if (claim.lingering) {
-        earliest = Math.min(earliest, Math.max(claim.lingersUntil, claim.keptUntil));
-      }
-    }
-    return earliest;
   }
 }
