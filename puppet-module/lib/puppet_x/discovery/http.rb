@@ -16,6 +16,9 @@ module PuppetX
       # An answer that is longer than its caller allows.
       class TooLong < Puppet::Error; end
 
+      # An answer that access control has refused or reduced.
+      class Denied < Puppet::Error; end
+
       # A complete answer with any status.
       class Answer
         attr_reader :status, :body

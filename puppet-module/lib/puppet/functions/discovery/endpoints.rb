@@ -93,7 +93,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
       return failed(name, settings, 'sent a response that is not JSON')
     rescue Puppet::Error => e
       remedy = "grant read access to the service and its nodes in a policy, or set the option 'token'"
-      return failed(name, settings, e.message, (remedy if e.message.start_with?('denied access')))
+      return failed(name, settings, e.message, (remedy if e.is_a?(library::Http::Denied)))
     end
     at_least(name, settings, found)
   end
@@ -187,7 +187,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     # Half a minute: a catalog with many calls waits once, and later calls of a run still reach an agent
     # that starts during the run.
     stalls[agent] = { problem: result[:failure], until: now + 30 } if result[:timed_out]
-    result.fetch(:answer) { raise Puppet::Error, result[:failure] }
+    result.fetch(:answer) { raise result[:denied] ? library::Http::Denied : Puppet::Error, result[:failure] }
   end
 
   # A waiting catalog occupies one of the few JRuby instances of a Puppet server. So the process remembers
@@ -247,8 +247,8 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
 
   def outcome(result)
     return { failure: result.problem, transient: result.transient? } if result.is_a?(library::Http::Failure)
-    return { failure: "denied access (#{result.excerpt})" } if result.status == 403
-    return { failure: 'denied access to a part of the answer' } if result.filtered?
+    return { failure: "denied access (#{result.excerpt})", denied: true } if result.status == 403
+    return { failure: 'denied access to a part of the answer', denied: true } if result.filtered?
 
     result.status == 200 ? { answer: result.body } : { failure: result.problem(200), transient: result.transient? }
   end

@@ -15,6 +15,8 @@ module Discovery
 
     # Shorter than that wait.
     SLOW_SECONDS = 5
+    # The exit status of `template render` if the servers have answered, but their data gives no content.
+    STUCK = 3
 
     # For Puppet to write the declaration, and for the agent to render it.
     AGENT_SECONDS = 10
@@ -85,11 +87,11 @@ module Discovery
       begun = @rendered_at = now
       return 'offline the servers do not answer' unless @options
 
-      words = ['timeout', RENDER_SECONDS.to_s, Plans::COMMAND, 'template', 'render', *@options, @declaration]
+      words = ['timeout', RENDER_SECONDS.to_s, Plans::COMMAND, 'template', 'render', '-detailed-exitcode', *@options, @declaration]
       output, errors, status = Open3.capture3(*words, binmode: true)
       @rendered_at = now
       @content = output if status.success?
-      waited = now - begun > SLOW_SECONDS && !errors.include?('would stay as it is')
+      waited = now - begun > SLOW_SECONDS && status.exitstatus != STUCK
       "#{waited ? 'offline' : 'unknown'} #{errors.lines.last}" unless status.success?
     end
 

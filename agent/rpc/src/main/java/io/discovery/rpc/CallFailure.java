@@ -8,10 +8,26 @@ public final class CallFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final boolean sent;
+  private final boolean ownDatacenter;
 
   public CallFailure(boolean sent, String message) {
+    this(sent, /* ownDatacenter= */ false, message);
+  }
+
+  private CallFailure(boolean sent, boolean ownDatacenter, String message) {
     super(message);
     this.sent = sent;
+    this.ownDatacenter = ownDatacenter;
+  }
+
+  static CallFailure ownDatacenter() {
+    return new CallFailure(
+        /* sent= */ false, /* ownDatacenter= */ true, "it is a server of this datacenter");
+  }
+
+  /** Returns whether a connection between datacenters has failed because both are the same. */
+  public static boolean isOwnDatacenter(@Nullable Throwable failure) {
+    return Failures.cause(failure) instanceof CallFailure call && call.ownDatacenter;
   }
 
   /**

@@ -3,6 +3,7 @@ package io.discovery.rpc;
 import io.discovery.acl.Caller;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.refusal.ReleasedTexts;
+import io.discovery.os.Failures;
 import io.discovery.os.NettyChannels;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Hello;
@@ -120,7 +121,7 @@ final class DatacenterHandshake {
     reader.end();
     datacenter = FoldedNames.fold(hello.getDatacenter());
     if (datacenter.equals(FoldedNames.fold(self.datacenter()))) {
-      end(name(false), DatacenterPort.OWN_DATACENTER);
+      end(name(false), CallFailure.ownDatacenter());
       return;
     }
     Tls tls;
@@ -210,11 +211,15 @@ final class DatacenterHandshake {
   }
 
   private void end(Frame last, String why) {
+    end(last, new CallFailure(false, why));
+  }
+
+  private void end(Frame last, CallFailure failure) {
     var _ = socket.write(FrameReader.buffer(last));
     // The write is flushed when the loop has handled what it has read.
     reader.end();
-    loop.runOnContext(_ -> fail(why));
-    result.completeExceptionally(new CallFailure(false, why));
+    loop.runOnContext(_ -> fail(Failures.reason(failure)));
+    result.completeExceptionally(failure);
   }
 
   /** Closes the connection at once: a peer that does not read would delay an orderly close. */

@@ -14,9 +14,6 @@ import java.util.function.Supplier;
 public final class DatacenterPort {
   private static final System.Logger LOG = System.getLogger("io.discovery.rpc");
 
-  /** The reason for which an address of this datacenter is not used. */
-  public static final String OWN_DATACENTER = "it is a server of this datacenter";
-
   /** Most accepted connections in their handshake. Beyond it, the oldest one is closed. */
   private static final int MAX_HANDSHAKES = 64;
 
@@ -75,7 +72,7 @@ public final class DatacenterPort {
         result.whenComplete(
             (_, failure) -> {
               accepting.remove(handshake);
-              if (failure != null && !OWN_DATACENTER.equals(failure.getMessage())) {
+              if (failure != null && !CallFailure.isOwnDatacenter(failure)) {
                 refusals.add(from, String.valueOf(failure.getMessage()));
               }
             });

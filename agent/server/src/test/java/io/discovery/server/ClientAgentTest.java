@@ -15,6 +15,7 @@ import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
@@ -185,6 +186,7 @@ class ClientAgentTest {
       assertTrue(
           refusal.toString().contains("a client agent may not forward a change"),
           refusal::toString);
+      assertEquals(RefusalCode.PERMISSION_DENIED, CommandFailure.codeOf(refusal));
     }
   }
 

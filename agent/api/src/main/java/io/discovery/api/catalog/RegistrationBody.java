@@ -11,6 +11,7 @@ import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceAddress;
 import io.discovery.catalog.registry.Weights;
 import io.discovery.document.Fields;
+import io.discovery.document.Problem;
 import io.discovery.localstate.CheckOutput;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +104,11 @@ record RegistrationBody(String datacenter) {
     BodyProblems.checkName(fields, "Address", address);
     String id = fields.text("ID", "");
     if (!id.isEmpty() && !BodyProblems.isUuid(id)) {
-      fields.refuse("ID", "is not a UUID", "write 8-4-4-4-12 hexadecimal digits, or omit it");
+      fields.refuse(
+          Problem.Kind.INVALID_UUID,
+          "ID",
+          "is not a UUID",
+          "write 8-4-4-4-12 hexadecimal digits, or omit it");
     }
     return new Node(
         name,

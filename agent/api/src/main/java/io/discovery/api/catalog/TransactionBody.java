@@ -266,7 +266,8 @@ final class TransactionBody {
   }
 
   private static @Nullable Operation unknown(Fields fields, String known) {
-    fields.refuse("Verb", "is not a verb that is allowed here", "write " + known);
+    fields.refuse(
+        Problem.Kind.UNKNOWN_KIND, "Verb", "is not a verb that is allowed here", "write " + known);
     return null;
   }
 

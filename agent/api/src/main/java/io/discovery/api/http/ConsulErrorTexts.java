@@ -54,16 +54,16 @@ public final class ConsulErrorTexts {
     return switch (problem.key()) {
       case "name" -> isMissing(problem) ? "Missing check name" : "";
       case "status" -> "Bad check status";
-      case "" -> problem.reason().startsWith("the check") ? ofDefinition(problem) : UNDECODED;
+      case "" -> problem.kind() == Problem.Kind.UNKNOWN_KIND ? ofDefinition(problem) : UNDECODED;
       default -> ofDefinition(problem);
     };
   }
 
   private static String ofDefinition(Problem problem) {
-    if (problem.remedy().contains("enable_script_checks")) {
+    if (problem.kind() == Problem.Kind.COMMAND_NOT_ALLOWED) {
       return "Scripts are disabled on this agent from remote calls";
     }
-    return problem.reason().equals("invalid duration") ? UNDECODED : "Invalid check";
+    return problem.kind() == Problem.Kind.INVALID_DURATION ? UNDECODED : "Invalid check";
   }
 
   /** For {@code /v1/catalog/register} and {@code deregister}. */
@@ -82,10 +82,10 @@ public final class ConsulErrorTexts {
    */
   public static String ofOperation(Problem problem) {
     String key = problem.key().substring(problem.key().indexOf('.') + 1);
-    if (problem.reason().startsWith("is not a verb")) {
+    if (problem.kind() == Problem.Kind.UNKNOWN_KIND) {
       return "unknown " + key.replace(".Verb", " verb");
     }
-    if (problem.reason().equals("is not a UUID")) {
+    if (problem.kind() == Problem.Kind.INVALID_UUID) {
       return "Bad node ID";
     }
     return switch (isMissing(problem) ? key : "") {

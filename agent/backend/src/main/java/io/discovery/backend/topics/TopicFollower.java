@@ -258,15 +258,15 @@ public final class TopicFollower {
         .removed()
         .forEach(
             (topic, why) -> {
-              if (why.equals(scope.tooLarge())) {
+              if (outcome.tooLarge().contains(topic)) {
                 tooLarge.add(topic);
-              } else if (why.startsWith(TopicCache.INVALID)) {
+              } else if (outcome.invalid().containsKey(topic)) {
                 LOG.log(
                     System.Logger.Level.WARNING,
                     "a server sent an invalid response for "
                         + topic
                         + ": "
-                        + why.substring(TopicCache.INVALID.length()));
+                        + outcome.invalid().get(topic));
               }
               Objects.requireNonNull(subscriptions.remove(topic)).schedule();
               fail(

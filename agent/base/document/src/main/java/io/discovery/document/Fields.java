@@ -112,7 +112,20 @@ public final class Fields {
    * means the object itself.
    */
   public void refuse(String key, String reason, String remedy) {
-    problems.add(members.positionOf(key), pathOf(key), members.quote(key), reason, remedy);
+    refuse(Problem.Kind.OTHER, key, reason, remedy);
+  }
+
+  /** The same for a problem that a caller tells from others. */
+  public void refuse(Problem.Kind kind, String key, String reason, String remedy) {
+    problems.add(
+        new Problem(
+            problems.source(),
+            members.positionOf(key),
+            pathOf(key),
+            members.quote(key),
+            reason,
+            remedy,
+            kind));
   }
 
   /** Adds a notice about the key's value, which does not refuse the document. */
@@ -191,9 +204,10 @@ public final class Fields {
       return Optional.empty();
     }
     Optional<Duration> duration = Durations.parse(text);
-    if (duration.isEmpty()) {
-      boolean negative = text.startsWith("-");
-      refuse(key, negative ? "is negative" : "invalid duration", DURATION_REMEDY);
+    if (duration.isEmpty() && text.startsWith("-")) {
+      refuse(key, "is negative", DURATION_REMEDY);
+    } else if (duration.isEmpty()) {
+      refuse(Problem.Kind.INVALID_DURATION, key, "invalid duration", DURATION_REMEDY);
     }
     return duration;
   }

@@ -11,7 +11,24 @@ package io.discovery.document;
  * @param remedy the remedy: what to write or do instead
  */
 public record Problem(
-    String source, Position at, String key, String value, String reason, String remedy) {
+    String source, Position at, String key, String value, String reason, String remedy, Kind kind) {
+
+  /** The problems that a caller tells from others. */
+  public enum Kind {
+    OTHER,
+    INVALID_DURATION,
+    INVALID_UUID,
+    /** The object has none of the keys that select its kind, or names an unknown kind. */
+    UNKNOWN_KIND,
+    /** The author of the document may not have commands run. */
+    COMMAND_NOT_ALLOWED
+  }
+
+  /** A problem that only people tell from others. */
+  public Problem(
+      String source, Position at, String key, String value, String reason, String remedy) {
+    this(source, at, key, value, reason, remedy, Kind.OTHER);
+  }
 
   /** {@code file:line:column: key: reason (value); remedy}, on one line. */
   @Override

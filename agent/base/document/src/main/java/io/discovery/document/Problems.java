@@ -28,8 +28,12 @@ public final class Problems {
 
   /** Adds a problem, which refuses the document. */
   public void add(Position at, String key, String value, String reason, String remedy) {
+    add(new Problem(source, at, key, value, reason, remedy));
+  }
+
+  void add(Problem problem) {
     if (problems.size() < MAX_KEPT) {
-      problems.add(new Problem(source, at, key, value, reason, remedy));
+      problems.add(problem);
     }
   }
 

@@ -25,9 +25,6 @@ public final class TopicCache {
   /** The same for topics that do not exist. Resolvers repeat such queries much sooner. */
   static final long KEEP_UNKNOWN_NANOS = 60_000_000_000L;
 
-  /** Beginning of the reason for which a topic is removed if its content cannot be decoded. */
-  public static final String INVALID = "its content is invalid: ";
-
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /**
@@ -35,12 +32,19 @@ public final class TopicCache {
    *
    * @param changed topics with a new content, or one that is valid at a later index
    * @param removed topics that are no longer followed, with the reason
+   * @param tooLarge those of them that exceed the limit of an answer
+   * @param invalid those of them whose content cannot be decoded, with the error
    */
-  public record Outcome(List<Topic> changed, Map<Topic, String> removed) {
-    static final Outcome NOTHING = new Outcome(List.of(), Map.of());
+  public record Outcome(
+      List<Topic> changed,
+      Map<Topic, String> removed,
+      List<Topic> tooLarge,
+      Map<Topic, String> invalid) {
+    static final Outcome NOTHING = new Outcome(List.of(), Map.of(), List.of(), Map.of());
 
     static Outcome empty() {
-      return new Outcome(new ArrayList<>(), new LinkedHashMap<>());
+      return new Outcome(
+          new ArrayList<>(), new LinkedHashMap<>(), new ArrayList<>(), new LinkedHashMap<>());
     }
   }
 
@@ -143,7 +147,10 @@ public final class TopicCache {
           remove(cached, why, outcome);
         }
       }
-      case Update.TooLarge _ -> remove(cached, scope.tooLarge(), outcome);
+      case Update.TooLarge _ -> {
+        remove(cached, scope.tooLarge(), outcome);
+        outcome.tooLarge().add(cached.topic);
+      }
       case Update.Postponed _ -> {}
     }
   }
@@ -163,7 +170,8 @@ public final class TopicCache {
     try {
       view = cached.decode(encoded.bytes());
     } catch (IllegalArgumentException e) {
-      remove(cached, INVALID + e.getMessage(), outcome);
+      remove(cached, "its content is invalid: " + e.getMessage(), outcome);
+      outcome.invalid().put(cached.topic, String.valueOf(e.getMessage()));
       return;
     }
     Version version = changed.version();

@@ -150,7 +150,8 @@ class TopicCacheTest {
     Topic.Subscribable huge = new Topic.OfService("huge");
     List.of(huge, WEB, DB).forEach(each -> poller.add(each, 0));
     assertEquals(
-        new TopicCache.Outcome(List.of(WEB), Map.of(huge, Scope.REMOTE.tooLarge())),
+        new TopicCache.Outcome(
+            List.of(WEB), Map.of(huge, Scope.REMOTE.tooLarge()), List.of(huge), Map.of()),
         exchange(0, state, 1, 0));
     register("web", third, third, "again");
     assertEquals(List.of(DB), exchange(SECOND, state, 1, 0).changed());

@@ -8,6 +8,8 @@ public final class CheckOutput {
   /** Maximum size in UTF-8 bytes: the same as in Consul, and small enough for replication. */
   public static final int MAX_BYTES = ResultHandling.MAX_OUTPUT;
 
+  private static final String CAPTURED = "Captured ";
+
   private CheckOutput() {}
 
   /**
@@ -65,8 +67,13 @@ public final class CheckOutput {
     return note(clean.length - start, total) + rest;
   }
 
+  /** Whether {@link #tail} has cut off the beginning of this text. */
+  public static boolean lacksBeginning(String text) {
+    return text.startsWith(CAPTURED);
+  }
+
   private static String note(int kept, long total) {
-    return "Captured " + kept + " of " + total + " bytes\n...\n";
+    return CAPTURED + kept + " of " + total + " bytes\n...\n";
   }
 
   private static boolean isContinuation(byte b) {

@@ -1,6 +1,7 @@
 package io.discovery.localstate;
 
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
@@ -304,8 +305,10 @@ final class Checks {
     }
     String output =
         state.lastReport.isEmpty()
-            ? "TTL expired"
-            : "TTL expired (last output before timeout follows): " + state.lastReport;
+            ? ReleasedTexts.TTL_EXPIRED
+            : ReleasedTexts.TTL_EXPIRED
+                + " (last output before timeout follows): "
+                + state.lastReport;
     apply(state, CheckStatus.CRITICAL, CheckOutput.head(output), step);
   }
 

@@ -2,6 +2,7 @@ package io.discovery.datacenters;
 
 import io.discovery.federation.Directory;
 import io.discovery.os.Failures;
+import io.discovery.rpc.CallFailure;
 import io.discovery.rpc.DatacenterConnection;
 import io.discovery.rpc.DatacenterPort;
 import io.discovery.runtime.SerialExecutor;
@@ -94,7 +95,7 @@ final class Dialer {
               if (failure == null) {
                 connected(connection, attempts);
               } else {
-                failed(target, attempts, Failures.reason(failure));
+                failed(target, attempts, failure);
               }
             },
             thread);
@@ -109,8 +110,9 @@ final class Dialer {
     var _ = connection.closed().thenRunAsync(() -> pause(attempts, attempts.pauses.next()), thread);
   }
 
-  private void failed(Directory.Target target, Attempts attempts, String why) {
-    boolean own = why.equals(DatacenterPort.OWN_DATACENTER);
+  private void failed(Directory.Target target, Attempts attempts, Throwable failure) {
+    String why = Failures.reason(failure);
+    boolean own = CallFailure.isOwnDatacenter(failure);
     pause(attempts, own ? OWN_PAUSE : attempts.pauses.next());
     RemoteDatacenter known = datacenters.apply(datacenter(target, attempts));
     if (known != null && (!own || target.node().isEmpty())) {

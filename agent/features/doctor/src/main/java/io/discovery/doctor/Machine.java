@@ -4,6 +4,7 @@ import io.discovery.checks.process.ProcessResult;
 import io.discovery.checks.process.ProcessRunner;
 import io.discovery.document.Durations;
 import io.discovery.document.shell.ShellWords;
+import io.discovery.localstate.CheckOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -34,9 +35,6 @@ import java.util.stream.Stream;
 record Machine(Path root, List<Path> path, ProcessRunner processes, Duration timeout) {
   /** The most that is read of a file or a program, bytes: some thousand rules of a firewall. */
   static final int MAX_BYTES = 2 << 20;
-
-  /** How the runner of programs marks an output whose beginning is missing. */
-  private static final String TRUNCATED = "Captured ";
 
   /** This host. Only root's PATH has the directories of the firewall's programs. */
   static Machine local(Duration timeout) {
@@ -133,7 +131,7 @@ record Machine(Path root, List<Path> path, ProcessRunner processes, Duration tim
               exited.output().matches("(?s).*(not permitted|ermission denied|must be root).*")
                   ? Finding.AS_ROOT
                   : byHand);
-      case ProcessResult.Exited exited when exited.output().startsWith(TRUNCATED) ->
+      case ProcessResult.Exited exited when CheckOutput.lacksBeginning(exited.output()) ->
           throw new NotExamined(program + " prints more than " + MAX_BYTES + " bytes", byHand);
       case ProcessResult.Exited exited -> Optional.of(exited.output());
       case ProcessResult.TimedOut late ->

@@ -98,7 +98,8 @@ final class ExtraRunLoop {
               .formatted(request.number(), ExtraRuns.MAX_RUNS, request.order().what()));
       progress.clear();
     } else {
-      suspend(runs, answer.equals(PuppetDaemon.BUSY) ? WHILE_BUSY : WITHOUT_DAEMON, answer);
+      boolean busy = answer.equals(PuppetDaemon.BUSY);
+      suspend(runs, busy ? WHILE_BUSY : WITHOUT_DAEMON, busy ? "a run is in progress" : answer);
       var _ = ask("DELETE", RunPermitEndpoints.target(node));
     }
   }

@@ -14,7 +14,7 @@ import java.time.Duration;
 /** This machine's Puppet daemon, through the root helper {@code run-puppet}. The methods block. */
 record PuppetDaemon(Path socket, Scheduler scheduler) {
   static final String STARTED = "started";
-  static final String BUSY = "a run is in progress";
+  static final String BUSY = "busy";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int MAX_ANSWER_BYTES = 256;
@@ -24,7 +24,7 @@ record PuppetDaemon(Path socket, Scheduler scheduler) {
     return Files.exists(socket);
   }
 
-  /** Asks for a run. Returns {@link #STARTED}, or why none begins. */
+  /** Asks for a run. Returns {@link #STARTED}, {@link #BUSY}, or another reason for the log. */
   String run() {
     String remedy = "; see systemctl status discovery-run-puppet.socket";
     try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {

@@ -193,10 +193,11 @@ final class Rollouts {
   /** Why the turn would not be granted now; empty if it would. */
   String obstacle(String node, Turn turn) {
     return turn.instances().values().stream()
-        .map(service -> budget(service).obstacle(node, turn))
-        .filter(text -> !text.isEmpty())
+        .map(this::budget)
         // The next run of a pending turn has another catalog.
-        .filter(text -> turn.state() == Turn.State.WAITING || !text.equals(RestartBudget.OUTDATED))
+        .filter(each -> turn.state() == Turn.State.WAITING || !each.needsNewCatalog(node, turn))
+        .map(each -> each.obstacle(node, turn))
+        .filter(text -> !text.isEmpty())
         .distinct()
         .limit(NAMED)
         .collect(Collectors.joining("; "));

@@ -159,7 +159,9 @@ class RollingControlTest {
   void aMachineAsksOnlyForItsOwnPermit() {
     String query = "?turn=t&token=" + agent.token("node 'web1' { policy = 'write' }");
     assertEquals(200, agent.api.put("/v1/rolling/permit/web1" + query, "").statusCode());
-    assertEquals(403, agent.api.put("/v1/rolling/permit/web2" + query, "").statusCode());
+    var denied = agent.api.put("/v1/rolling/permit/web2" + query, "");
+    assertEquals(403, denied.statusCode());
+    assertEquals(List.of("permission-denied"), denied.headers().allValues("X-Discovery-Refusal"));
   }
 
   @Test

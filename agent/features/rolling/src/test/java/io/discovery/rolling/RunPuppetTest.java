@@ -67,7 +67,7 @@ class RunPuppetTest {
   void aBusyOrDisabledDaemonIsNot() throws Exception {
     Process daemon = process("pid", "/opt/puppetlabs/puppet/bin/puppet agent");
     var _ = process("agent_catalog_run.lock", "puppet agent: applying configuration");
-    assertEquals("a run is in progress\n", ask());
+    assertEquals(PuppetDaemon.BUSY + "\n", ask());
     Files.writeString(dir.resolve("agent_disabled.lock"), "{}");
     assertEquals("Puppet is disabled\n", ask());
     assertEquals(0, end(daemon));

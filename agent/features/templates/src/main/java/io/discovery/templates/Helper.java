@@ -1,6 +1,7 @@
 package io.discovery.templates;
 
 import io.discovery.catalog.Addresses;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -12,8 +13,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,9 +22,6 @@ import java.util.stream.Stream;
  */
 record Helper(Path rendered, Path state, Path socket) {
   private static final String ADDRESSES = "addresses";
-
-  /** A problem of the helper, up to the output of a command. */
-  private static final Pattern FAILED_COMMAND = Pattern.compile("(?s)^.*? with status \\d+(?=:)");
 
   /**
    * What the helper has done.
@@ -115,8 +111,10 @@ record Helper(Path rendered, Path state, Path socket) {
    * with escapes of its own, and also from other files, so no search for secrets would be safe.
    */
   private static String withoutOutput(String problem, Path file) {
-    Matcher failed = FAILED_COMMAND.matcher(problem);
-    String shown = failed.find() ? failed.group() + "; its output is in " + file : problem;
+    String shown =
+        ReleasedTexts.beforeCommandOutput(problem)
+            .map(it -> it + "; its output is in " + file)
+            .orElse(problem);
     return shown.replaceAll("\\p{Cntrl}+", " ").strip();
   }
 }

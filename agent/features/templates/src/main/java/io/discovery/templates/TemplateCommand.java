@@ -76,12 +76,21 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
           "Renders the templates defined in FILE with current data and prints them; writes"
               + " nothing.")
   static final class Render extends ApiVerb implements SourceReader.Answers {
+    /** The root helper tells by this exit status that the servers have answered. */
+    private static final int STUCK = 3;
+
     @ParentCommand private @Nullable TemplateCommand parent;
 
     @Option(
         names = "-diff",
         description = "Prints a diff against the current file instead of the whole content.")
     private boolean diff;
+
+    @Option(
+        names = "-detailed-exitcode",
+        description =
+            "Exits with 3 instead of 1 if the data was read, but a file would stay as it is.")
+    private boolean detailedExitCode;
 
     @Mixin private ConfigFormatOption format;
 
@@ -104,7 +113,7 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
           print(each, rendering.text(), templates.size() > 1);
         } catch (Rendering.Stuck e) {
           warn(each.path() + " would stay as it is: " + e.getMessage());
-          failIf(true);
+          setExitStatus(detailedExitCode ? STUCK : FAILED);
         }
       }
     }

@@ -127,6 +127,18 @@ class TemplateCommandTest {
                 + "}]}");
     run.fails(1, "/q would stay as it is: the prepared query none does not exist");
     assertEquals("==> /w <==\na=10;", run.out());
+    String detailed =
+        "template render -detailed-exitcode -token=" + AclApi.ADMIN + " " + agent.addressOption();
+    VerbRun.of(new TemplatesFeature(), detailed, file.toString()).fails(3, "/q");
+    agent.api.catalog.lead("");
+    VerbRun.of(new TemplatesFeature(), detailed, file.toString()).fails(1, "No cluster leader");
+  }
+
+  @Test
+  void unknownSourcesAreRefusedWithACode_andInTheWordsThatReleasedAgentsKnow() {
+    var answer = agent.api.get("/v1/template/data?request=new&token=" + AclApi.ADMIN);
+    assertEquals(List.of("unsupported"), answer.headers().allValues("X-Discovery-Refusal"));
+    assertTrue(answer.body().startsWith("Invalid request"), answer::body);
   }
 
   @Test

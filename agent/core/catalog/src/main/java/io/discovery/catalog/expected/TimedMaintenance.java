@@ -5,11 +5,10 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.RegistryChange;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
  * the epoch.
  */
 public final class TimedMaintenance {
-  private static final String UNTIL = " until ";
 
   private TimedMaintenance() {}
 
@@ -35,17 +33,11 @@ public final class TimedMaintenance {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Agents of all releases publish the end only as the last word of the check's output. */
+  /** When the maintenance of this check ends; {@link Long#MAX_VALUE} if it has no end. */
   public static long endOf(Check check) {
-    String output = check.output();
-    int at = Absence.isMaintenance(check) && output.endsWith("Z") ? output.lastIndexOf(UNTIL) : -1;
-    try {
-      return at < 0
-          ? Long.MAX_VALUE
-          : Instant.parse(output.substring(at + UNTIL.length())).toEpochMilli();
-    } catch (DateTimeParseException | ArithmeticException _) {
-      return Long.MAX_VALUE;
-    }
+    return Absence.isMaintenance(check)
+        ? ReleasedTexts.endOfMaintenance(check.output()).orElse(Long.MAX_VALUE)
+        : Long.MAX_VALUE;
   }
 
   static ExpectedState endOfAbsent(ExpectedState state, long now) {

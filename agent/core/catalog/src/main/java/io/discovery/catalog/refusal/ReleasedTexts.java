@@ -1,8 +1,17 @@
 package io.discovery.catalog.refusal;
 
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * The adapter for the versions up to 0.4.0, which send and store some facts only as English text.
- * They also look for the public constants in what this version writes, so these never change.
+ * These versions read what this one writes, and this one reads what they have stored, so the texts
+ * never change.
  */
 public final class ReleasedTexts {
   /** Begins every denial. These are also Consul's words. */
@@ -26,6 +35,23 @@ public final class ReleasedTexts {
   /** The output of {@code serfHealth} for an agent that stays although gossip has given it up. */
   public static final String WITHOUT_GOSSIP =
       "Agent reaches the servers, but gossip does not reach it";
+
+  /** The name of the marker of a mirrored node that has a Consul agent. */
+  public static final String MIRRORED_AGENT = "Mirrored from a Consul agent";
+
+  /** Precedes the time in the notes of a marker whose entry is out of date. */
+  public static final String NOT_UPDATED = "Not updated since ";
+
+  /** Precedes the machines at the end of the summary of a risk's incident. */
+  public static final String REPORTED_BY = ", reported by ";
+
+  /** Ends the summary of the incident of a failed turn. */
+  public static final String TURN_FAILED = " has failed";
+
+  /** Begins the output of a check without a report in time. These are also Consul's words. */
+  public static final String TTL_EXPIRED = "TTL expired";
+
+  private static final String UNTIL = " until ";
 
   private ReleasedTexts() {}
 
@@ -58,5 +84,70 @@ public final class ReleasedTexts {
   /** Whether a version before 0.4.0 has taken a step of a restore for a damaged archive. */
   public static boolean lacksRestoreSteps(String refusal) {
     return refusal.startsWith("failed to ");
+  }
+
+  /** The end in the output of a check of maintenance, ms since the epoch. It is the last word. */
+  public static OptionalLong endOfMaintenance(String output) {
+    int at = output.endsWith("Z") ? output.lastIndexOf(UNTIL) : -1;
+    return at < 0 ? OptionalLong.empty() : millis(output.substring(at + UNTIL.length()));
+  }
+
+  /** Whether the output of a check of weight is that of a drain. */
+  public static boolean isDrain(String output) {
+    return output.startsWith("drained ");
+  }
+
+  /** Whether it is that of a drain by this author. */
+  public static boolean isDrainBy(String author, String output) {
+    return output.startsWith("drained by " + author + UNTIL);
+  }
+
+  /** Whether the output of a TTL check, which an earlier agent may have stored, is its expiry. */
+  public static boolean isTtlExpired(String output) {
+    return output.startsWith(TTL_EXPIRED);
+  }
+
+  /** Whether the marker with this name is that of a node with a Consul agent. */
+  public static boolean isMirroredAgent(String name) {
+    return name.equals(MIRRORED_AGENT);
+  }
+
+  /** The time in the notes of a mirror's marker, ms since the epoch. */
+  public static OptionalLong notUpdatedSince(String notes) {
+    return notes.startsWith(NOT_UPDATED)
+        ? millis(notes.substring(NOT_UPDATED.length()))
+        : OptionalLong.empty();
+  }
+
+  /** The machines that the summary of a risk's incident names. */
+  public static List<String> reporters(String summary) {
+    int at = summary.lastIndexOf(REPORTED_BY);
+    return at < 0
+        ? List.of()
+        : List.of(
+            summary
+                .substring(at + REPORTED_BY.length())
+                .replaceFirst(",? and \\d+ more$", "")
+                .split(", ", -1));
+  }
+
+  /** Whether the summary of a rollout's incident reports a failure. */
+  public static boolean isFailedTurn(String summary) {
+    return summary.endsWith(TURN_FAILED);
+  }
+
+  /** A problem in a status file of the root helper up to a command's output; empty without one. */
+  public static Optional<String> beforeCommandOutput(String problem) {
+    Matcher failed = Pattern.compile("(?s)^.*? with status \\d+(?=:)").matcher(problem);
+    return failed.find() ? Optional.of(failed.group()) : Optional.empty();
+  }
+
+  private static OptionalLong millis(String time) {
+    try {
+      return OptionalLong.of(Instant.parse(time).toEpochMilli());
+    } catch (DateTimeParseException | ArithmeticException _) {
+      // Any client of the catalog can write such a check.
+      return OptionalLong.empty();
+    }
   }
 }

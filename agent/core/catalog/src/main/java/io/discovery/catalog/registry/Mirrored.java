@@ -1,8 +1,8 @@
 package io.discovery.catalog.registry;
 
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -23,9 +23,7 @@ public final class Mirrored {
   public static final String SOURCE = "source";
 
   private static final String ID = "consulMirror";
-  private static final String OF_AGENT = "Mirrored from a Consul agent";
   private static final String OF_CATALOG = "Mirrored from Consul's catalog";
-  private static final String NOT_UPDATED = "Not updated since ";
 
   private Mirrored() {}
 
@@ -42,7 +40,7 @@ public final class Mirrored {
   public static Check marker(String serviceId, boolean ofAgent, CheckStatus status, String output) {
     return new Check(
         markerId(serviceId),
-        ofAgent ? OF_AGENT : OF_CATALOG,
+        ofAgent ? ReleasedTexts.MIRRORED_AGENT : OF_CATALOG,
         status,
         "",
         output,
@@ -65,7 +63,7 @@ public final class Mirrored {
 
   /** Whether the node of this marker had a Consul agent. */
   public static boolean isOfAgent(Check marker) {
-    return marker.name().equals(OF_AGENT);
+    return ReleasedTexts.isMirroredAgent(marker.name());
   }
 
   /**
@@ -78,7 +76,7 @@ public final class Mirrored {
         marker.id(),
         marker.name(),
         marker.status(),
-        NOT_UPDATED + Instant.ofEpochSecond(since / 1000),
+        ReleasedTexts.NOT_UPDATED + Instant.ofEpochSecond(since / 1000),
         marker.output(),
         marker.serviceId(),
         marker.serviceName(),
@@ -89,16 +87,7 @@ public final class Mirrored {
 
   /** When Consul was last read, ms since the epoch; empty while the entry is up to date. */
   public static OptionalLong outdatedSince(Check marker) {
-    if (!marker.notes().startsWith(NOT_UPDATED)) {
-      return OptionalLong.empty();
-    }
-    try {
-      String time = marker.notes().substring(NOT_UPDATED.length());
-      return OptionalLong.of(Instant.parse(time).toEpochMilli());
-    } catch (DateTimeParseException | ArithmeticException e) {
-      // Any client of the catalog can write such a check.
-      return OptionalLong.empty();
-    }
+    return ReleasedTexts.notUpdatedSince(marker.notes());
   }
 
   /** Adds {@code source=consul}, unless the key is in use: clients may select by its value. */

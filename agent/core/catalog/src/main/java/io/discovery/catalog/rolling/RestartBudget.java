@@ -274,6 +274,20 @@ public final class RestartBudget {
         .anyMatch(key -> !key.node().equals(own));
   }
 
+  /** Whether the only obstacle is {@link #OUTDATED}, which another run of Puppet removes. */
+  public boolean needsNewCatalog(String node, Turn turn) {
+    return pause == null
+        && guarded
+        && hasRoomFor(node, turn)
+        && !admits(node, turn)
+        && orderObstacle(node, turn).isEmpty();
+  }
+
+  private boolean hasRoomFor(String node, Turn turn) {
+    List<InstanceKey> own = keys(node, turn.instances());
+    return fits(own, own.stream().filter(key -> serves(key, turn)).toList());
+  }
+
   /** Why the turn may not begin; empty if it may. */
   public String obstacle(String node, Turn turn) {
     if (admits(node, turn)) {
@@ -282,8 +296,7 @@ public final class RestartBudget {
     if (pause != null) {
       return "restarts are paused for " + pause.decision();
     }
-    List<InstanceKey> own = keys(node, turn.instances());
-    if (guarded && fits(own, own.stream().filter(key -> serves(key, turn)).toList())) {
+    if (guarded && hasRoomFor(node, turn)) {
       String held = orderObstacle(node, turn);
       return held.isEmpty() ? OUTDATED : held;
     }

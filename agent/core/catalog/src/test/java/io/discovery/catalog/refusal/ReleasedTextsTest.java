@@ -1,8 +1,12 @@
 package io.discovery.catalog.refusal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.registry.SerfHealth;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,6 +39,29 @@ class ReleasedTextsTest {
   }
 
   @Test
+  void storedTextsAreRead() {
+    String time = "1970-01-01T00:00:02Z";
+    assertEquals(
+        OptionalLong.of(2000),
+        ReleasedTexts.endOfMaintenance("under maintenance by a until " + time));
+    assertEquals(
+        OptionalLong.empty(),
+        ReleasedTexts.endOfMaintenance("under maintenance until it is ended"));
+    assertEquals(OptionalLong.of(2000), ReleasedTexts.notUpdatedSince("Not updated since " + time));
+    assertEquals(OptionalLong.empty(), ReleasedTexts.notUpdatedSince("Not updated since Monday"));
+    assertEquals(
+        List.of("a", "b", "c"),
+        ReleasedTexts.reporters("discovery: gossip is blocked, reported by a, b, c and 2 more"));
+    assertTrue(ReleasedTexts.isFailedTurn("web: the turn of a has failed"));
+    assertTrue(
+        ReleasedTexts.isDrainBy(
+            "discovery rolling", "drained by discovery rolling until it is ended"));
+    assertEquals(
+        Optional.of("reload has failed with status 1"),
+        ReleasedTexts.beforeCommandOutput("reload has failed with status 1: key with status 2: x"));
+  }
+
+  @Test
   void theLabelsStay() {
     assertEquals(
         "other permission-denied name-reserved unknown-method unsupported duplicate-server-id",
@@ -52,6 +79,9 @@ class ReleasedTextsTest {
     assertEquals("needs feature level ", ReleasedTexts.NEEDS_LEVEL);
     assertEquals("Invalid request", ReleasedTexts.UNKNOWN_SOURCES);
     assertEquals("duplicate node id", ReleasedTexts.DUPLICATE_SERVER_ID);
+    assertEquals("Mirrored from a Consul agent", ReleasedTexts.MIRRORED_AGENT);
+    assertEquals("Not updated since ", ReleasedTexts.NOT_UPDATED);
+    assertEquals("TTL expired", ReleasedTexts.TTL_EXPIRED);
     assertEquals(
         "Agent reaches the servers, but gossip does not reach it",
         SerfHealth.WITHOUT_GOSSIP.check().output());

@@ -1,6 +1,7 @@
 package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.queries.QuerySelection;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.SerfHealth;
@@ -18,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class CheckSteps {
   /** How much of a check's output is shown, in characters: the first line usually suffices. */
   private static final int SHOWN = 400;
-
-  private static final String CONNECTION_REFUSED = "connection refused";
 
   private final String node;
   private final Service service;
@@ -125,14 +124,17 @@ final class CheckSteps {
   }
 
   private ExplanationStep weight(Check check) {
-    String text = "it is at " + check.output() + reason(check);
+    String text =
+        (ReleasedTexts.isDrain(check.output()) ? "it is " : "it is at ")
+            + check.output()
+            + reason(check);
     String remedy =
-        check.output().startsWith("drained by " + Turn.DRAIN_AUTHOR + " until")
+        ReleasedTexts.isDrainBy(Turn.DRAIN_AUTHOR, check.output())
             ? "wait for the end of this machine's turn; \"discovery rolling status\" shows the"
                 + " progress"
             : ShellWords.of("discovery", "drain", "-disable", "-service", check.serviceId()) + on();
     return service.weights().passing() == 0
-        ? Link.INTERVENTION.stops(text.replaceFirst("at drained", "drained"), remedy)
+        ? Link.INTERVENTION.stops(text, remedy)
         : Link.INTERVENTION.note(text, remedy);
   }
 
@@ -230,17 +232,22 @@ final class CheckSteps {
       return tcp(tcp, measured);
     }
     if (measured.kind() instanceof CheckKind.Http http) {
-      return check.output().contains(CONNECTION_REFUSED)
+      return isConnectionRefused(check)
           ? notListening(http.url().origin(), measured)
           : manual(measured).http(http);
     }
     if (measured.kind() instanceof CheckKind.Script script) {
       return manual(measured).script(script.command());
     }
-    if (measured.kind() instanceof CheckKind.Ttl && check.output().startsWith("TTL expired")) {
+    if (measured.kind() instanceof CheckKind.Ttl && ReleasedTexts.isTtlExpired(check.output())) {
       return report(check);
     }
     return "read the check's output on " + node;
+  }
+
+  /** The JDK passes on the message of the OS, but not its number. */
+  private static boolean isConnectionRefused(Check check) {
+    return check.output().contains("connection refused");
   }
 
   private ManualChecks manual(Measured measured) {
@@ -261,7 +268,7 @@ final class CheckSteps {
         service.port() == 0 || tcp.port() == service.port()
             ? ""
             : "; the service itself is declared with port " + service.port();
-    return measured.check().output().contains(CONNECTION_REFUSED)
+    return isConnectionRefused(measured.check())
         ? notListening(at, measured) + other
         : "check that " + at + " can be reached from " + node;
   }

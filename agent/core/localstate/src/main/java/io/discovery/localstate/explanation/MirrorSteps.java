@@ -29,9 +29,13 @@ final class MirrorSteps {
         .map(marker -> step(marker, now));
   }
 
-  /** Whether the explanation is that of a mirrored instance, which no agent knows better. */
+  /**
+   * Whether the explanation is that of a mirrored instance, which no agent knows better. The
+   * catalog shows the definition of no other instance.
+   */
   static boolean isIn(InstanceExplanation chain) {
-    return chain.steps().stream().anyMatch(step -> step.text().startsWith(ORIGIN));
+    return !chain.whole()
+        && chain.steps().stream().anyMatch(step -> step.link() == Link.DEFINITION);
   }
 
   private static ExplanationStep step(Check marker, long now) {

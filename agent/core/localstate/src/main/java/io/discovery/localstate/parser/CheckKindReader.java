@@ -1,6 +1,7 @@
 package io.discovery.localstate.parser;
 
 import io.discovery.document.Fields;
+import io.discovery.document.Problem;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ final class CheckKindReader {
       known(fields);
       if (!TtlKeys.refuseZero(fields)) {
         fields.refuse(
+            Problem.Kind.UNKNOWN_KIND,
             "",
             "the check has no key that selects its kind",
             "add one of the keys " + CheckKindTable.selectorKeyNames());

@@ -2,6 +2,7 @@ package io.discovery.localstate.parser;
 
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
+import io.discovery.document.Problem;
 import io.discovery.document.SecretFields;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.localstate.definition.CheckKind;
@@ -45,7 +46,7 @@ final class ScriptKeys {
     boolean isLine = SCRIPT.given(fields);
     DefinitionKey key = isLine ? SCRIPT : ARGS;
     if (!trust.commands()) {
-      key.refuse(fields, trust.reason(), trust.remedy());
+      fields.refuse(Problem.Kind.COMMAND_NOT_ALLOWED, key.name(), trust.reason(), trust.remedy());
     }
     if (isLine && ARGS.given(fields)) {
       SCRIPT.refuse(fields, "the check also has \"args\"", "keep one of the two");

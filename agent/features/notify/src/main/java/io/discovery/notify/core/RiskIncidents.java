@@ -5,6 +5,7 @@ import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.expected.Expectations;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -20,7 +21,6 @@ import java.util.stream.Stream;
 final class RiskIncidents {
   private static final int NAMED = 3;
   private static final int TEXTS = 10;
-  private static final String REPORTED_BY = ", reported by ";
 
   /**
    * Puppet's runs are spread over half an hour, so a commit or its revert causes about three
@@ -93,15 +93,7 @@ final class RiskIncidents {
 
   /** A server that has started since the last report knows only the incident's last message. */
   private static List<String> namedReporters(Incident open) {
-    String summary = open.last().summary();
-    int at = summary.lastIndexOf(REPORTED_BY);
-    return at < 0
-        ? List.of()
-        : List.of(
-            summary
-                .substring(at + REPORTED_BY.length())
-                .replaceFirst(",? and \\d+ more$", "")
-                .split(", ", -1));
+    return ReleasedTexts.reporters(open.last().summary());
   }
 
   private static boolean isLost(Decisions out, String node) {
@@ -175,7 +167,10 @@ final class RiskIncidents {
   private static Decisions.Report report(Risk risk, Map<String, List<String>> found) {
     List<String> nodes = found.values().stream().flatMap(List::stream).sorted().toList();
     return new Decisions.Report(
-        "discovery: " + risk.summary(found.keySet()) + REPORTED_BY + Phrases.list(nodes, NAMED),
+        "discovery: "
+            + risk.summary(found.keySet())
+            + ReleasedTexts.REPORTED_BY
+            + Phrases.list(nodes, NAMED),
         false,
         List.of(Risk.SERVICE),
         List.of(),

@@ -3,6 +3,7 @@ package io.discovery.notify.core;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.rolling.Doubt;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
  */
 final class RolloutIncidents {
   private static final int NAMED = 3;
-  private static final String FAILED = " has failed";
 
   private final Decisions out;
 
@@ -63,7 +63,7 @@ final class RolloutIncidents {
     Report report = report(stuck);
     out.show(incident, report);
     // A turn that fails again on the same machine is no news.
-    boolean knowsFailure = incident.last().summary().endsWith(FAILED);
+    boolean knowsFailure = ReleasedTexts.isFailedTurn(incident.last().summary());
     boolean isWorse =
         stuck.getFirst().turn().state().holds()
             && !(knowsFailure && incident.members().containsAll(nodes(stuck)));
@@ -145,7 +145,7 @@ final class RolloutIncidents {
       if (!first.turn().doubts().isEmpty()) {
         notes.add("If the change is intended, run: " + Doubt.remedy(first.service()));
       }
-      String summary = first.service() + ": the turn of " + nodes + FAILED;
+      String summary = first.service() + ": the turn of " + nodes + ReleasedTexts.TURN_FAILED;
       return new Report(summary, false, List.of(first.service()), List.of(), notes);
     }
     long since = stuck.stream().mapToLong(RolloutIncidents::since).min().orElse(out.now);

@@ -99,9 +99,7 @@ public final class RunPermits {
         count(state, state.rolling().waiting(), service, State.WAITING)
             + permits.values().stream().filter(it -> it.turn().concerns(service)).count();
     permits.forEach((other, permit) -> budget.hold(other, permit.turn()));
-    String obstacle = budget.obstacle(node, turn);
-    // The new run has another catalog.
-    if (obstacle.isEmpty() || obstacle.equals(RestartBudget.OUTDATED)) {
+    if (budget.obstacle(node, turn).isEmpty() || budget.needsNewCatalog(node, turn)) {
       // One more than the limit, because a waiting primary needs the runs of its standbys.
       return queued <= budget.limit();
     }
