@@ -21,6 +21,12 @@ import java.util.UUID;
  */
 final class Configurations {
   /**
+   * Index of the configuration with which the cluster was formed. A log that a version before 0.5.0
+   * began has the start of a term there.
+   */
+  static final long FIRST_INDEX = 1;
+
+  /**
    * A configuration in the log.
    *
    * @param removed members of the configuration before it that it lacks

@@ -19,7 +19,8 @@ final class Leader implements RoleHandler {
   private final Followers followers;
 
   /**
-   * First index of its term; only entries from here on are committed by counting (paper §5.4.2).
+   * Index of the entry that starts its term; only entries from here on are committed by counting
+   * (paper §5.4.2).
    */
   private final long termStartIndex;
 
@@ -44,7 +45,7 @@ final class Leader implements RoleHandler {
 
   private Leader(ServerState server) {
     this.server = server;
-    termStartIndex = server.log.lastIndex() + 1;
+    termStartIndex = Math.max(server.log.lastIndex(), Configurations.FIRST_INDEX) + 1;
     followers = new Followers(server);
     rounds = new HeartbeatRounds(server);
     reads = new LeaderReads(server, rounds);
@@ -58,7 +59,9 @@ final class Leader implements RoleHandler {
 
   /**
    * Called when this server is elected. The first entry of a term belongs to that term (paper §8);
-   * proposals that have waited follow it.
+   * proposals that have waited follow it. An empty log first gets the configuration with which the
+   * cluster was formed: a server that joins later knows only what the log contains, and needs a
+   * configuration for a snapshot at any index.
    */
   static void lead(ServerState server) {
     Leader leader = new Leader(server);
@@ -66,6 +69,9 @@ final class Leader implements RoleHandler {
     server.leader = server.self;
     server.clearTailCut();
     List<Entry> entries = new ArrayList<>();
+    if (server.log.lastIndex() == 0) {
+      entries.add(Entry.of(server.configuration(), server.term(), Configurations.FIRST_INDEX));
+    }
     entries.add(Entry.termStart(server.term(), leader.termStartIndex));
     entries.addAll(server.proposals.append(server.term(), leader.termStartIndex + 1));
     server.append(entries);

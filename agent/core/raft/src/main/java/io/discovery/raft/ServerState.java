@@ -114,10 +114,12 @@ final class ServerState {
 
   /**
    * Whether this server is the only voter by a committed configuration. Then no other server can
-   * have stored an entry that this server requested and could not make durable.
+   * have stored an entry that this server requested and could not make durable. The first
+   * configuration is agreed before it is in the log.
    */
   boolean isCommittedSoleVoter() {
-    return isSoleVoter() && configurations.index() <= commitIndex;
+    return isSoleVoter()
+        && configurations.index() <= Math.max(commitIndex, Configurations.FIRST_INDEX);
   }
 
   boolean isVoter() {

@@ -39,11 +39,12 @@
  * process counts too, so {@code now} must be read after the input has arrived.
  *
  * <p><b>Members.</b> A {@link io.discovery.raft.persistent.Configuration} is an entry like any
- * other, but takes effect as soon as it is in a log ({@code Configurations}). {@code Membership}
- * changes one server at a time. A server that joins is a learner first and becomes a voter once it
- * has caught up ({@code CatchUpRounds}). The same entry carries the feature level. The level rises
- * when all voters report that they support it. A server that does not support it stops before it
- * would apply any entry of that level ({@link io.discovery.raft.UnsupportedFeatureLevel}).
+ * other, but takes effect as soon as it is in a log ({@code Configurations}). The first leader
+ * writes the configuration with which the cluster was formed as entry 1. {@code Membership} changes
+ * one server at a time. A server that joins is a learner first and becomes a voter once it has
+ * caught up ({@code CatchUpRounds}). The same entry carries the feature level. The level rises when
+ * all voters report that they support it. A server that does not support it stops before it would
+ * apply any entry of that level ({@link io.discovery.raft.UnsupportedFeatureLevel}).
  *
  * <p><b>Snapshots.</b> {@code SnapshotPolicy} decides when one is taken. A follower that lacks
  * entries which the leader no longer holds gets the newest snapshot in chunks; each is read from

@@ -64,7 +64,7 @@ class LeadershipTransferTest {
     long write = cluster.propose(leader);
     cluster.run(10 * Cluster.MILLI);
     assertEquals(
-        2, cluster.servers.values().stream().filter(s -> s.disk().lastIndex() == 2).count());
+        2, cluster.servers.values().stream().filter(s -> s.disk().lastIndex() == 3).count());
     leader.unstick();
     cluster.run(10 * Cluster.MILLI);
     assertInstanceOf(Outcome.Committed.class, leader.outcomes.get(write));

@@ -13,8 +13,8 @@ class LeaseReadTest extends ServerOfThree {
   private void leased() {
     lead();
     persist();
-    receive(new Message.Appended(B, A, 1, 1));
-    step(new Input.Applied(1));
+    receive(new Message.Appended(B, A, 1, 2));
+    step(new Input.Applied(2));
     timeout();
     sentAt = now;
     now++;
@@ -35,19 +35,19 @@ class LeaseReadTest extends ServerOfThree {
   void thereIsNoLeaseWhileACommittedEntryIsNotDurableOnTheLeader() {
     leased();
     Output proposed = step(new Input.Propose(List.of(new Proposal(1, new byte[] {1}))));
-    receive(new Message.Appended(B, A, 1, 2));
-    receive(new Message.Appended(C, A, 1, 2));
+    receive(new Message.Appended(B, A, 1, 3));
+    receive(new Message.Appended(C, A, 1, 3));
     assertEquals(Output.NO_LEASE, last.leaseUntil());
     last = proposed;
     persist();
-    assertEquals(2, last.apply().getLast().index());
+    assertEquals(3, last.apply().getLast().index());
     assertTrue(last.leaseUntil() > now);
   }
 
   @Test
   void thereIsNoLeaseOnceLeadershipIsTransferred() {
     leased();
-    receive(new Message.Appended(C, A, 1, 1));
+    receive(new Message.Appended(C, A, 1, 2));
     step(new Input.Transfer(C));
     assertEquals(Output.NO_LEASE, last.leaseUntil());
   }

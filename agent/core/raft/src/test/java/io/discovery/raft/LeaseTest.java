@@ -13,8 +13,8 @@ class LeaseTest extends ServerOfThree {
   private void established() {
     lead();
     persist();
-    receive(new Message.Appended(B, A, 1, 1));
-    step(new Input.Applied(1));
+    receive(new Message.Appended(B, A, 1, 2));
+    step(new Input.Applied(2));
   }
 
   /** Sends a round of heartbeats, which is answered after this time. */
@@ -81,7 +81,7 @@ class LeaseTest extends ServerOfThree {
   @Test
   void theLeaseEndsForTheTermWhenTheLeaderSendsTimeoutNow() {
     established();
-    receive(new Message.Appended(C, A, 1, 1));
+    receive(new Message.Appended(C, A, 1, 2));
     round(0);
     step(new Input.Transfer(C));
     assertEquals(1, of(Message.TimeoutNow.class, last).size());

@@ -31,8 +31,8 @@ class MembersTest extends ServerOfThree {
   private void established() {
     lead();
     persist();
-    receive(new Message.Appended(B, A, 1, 1));
-    step(new Input.Applied(1));
+    receive(new Message.Appended(B, A, 1, 2));
+    step(new Input.Applied(2));
   }
 
   private Outcome outcome() {
@@ -57,10 +57,10 @@ class MembersTest extends ServerOfThree {
     step(new Input.Change(9, new MemberChange.Remove(C)));
     assertEquals(List.of(A, B), configuration().voters());
     persist();
-    receive(new Message.Appended(C, A, 1, 2));
+    receive(new Message.Appended(C, A, 1, 3));
     assertTrue(last.apply().isEmpty(), "C is no longer counted");
-    receive(new Message.Appended(B, A, 1, 2));
-    assertEquals(2, last.apply().getLast().index());
+    receive(new Message.Appended(B, A, 1, 3));
+    assertEquals(3, last.apply().getLast().index());
   }
 
   @Test
@@ -68,13 +68,13 @@ class MembersTest extends ServerOfThree {
     established();
     step(new Input.Change(9, new MemberChange.Remove(C)));
     persist();
-    receive(new Message.Appended(B, A, 1, 2));
+    receive(new Message.Appended(B, A, 1, 3));
     assertTrue(last.outcomes().isEmpty(), "only this server knows that the removal is committed");
     Entry confirmation = Objects.requireNonNull(last.persist()).entries().getFirst();
     assertEquals(Configuration.of(List.of(A, B)), Configuration.decode(confirmation.payload()));
     persist();
-    receive(new Message.Appended(B, A, 1, 3));
-    assertEquals(new Outcome.Committed(3, 1), outcome());
+    receive(new Message.Appended(B, A, 1, 4));
+    assertEquals(new Outcome.Committed(4, 1), outcome());
     assertNull(last.persist(), "the configuration is repeated only once");
   }
 
@@ -136,12 +136,12 @@ class MembersTest extends ServerOfThree {
     established();
     step(new Input.Change(9, ADD_D));
     persist();
-    receive(new Message.Appended(B, A, 1, 2));
+    receive(new Message.Appended(B, A, 1, 3));
     assertEquals(
         Member.Suffrage.JOINING, Objects.requireNonNull(configuration().find(D)).suffrage());
     receive(new Message.HeartbeatReply(D, A, 1, 0, 0));
     assertFalse(configuration().voters().contains(D), "nothing is known of its log");
-    receive(new Message.Appended(D, A, 1, 2));
+    receive(new Message.Appended(D, A, 1, 3));
     assertTrue(configuration().voters().contains(D));
   }
 
@@ -150,11 +150,11 @@ class MembersTest extends ServerOfThree {
     established();
     step(new Input.Change(9, new MemberChange.Add(D, "", false)));
     persist();
-    receive(new Message.Appended(B, A, 1, 2));
+    receive(new Message.Appended(B, A, 1, 3));
     receive(new Message.HeartbeatReply(D, A, 1, 0, 0));
     step(new Input.Change(10, new MemberChange.Promote(D)));
     assertTrue(refusal().contains("has not caught up"), refusal());
-    receive(new Message.Appended(D, A, 1, 2));
+    receive(new Message.Appended(D, A, 1, 3));
     step(new Input.Change(11, new MemberChange.Promote(D)));
     assertTrue(configuration().voters().contains(D));
   }
@@ -172,15 +172,15 @@ class MembersTest extends ServerOfThree {
     step(new Input.Change(9, new MemberChange.Remove(A)));
     Persist requested = Objects.requireNonNull(last.persist());
     assertEquals(List.of(B, C, A), last.status().reachable().stream().map(Member::id).toList());
-    receive(new Message.Appended(B, A, 1, 2));
-    receive(new Message.Appended(C, A, 1, 2));
+    receive(new Message.Appended(B, A, 1, 3));
+    receive(new Message.Appended(C, A, 1, 3));
     assertEquals(Role.LEADER, last.status().role(), "the client is not answered yet");
     assertEquals(List.of(B, C, A), last.status().reachable().stream().map(Member::id).toList());
     confirmRemoval();
     assertEquals(Role.LEADER, last.status().role(), "the client is not answered yet");
     step(new Input.Persisted(requested.term(), requested.index()));
-    step(new Input.Persisted(1, 3));
-    assertEquals(new Outcome.Committed(3, 1), outcome());
+    step(new Input.Persisted(1, 4));
+    assertEquals(new Outcome.Committed(4, 1), outcome());
     assertEquals(Role.FOLLOWER, last.status().role());
     assertEquals(List.of(B, C), last.status().reachable().stream().map(Member::id).toList());
   }
@@ -215,9 +215,9 @@ class MembersTest extends ServerOfThree {
     established();
     step(new Input.Change(9, new MemberChange.Remove(A)));
     persist();
-    receive(new Message.Appended(B, A, 1, 2));
+    receive(new Message.Appended(B, A, 1, 3));
     assertTrue(last.status().leads(), "its own copy is not counted");
-    receive(new Message.Appended(C, A, 1, 2));
+    receive(new Message.Appended(C, A, 1, 3));
     persist();
     confirmRemoval();
     assertEquals(Role.FOLLOWER, last.status().role());
@@ -225,8 +225,8 @@ class MembersTest extends ServerOfThree {
   }
 
   private void confirmRemoval() {
-    receive(new Message.Appended(B, A, 1, 3));
-    receive(new Message.Appended(C, A, 1, 3));
+    receive(new Message.Appended(B, A, 1, 4));
+    receive(new Message.Appended(C, A, 1, 4));
   }
 
   @Test
@@ -235,7 +235,7 @@ class MembersTest extends ServerOfThree {
     step(new Input.TimePassed());
     persist();
     persist();
-    step(new Input.Applied(1));
+    step(new Input.Applied(2));
     step(new Input.Change(9, new MemberChange.Remove(A)));
     assertTrue(refusal().contains("is the last voter"), refusal());
   }
@@ -300,11 +300,11 @@ class MembersTest extends ServerOfThree {
     receive(new Message.HeartbeatReply(B, A, 1, 1, 1));
     receive(new Message.HeartbeatReply(C, A, 1, 1, 1));
     persist();
-    receive(new Message.Appended(B, A, 1, 2));
+    receive(new Message.Appended(B, A, 1, 3));
     step(new Input.Change(9, ADD_D));
     persist();
-    receive(new Message.Appended(B, A, 1, 3));
-    receive(new Message.Appended(D, A, 1, 3));
+    receive(new Message.Appended(B, A, 1, 4));
+    receive(new Message.Appended(D, A, 1, 4));
     receive(new Message.HeartbeatReply(D, A, 1, 1, 0));
     step(new Input.Change(10, new MemberChange.Promote(D)));
     assertTrue(refusal().contains("not known to support the cluster's feature level 1"), refusal());

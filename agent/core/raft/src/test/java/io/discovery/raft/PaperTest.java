@@ -104,21 +104,21 @@ class PaperTest extends ServerOfThree {
   @Test
   void section53ALeaderSendsEntriesWhileItMakesThemDurable() {
     lead();
-    receive(new Message.Appended(B, A, 1, 1));
+    receive(new Message.Appended(B, A, 1, 2));
     Output output = step(new Input.Propose(List.of(new Proposal(1, new byte[] {1}))));
-    assertEquals(2, Objects.requireNonNull(output.persist()).index());
-    assertEquals(2, one(Message.Append.class, output).entries().getFirst().index());
+    assertEquals(3, Objects.requireNonNull(output.persist()).index());
+    assertEquals(3, one(Message.Append.class, output).entries().getFirst().index());
   }
 
   @Test
   void section53AnEntryIsCommittedOnceAMajorityHasItAndFollowersGetTheCommitIndexAtOnce() {
     Output requested = lead();
-    Output early = receive(new Message.Appended(B, A, 1, 1));
+    Output early = receive(new Message.Appended(B, A, 1, 2));
     assertTrue(early.apply().isEmpty(), "not durable on the leader");
-    assertTrue(of(Message.Append.class, early).stream().allMatch(m -> m.commit() == 1));
+    assertTrue(of(Message.Append.class, early).stream().allMatch(m -> m.commit() == 2));
     last = requested;
     Output output = persist();
-    assertEquals(List.of(1L), output.apply().stream().map(Entry::index).toList());
+    assertEquals(List.of(1L, 2L), output.apply().stream().map(Entry::index).toList());
   }
 
   @Test
@@ -200,13 +200,13 @@ class PaperTest extends ServerOfThree {
     long before = of(Message.Heartbeat.class, last).getFirst().round();
     last = requested;
     persist();
-    receive(new Message.Appended(B, A, 1, 1));
+    receive(new Message.Appended(B, A, 1, 2));
     long round = of(Message.Heartbeat.class, last).getFirst().round();
     assertTrue(round > before, "a round that began after the read came");
-    step(new Input.Applied(1));
+    step(new Input.Applied(2));
     assertTrue(receive(new Message.HeartbeatReply(B, A, 1, round - 1, 0)).reads().isEmpty());
     Output output = receive(new Message.HeartbeatReply(C, A, 1, round, 0));
-    assertEquals(List.of(new Output.SafeRead(70, 1), new Output.SafeRead(71, 1)), output.reads());
+    assertEquals(List.of(new Output.SafeRead(70, 2), new Output.SafeRead(71, 2)), output.reads());
   }
 
   @Test

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TranscriptCluster {
   /** So small that short scenarios reach them. */
-  private static final Limits LIMITS = new Limits(3, 1_000, 4, 10_000, 16);
+  private static final Limits LIMITS = new Limits(4, 1_000, 5, 10_000, 16);
 
   private static final Timing TIMING = new Timing(1_000, 100);
 

@@ -156,7 +156,12 @@ class TranscriptTest {
     for (Entry entry : entries) {
       String payload = new String(entry.payload(), StandardCharsets.UTF_8);
       out.append(" ").append(entry.index()).append("@").append(entry.term()).append(":");
-      out.append(entry.kind() == Entry.Kind.TERM_START ? "(term start)" : payload);
+      out.append(
+          switch (entry.kind()) {
+            case TERM_START -> "(term start)";
+            case CONFIGURATION -> "(configuration)";
+            case COMMAND -> payload;
+          });
     }
     return out.toString();
   }

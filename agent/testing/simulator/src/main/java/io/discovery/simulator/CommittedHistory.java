@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -136,16 +135,6 @@ final class CommittedHistory {
   /** The configuration that was in effect after a committed entry. */
   Configuration configuration(long index) {
     return configurations.floorEntry(index).getValue();
-  }
-
-  /** Whether this is the initial configuration. */
-  boolean isFirst(Configuration one) {
-    return one.equals(configuration(0));
-  }
-
-  /** Whether a committed entry has ever replaced the initial configuration. */
-  boolean hasChangedConfiguration() {
-    return LongStream.rangeClosed(1, lastIndex()).anyMatch(index -> !isFirst(configuration(index)));
   }
 
   /** The state after the newest applied entry. */

@@ -36,6 +36,12 @@ final class MembershipChecker implements DurableLogModel.Watcher {
   @Override
   public void changes(
       Entry entry, Configuration now, LogTerms log, long before, Configuration then) {
+    if (entry.index() == 1) {
+      Violation.unless(
+          now.equals(cluster.checks().history().configuration(0)),
+          () -> "entry 1 is not the configuration with which the cluster was formed");
+      return;
+    }
     Set<UUID> changed = new HashSet<>(now.voters());
     changed.removeAll(then.voters());
     for (UUID id : then.voters()) {

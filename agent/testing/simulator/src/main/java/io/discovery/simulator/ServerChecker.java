@@ -94,17 +94,8 @@ final class ServerChecker {
     lease.started();
     long base = found.snapshotIndex();
     Configuration then = checks.history().configuration(base);
-    // The initial configuration is in no log, so a server that was added later and has all entries
-    // does not have it. It can pass on such a snapshot only as a leader. Its addition is committed
-    // by then, so the receiver gets a configuration from any leader.
-    boolean first =
-        base > 0
-            && found.configuration().equals(Configuration.NONE)
-            && (initial.equals(Configuration.NONE) || checks.history().hasChangedConfiguration());
     Violation.unless(
-        base == 0
-            || found.configuration().equals(then)
-            || (first && checks.history().isFirst(then)),
+        base == 0 || found.configuration().equals(then),
         () ->
             "the snapshot of %d has another configuration than the log at that index"
                 .formatted(base));

@@ -13,6 +13,7 @@ public record Entry(Kind kind, long term, long index, byte[] payload) {
   public enum Kind {
     /**
      * The first entry of a leader's term, which lets it commit earlier entries (dissertation §6.4).
+     * In an empty log it follows the first configuration.
      */
     TERM_START,
     /** A proposal. */
