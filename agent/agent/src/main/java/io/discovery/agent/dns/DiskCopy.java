@@ -214,12 +214,14 @@ public final class DiskCopy implements AutoCloseable {
     Map<Topic, Long> marks = new HashMap<>();
     now.views().forEach((topic, view) -> marks.put(topic, TopicView.mark(view, topic)));
     boolean newPermissions = !now.permissions().equals(writtenPermissions);
-    if (!schedule.isDue(marks, now.confirmedMillis(), newPermissions, last)) {
+    // Not the age of the file: one topic without updates must not keep the others off the disk.
+    long contact = scheduler.millis() - catalog.lastContactMillis();
+    if (!schedule.isDue(marks, contact, newPermissions, last)) {
       return;
     }
     try {
       file.replace(now.encode());
-      schedule.stored(marks, now.confirmedMillis());
+      schedule.stored(marks, contact);
       writtenPermissions = now.permissions();
       unwritable.clear();
     } catch (IOException e) {

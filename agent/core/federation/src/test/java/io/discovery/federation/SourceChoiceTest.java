@@ -88,6 +88,15 @@ class SourceChoiceTest {
   }
 
   @Test
+  void aServerThatRefusesPollsDoesNotEndAnOutage() {
+    report(client, true, false);
+    pass(100);
+    report(client, true, false);
+    client.pollFailed(now, poll(WEB, OLD));
+    assertEquals(100_000, client.freshness(now).ageMillis());
+  }
+
+  @Test
   void aServerTakesTheNewerOfItsReplicaAndTheFollowedTopic() {
     assertSame(LATER, server.choose(EARLIER, LATER, () -> now));
     assertSame(LATER, server.choose(LATER, EARLIER, () -> now));

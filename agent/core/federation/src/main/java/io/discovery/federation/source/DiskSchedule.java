@@ -32,18 +32,18 @@ public final class DiskSchedule {
 
   /**
    * @param marks the index of each topic
-   * @param confirmedMillis when the topics were current, ms since the epoch
+   * @param contactMillis time of the last news from a leader, ms since the epoch
    */
   public boolean isDue(
-      Map<Topic, Long> marks, long confirmedMillis, boolean newPermissions, boolean stopping) {
+      Map<Topic, Long> marks, long contactMillis, boolean newPermissions, boolean stopping) {
     long pause = marks.equals(written) ? UNCHANGED_MILLIS : (stopping ? 0 : CHANGED_MILLIS);
     return newPermissions
         || !written.keySet().containsAll(marks.keySet())
-        || Math.abs(confirmedMillis - writtenMillis) >= pause;
+        || Math.abs(contactMillis - writtenMillis) >= pause;
   }
 
-  public void stored(Map<Topic, Long> marks, long confirmedMillis) {
+  public void stored(Map<Topic, Long> marks, long contactMillis) {
     written = marks;
-    writtenMillis = confirmedMillis;
+    writtenMillis = contactMillis;
   }
 }

@@ -68,10 +68,10 @@ public final class SourceChoice {
   private volatile boolean reachable;
   private boolean answeredSinceStall;
 
-  /** Time of the last report with a leader and without lag, or of the start. */
+  /** Time of the last report at which the data was current, or of the start. */
   private long currentAt;
 
-  /** Its previous value. New servers report a good state before their first content arrives. */
+  /** Its previous value. A server reports a good state before the polls have any result. */
   private long beforeLastReport;
 
   private volatile String relay = "";
@@ -123,7 +123,7 @@ public final class SourceChoice {
   public synchronized Freshness freshness(long now) {
     Report last = report;
     Cause cause = cause(now);
-    long outdated = Math.max(now - currentAt, Math.max(stalls.span(now), failedPolls.span(now)));
+    long outdated = Math.max(now - currentAt, stalls.span(now));
     if (usesDisk() && (cause == Cause.NO_SERVER || cause == Cause.NO_LEADER)) {
       long age = now - storedAt;
       return age > maxStale
@@ -172,7 +172,7 @@ public final class SourceChoice {
     if (state.hasLeader()) {
       storedAt = NEVER;
     }
-    if (state.hasLeader() && !state.lagging() && !isSettling(now)) {
+    if (state.hasLeader() && !state.lagging() && !isSettling(now) && !failedPolls.lasts(now)) {
       beforeLastReport = currentAt;
       currentAt = now;
     }
@@ -223,6 +223,7 @@ public final class SourceChoice {
   public synchronized void pollFailed(long now, Poll poll) {
     if (!poll.topics().getFirst().seen().equals(Version.NONE)) {
       failedPolls.add(now);
+      currentAt = beforeLastReport;
     }
   }
 
