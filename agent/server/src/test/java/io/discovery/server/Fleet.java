@@ -121,18 +121,7 @@ final class Fleet implements AutoCloseable {
               Scheduler.SYSTEM,
               catalog,
               new ClientAuthorization(access, identities, catalog),
-              new ServerStatusReporter(
-                  cluster.local(),
-                  catalog,
-                  new ReplicaSources(
-                          Scheduler.SYSTEM,
-                          cluster.connections(),
-                          Runnable::run,
-                          cluster.catalog(),
-                          Duration.ofDays(1))
-                      ::isLagging,
-                  DatacenterService.NONE,
-                  "consul"),
+              status(),
               request -> fleet.http.ask(request),
               cluster.agents()::answer,
               _ -> {});
@@ -145,6 +134,14 @@ final class Fleet implements AutoCloseable {
               _ -> CompletableFuture.failedStage(CommandFailure.noLeader()),
               GossipAdmission.NONE);
       Object _ = get(cluster.listen(port, services).toCompletionStage());
+    }
+
+    private ServerStatusReporter status() {
+      ReplicaSources sources =
+          new ReplicaSources(
+              Scheduler.SYSTEM, cluster.connections(), Runnable::run, catalog, Duration.ofDays(1));
+      return new ServerStatusReporter(
+          cluster.local(), catalog, sources::isLagging, DatacenterService.NONE, "consul");
     }
 
     void put(String key, String value) {

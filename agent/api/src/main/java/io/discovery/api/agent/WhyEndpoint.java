@@ -21,6 +21,7 @@ import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.federation.source.Freshness;
+import io.discovery.federation.source.Source;
 import io.discovery.local.why.QueryExplainer;
 import io.discovery.localstate.explanation.AgeText;
 import io.discovery.localstate.explanation.Explanation;
@@ -177,8 +178,11 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
     Freshness data = agent.backend().freshness();
     if (data.isOld()) {
       note.accept(
-          "this agent's data is %s old, because %s"
+          "%s is %s old, because %s"
               .formatted(
+                  data.source() == Source.DISK
+                      ? "DNS may still answer from stored data, which"
+                      : "this agent's data",
                   AgeText.text(TimeUnit.MILLISECONDS.toNanos(data.ageMillis())),
                   data.cause().text()),
           data.cause().remedy());
