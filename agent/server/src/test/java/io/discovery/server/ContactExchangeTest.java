@@ -1,0 +1,19 @@
+package io.discovery.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.discovery.catalog.leader.ContactReport;
+import io.discovery.catalog.leader.Doubt;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ContactExchangeTest {
+  @Test
+  void theLeaderGetsEachDoubtOfAnotherServer() {
+    ContactReport report =
+        new ContactReport(
+            Set.of("a", "d"), Map.of("a", Doubt.OUTDATED, "b", Doubt.STALLING, "c", Doubt.REFUSED));
+    assertEquals(report, ContactExchange.decode(ContactExchange.encode(report)));
+  }
+}
