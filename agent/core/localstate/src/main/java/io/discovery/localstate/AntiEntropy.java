@@ -335,7 +335,12 @@ final class AntiEntropy {
         && !known.address().equals(node.address());
   }
 
-  boolean isFull() {
+  /** Denied registrations are repeated for ever, and must leave room for a removal. */
+  boolean mayRegister() {
+    return inFlightCommands.size() < MAX_IN_FLIGHT - (failures.hasBegun() ? 1 : 0);
+  }
+
+  private boolean isFull() {
     return inFlightCommands.size() >= MAX_IN_FLIGHT;
   }
 

@@ -31,7 +31,7 @@ final class RegistrationBatches {
 
   void fill() {
     for (SyncItem subject : states.dirty()) {
-      if (sync.isFull()) {
+      if (!sync.mayRegister()) {
         break;
       }
       if (!subjects.contains(subject) && !states.isBusy(subject)) {
@@ -128,7 +128,7 @@ final class RegistrationBatches {
   }
 
   private void flush() {
-    if (!sync.isFull()) {
+    if (sync.mayRegister()) {
       sync.register(services, checks, subjects, units, step);
     }
     services.clear();

@@ -143,6 +143,17 @@ class AntiEntropyTest {
     assertTrue(m.hasService("db"));
   }
 
+  @Test
+  void manyDeniedServicesDoNotHoldBackARemoval() {
+    m.file("web.json", declares(service("web")));
+    m.commit();
+    declareServices(AntiEntropy.MAX_IN_FLIGHT);
+    denyServicesFor(20);
+    m.file("web.json", new Declaration(List.of(), List.of()));
+    denyServicesFor(6);
+    assertFalse(m.hasService("web"));
+  }
+
   private void denyServicesFor(int seconds) {
     for (int i = 0; i < seconds; i++) {
       m.pass(SECOND);
