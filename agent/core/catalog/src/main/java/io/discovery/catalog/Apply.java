@@ -8,24 +8,15 @@ import io.discovery.catalog.external.ExternalEntries;
 import io.discovery.catalog.git.GitChange;
 import io.discovery.catalog.kv.KvChange;
 import io.discovery.catalog.queries.QueryChange;
-import io.discovery.catalog.registry.RegistryChange;
 import io.discovery.catalog.rolling.RollingChange;
 import io.discovery.catalog.sessions.Locking;
-import io.discovery.catalog.sessions.SessionChange;
 import io.discovery.invariant.Invariant;
-import java.util.HashSet;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.function.Function;
 
 /**
  * Defines the effect of each command, as a pure function of (snapshot, index, cluster time,
  * command).
  */
 public final class Apply {
-  public static final Command.Result DONE = new Command.Result.Done();
-  public static final Command.Result CONFLICT = new Command.Result.Conflict();
-
   private Apply() {}
 
   /**
@@ -61,27 +52,28 @@ public final class Apply {
   }
 
   /** Executes a command, either by itself or as part of a transaction at the same index. */
-  static ApplyResult execute(Snapshot before, long index, long time, Command command) {
+  private static ApplyResult execute(Snapshot before, long index, long time, Command command) {
     Snapshot at = before.at(index, time);
     String refusal = ExternalEntries.refusal(at, command);
     if (refusal != null) {
       return ApplyResult.refused(at, refusal);
     }
     return switch (command) {
-      case Command.Register c -> registry(at, change -> change.register(c));
-      case Command.DeregisterNode c -> registry(at, change -> change.removeNode(c.node()));
+      case Command.Register c -> CascadingChange.registry(at, change -> change.register(c));
+      case Command.DeregisterNode c ->
+          CascadingChange.registry(at, change -> change.removeNode(c.node()));
       case Command.DeregisterService c ->
-          registry(at, change -> change.removeService(c.node(), c.serviceId()));
+          CascadingChange.registry(at, change -> change.removeService(c.node(), c.serviceId()));
       case Command.DeregisterCheck c ->
-          registry(at, change -> change.removeCheck(c.node(), c.checkId()));
+          CascadingChange.registry(at, change -> change.removeCheck(c.node(), c.checkId()));
       case Command.UpdateCoordinate c ->
           ApplyResult.done(at.with(at.registry().located(c.node(), c.coordinate())));
       case Command.KvPut c -> KvChange.put(at, c);
       case Command.KvDelete c -> KvChange.delete(at, c);
       case Command.KvDeleteTree c -> KvChange.deleteTree(at, c);
-      case Command.SessionCreate c -> sessions(at, s -> s.create(c.session()));
-      case Command.SessionDestroy c -> sessions(at, s -> s.destroy(c.session()));
-      case Command.SessionExpire c -> sessions(at, s -> s.expire(c));
+      case Command.SessionCreate c -> CascadingChange.sessions(at, s -> s.create(c.session()));
+      case Command.SessionDestroy c -> CascadingChange.sessions(at, s -> s.destroy(c.session()));
+      case Command.SessionExpire c -> CascadingChange.sessions(at, s -> s.expire(c));
       case Command.KvAcquire c -> Locking.acquire(at, c);
       case Command.KvRelease c -> Locking.release(at, c);
       case Command.AutopilotSet c -> autopilot(at, c);
@@ -93,7 +85,8 @@ public final class Apply {
       case Command.External c -> ExternalChange.apply(at, c);
       case Command.Expected c -> ExpectedChange.apply(at, c);
       case Command.Git c -> GitChange.apply(at, c);
-      case Command.Transaction c -> TransactionApplier.apply(at, c);
+      case Command.Transaction c ->
+          TransactionApplier.apply(at, c, (state, each) -> execute(state, index, time, each));
       case Command.RestoreBegin c -> Restore.begin(at, c);
       case Command.RestorePart c -> Restore.part(at, c);
       case Command.RestoreEnd c -> Restore.end(at, c);
@@ -114,30 +107,9 @@ public final class Apply {
     return before.at(index, before.clusterTime()).withFeatureLevel(level);
   }
 
-  public static ApplyResult registry(Snapshot at, Function<RegistryChange, Command.Result> step) {
-    RegistryChange change = new RegistryChange(at.registry(), at.index(), at.featureLevel());
-    Command.Result result = step.apply(change);
-    if (result instanceof Command.Result.Refused) {
-      return new ApplyResult(at, result, Set.of());
-    }
-    Set<Topic> changed = new HashSet<>(change.topics());
-    SessionChange sessions = new SessionChange(at.with(change.finish()));
-    sessions.endInvalid(changed);
-    changed.addAll(sessions.topics());
-    return QueryChange.follow(
-        new ApplyResult(sessions.finish(), result, changed), sessions.ended());
-  }
-
-  private static ApplyResult sessions(Snapshot at, Function<SessionChange, Command.Result> step) {
-    SessionChange change = new SessionChange(at);
-    Command.Result result = step.apply(change);
-    return QueryChange.follow(
-        new ApplyResult(change.finish(), result, change.topics()), change.ended());
-  }
-
   private static ApplyResult autopilot(Snapshot at, Command.AutopilotSet c) {
     Versioned<AutopilotSettings> old = at.autopilot();
-    return casFails(c.cas(), old == null ? 0 : old.modifyIndex())
+    return Versioned.casFails(c.cas(), old == null ? 0 : old.modifyIndex())
         ? ApplyResult.conflict(at)
         : ApplyResult.done(at.with(c.settings()));
   }
@@ -147,10 +119,5 @@ public final class Apply {
     return version == c.expectedVersion() && c.keys().version() > version
         ? ApplyResult.done(at.with(c.keys()))
         : ApplyResult.conflict(at);
-  }
-
-  /** Whether a compare-and-set fails; the modify index of an absent entry is 0. */
-  public static boolean casFails(OptionalLong cas, long modifyIndex) {
-    return cas.isPresent() && cas.getAsLong() != modifyIndex;
   }
 }

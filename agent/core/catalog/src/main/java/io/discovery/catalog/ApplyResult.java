@@ -14,11 +14,11 @@ public record ApplyResult(Snapshot next, Command.Result result, Set<Topic> chang
   }
 
   public static ApplyResult done(Snapshot next, Topic... changed) {
-    return new ApplyResult(next, Apply.DONE, Set.of(changed));
+    return new ApplyResult(next, Command.Result.DONE, Set.of(changed));
   }
 
   public static ApplyResult conflict(Snapshot next) {
-    return new ApplyResult(next, Apply.CONFLICT, Set.of());
+    return new ApplyResult(next, Command.Result.CONFLICT, Set.of());
   }
 
   public static ApplyResult refused(Snapshot next, String why) {

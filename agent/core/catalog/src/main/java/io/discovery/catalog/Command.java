@@ -329,6 +329,9 @@ public sealed interface Command {
 
   /** The result of a command, for its caller. */
   sealed interface Result {
+    Result DONE = new Done();
+    Result CONFLICT = new Conflict();
+
     /**
      * The command took effect, or there was nothing to do.
      *

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,18 +28,24 @@ final class TransactionApplier {
   private final Set<Topic> changed = new HashSet<>();
   private final List<Found> found = new ArrayList<>();
   private final List<Fault> faults = new ArrayList<>();
+  private final BiFunction<Snapshot, Command, ApplyResult> effect;
   private long foundBytes;
   private Snapshot state;
 
-  private TransactionApplier(Snapshot at) {
+  private TransactionApplier(Snapshot at, BiFunction<Snapshot, Command, ApplyResult> effect) {
+    this.effect = effect;
     state = at;
   }
 
   /**
    * @param at the state before the command, at its index and time
+   * @param effect executes the command of one operation, at the same index and time
    */
-  static ApplyResult apply(Snapshot at, Command.Transaction transaction) {
-    TransactionApplier run = new TransactionApplier(at);
+  static ApplyResult apply(
+      Snapshot at,
+      Command.Transaction transaction,
+      BiFunction<Snapshot, Command, ApplyResult> effect) {
+    TransactionApplier run = new TransactionApplier(at, effect);
     for (int i = 0; i < transaction.operations().size(); i++) {
       String why = run.execute(transaction.operations().get(i));
       if (why != null) {
@@ -69,7 +76,7 @@ final class TransactionApplier {
         && state.registry().findNode(register.node().name()) == null) {
       return "Missing node registration";
     }
-    ApplyResult applied = Apply.execute(state, state.index(), state.clusterTime(), change);
+    ApplyResult applied = effect.apply(state, change);
     return switch (applied.result()) {
       case Command.Result.Conflict _ ->
           change instanceof Command.KvRelease

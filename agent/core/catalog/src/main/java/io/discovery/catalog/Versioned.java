@@ -1,5 +1,7 @@
 package io.discovery.catalog;
 
+import java.util.OptionalLong;
+
 /**
  * A catalog value with the log indexes at which it was created and last changed.
  *
@@ -7,4 +9,9 @@ package io.discovery.catalog;
  * @param createIndex index of the entry that first stored it; changes of the value keep it
  * @param modifyIndex index of the entry that last changed it
  */
-public record Versioned<T>(T value, long createIndex, long modifyIndex) {}
+public record Versioned<T>(T value, long createIndex, long modifyIndex) {
+  /** Whether a compare-and-set fails; the modify index of an absent entry is 0. */
+  public static boolean casFails(OptionalLong cas, long modifyIndex) {
+    return cas.isPresent() && cas.getAsLong() != modifyIndex;
+  }
+}

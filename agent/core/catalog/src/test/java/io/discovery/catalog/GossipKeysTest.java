@@ -46,7 +46,7 @@ class GossipKeysTest {
     Snapshot now = STATE;
     for (Command each : RestoreSource.commands(STATE, 100)) {
       ApplyResult applied = Apply.apply(now, now.index() + 1, 1, each);
-      assertEquals(Apply.DONE, applied.result());
+      assertEquals(Command.Result.DONE, applied.result());
       now = applied.next();
     }
     assertEquals(KEYS, now.gossipKeys());

@@ -38,6 +38,20 @@ class CatalogChangesTest {
         .check(ModuleClasses.CLASSES);
   }
 
+  @Test
+  void theStepsDoNotCallBackIntoApply() {
+    noClasses()
+        .that()
+        .resideInAPackage(ModuleClasses.CATALOG)
+        .and()
+        .doNotBelongToAnyOf(Apply.class)
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(Apply.class)
+        .because("Apply calls its steps; what several of them need belongs in a class of its own")
+        .check(ModuleClasses.CLASSES);
+  }
+
   private static boolean isStep(CodeUnitAccessTarget method) {
     if (method.getOwner().isEquivalentTo(Snapshot.class)) {
       return Set.of("at", "with").contains(method.getName());

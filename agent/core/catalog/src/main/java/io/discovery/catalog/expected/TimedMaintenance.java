@@ -1,6 +1,5 @@
 package io.discovery.catalog.expected;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
@@ -57,7 +56,7 @@ public final class TimedMaintenance {
         var _ = change.removeCheck(node.node().value().name(), over.id());
       }
     }
-    return Apply.DONE;
+    return Command.Result.DONE;
   }
 
   private static Stream<NodeEntry> failed(Snapshot state) {

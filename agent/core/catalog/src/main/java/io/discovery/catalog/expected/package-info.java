@@ -5,7 +5,7 @@
  *
  * <p>Agents and Puppet say which instances are declared. The log entry that removes a node also
  * records its absent instances, so no reader sees an instance that is neither registered nor
- * absent. Readers begin with {@link io.discovery.catalog.expected.Expectations}; the rules are in
+ * absent. Readers begin with {@link io.discovery.catalog.expected.Expectations}; the rules begin in
  * {@link io.discovery.catalog.expected.ExpectedChange}.
  */
 @NullMarked

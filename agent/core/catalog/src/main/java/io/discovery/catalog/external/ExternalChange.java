@@ -1,6 +1,5 @@
 package io.discovery.catalog.external;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExternalCommands;
@@ -173,7 +172,7 @@ public final class ExternalChange {
     String name = FoldedNames.fold(c.runner());
     Runner runner = next.runners().get(name);
     if (runner == null || runner.version() != c.version()) {
-      return Apply.CONFLICT;
+      return Command.Result.CONFLICT;
     }
     if (c.findings().stream().anyMatch(each -> each.output().length() > MAX_OUTPUT)) {
       return new Command.Result.Refused(
@@ -196,7 +195,7 @@ public final class ExternalChange {
         catalog.setResult(entry.service(), each.checkId(), each.status(), output);
       }
     }
-    return Apply.DONE;
+    return Command.Result.DONE;
   }
 
   /** While the runner finds a check critical, the result of the confirmer is its status. */
@@ -243,7 +242,7 @@ public final class ExternalChange {
   private Command.Result end(EndIntervention c) {
     Intervene old = next.interventions().get(ExternalService.key(c.node(), c.checkId()));
     if (old == null || old.until() > c.until()) {
-      return Apply.DONE;
+      return Command.Result.DONE;
     }
     next = next.withInterventions(next.interventions().minus(old.key()));
     catalog.removeCheck(c.node(), c.checkId());
@@ -276,6 +275,6 @@ public final class ExternalChange {
     }
     next = next.withRunners(next.runners().minusAll(idle)).at(index);
     changed.add(new Topic.Externals());
-    return Apply.DONE;
+    return Command.Result.DONE;
   }
 }

@@ -1,7 +1,7 @@
 package io.discovery.catalog.external;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
+import io.discovery.catalog.CascadingChange;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExternalCommands.Intervene;
 import io.discovery.catalog.Snapshot;
@@ -179,7 +179,7 @@ public final class ExternalEntries {
   }
 
   private void apply(Function<RegistryChange, Command.Result> step) {
-    ApplyResult applied = Apply.registry(state, step);
+    ApplyResult applied = CascadingChange.registry(state, step);
     state = applied.next();
     changed.addAll(applied.changed());
   }

@@ -1,6 +1,5 @@
 package io.discovery.catalog.git;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.GitCommands;
@@ -192,7 +191,7 @@ public final class GitChange {
     }
     KvStore kv = deleted.isEmpty() ? at.kv() : at.kv().minus(deleted, at.index());
     return new ApplyResult(
-        at.with(stored.isEmpty() ? kv : kv.withSameHolders(stored)), Apply.DONE, topics);
+        at.with(stored.isEmpty() ? kv : kv.withSameHolders(stored)), Command.Result.DONE, topics);
   }
 
   private Snapshot with(GitSource next) {

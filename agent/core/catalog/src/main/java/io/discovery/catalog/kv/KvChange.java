@@ -1,6 +1,5 @@
 package io.discovery.catalog.kv;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
@@ -16,7 +15,7 @@ public final class KvChange {
 
   public static ApplyResult put(Snapshot at, Command.KvPut c) {
     Versioned<KvEntry> old = at.kv().find(c.key());
-    if (Apply.casFails(c.cas(), old == null ? 0 : old.modifyIndex())) {
+    if (Versioned.casFails(c.cas(), old == null ? 0 : old.modifyIndex())) {
       return ApplyResult.conflict(at);
     }
     String session = old == null ? "" : old.value().session();
@@ -30,7 +29,7 @@ public final class KvChange {
     if (old == null) {
       return ApplyResult.done(at);
     }
-    if (Apply.casFails(c.cas(), old.modifyIndex())) {
+    if (Versioned.casFails(c.cas(), old.modifyIndex())) {
       return ApplyResult.conflict(at);
     }
     return deleted(at, List.of(c.key()));
@@ -58,6 +57,6 @@ public final class KvChange {
     Set<Topic> changed = new HashSet<>();
     keys.forEach(key -> changed.add(new Topic.Key(key)));
     KvStore kv = at.kv().minus(keys, at.index());
-    return new ApplyResult(at.with(kv), Apply.DONE, changed);
+    return new ApplyResult(at.with(kv), Command.Result.DONE, changed);
   }
 }

@@ -1,6 +1,5 @@
 package io.discovery.catalog.sessions;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
@@ -59,7 +58,7 @@ public final class SessionChange {
     }
     sessions = sessions.plus(new Versioned<>(session, at.index(), at.index()));
     touch(session);
-    return Apply.DONE;
+    return Command.Result.DONE;
   }
 
   private @Nullable String refusal(Session session) {
@@ -96,13 +95,15 @@ public final class SessionChange {
     if (session != null) {
       end(session.value());
     }
-    return Apply.DONE;
+    return Command.Result.DONE;
   }
 
   public Command.Result expire(Command.SessionExpire c) {
     Versioned<Session> session = sessions.find(c.session());
     boolean replaced = session != null && session.createIndex() != c.created();
-    return replaced || c.termStart() != at.termStart() ? Apply.CONFLICT : destroy(c.session());
+    return replaced || c.termStart() != at.termStart()
+        ? Command.Result.CONFLICT
+        : destroy(c.session());
   }
 
   /** Ends sessions on changed nodes if their node or one of their checks is gone or critical. */

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.History;
@@ -27,7 +26,7 @@ class AclChangeTest {
   private static Snapshot after(Command.Acl... commands) {
     History history = new History();
     for (Command each : commands) {
-      assertEquals(Apply.DONE, history.apply(each).result());
+      assertEquals(Command.Result.DONE, history.apply(each).result());
     }
     return history.now();
   }
@@ -120,7 +119,7 @@ class AclChangeTest {
   void aTokenMayHave256Links() {
     AclGrants most = AclGrants.NONE.withLinks(Collections.nCopies(256, "p"), List.of());
     assertEquals(
-        Apply.DONE,
+        Command.Result.DONE,
         AclChange.apply(
                 after(policy("web")), new Command.TokenUpdate(AclToken.ANONYMOUS_ID, "", most))
             .result());

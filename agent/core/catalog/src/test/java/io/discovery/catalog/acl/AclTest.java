@@ -49,7 +49,7 @@ class AclTest {
   }
 
   private void done(Command command) {
-    assertEquals(Apply.DONE, apply(command));
+    assertEquals(Command.Result.DONE, apply(command));
   }
 
   private void refused(Command command, String why) {
@@ -106,7 +106,7 @@ class AclTest {
     done(new Command.AclBootstrap(AclToken.management("a", "first-secret", "", 1), false));
     done(new Command.TokenDelete("a"));
     assertEquals(
-        Apply.CONFLICT,
+        Command.Result.CONFLICT,
         apply(new Command.AclBootstrap(AclToken.management("b", "s", "", 1), false)));
     done(Command.initialManagement("c", "second-secret", 1));
     done(Command.initialManagement("d", "second-secret", 1));
@@ -187,7 +187,7 @@ class AclTest {
     String why = assertInstanceOf(Command.Result.Refused.class, mixed.result()).why();
     assertTrue(why.contains("upgrade all servers"), why);
     Snapshot upgraded = Apply.configured(decoded(mixed.next()), 3, 9);
-    assertEquals(Apply.DONE, Apply.apply(upgraded, 4, 2, link).result());
+    assertEquals(Command.Result.DONE, Apply.apply(upgraded, 4, 2, link).result());
   }
 
   @Test

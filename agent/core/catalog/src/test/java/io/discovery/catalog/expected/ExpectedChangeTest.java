@@ -232,18 +232,18 @@ class ExpectedChangeTest {
   @Test
   void onlyAMachineThatIsDownCanBeRetired() {
     Command retire = new ExpectedCommands.Retire("a", "ann");
-    assertEquals(Apply.CONFLICT, apply(retire));
+    assertEquals(Command.Result.CONFLICT, apply(retire));
     start(node("a"), "web");
     assertInstanceOf(Command.Result.Refused.class, apply(retire));
     register(node("a"), CheckStatus.CRITICAL, "job");
-    assertEquals(Apply.DONE, apply(retire));
+    assertEquals(Command.Result.DONE, apply(retire));
     assertEquals(Map.of(), state.registry().nodes());
     assertEquals("RETIRED ann", removal("a", "job"));
     start(node("a"), "web");
     remove("a");
     assertEquals("", removal("a", "") + removal("a", "web"));
-    assertEquals(Apply.DONE, apply(retire));
-    assertEquals(Apply.DONE, apply(retire));
+    assertEquals(Command.Result.DONE, apply(retire));
+    assertEquals(Command.Result.DONE, apply(retire));
     assertAbsent();
     assertEquals("RETIRED ann", removal("a", "web"));
   }

@@ -204,8 +204,8 @@ class ExternalServicesTest {
   void aMaintenanceSurvivesDeclarationsClientsAndTheEndOfAnEarlierOne(
       String id, CheckStatus other) {
     declare("s1", passing("db"), passing("web"));
-    assertEquals(Apply.DONE, intervene("db1", id, "m", Check.MAINTENANCE));
-    assertEquals(Apply.DONE, intervene("db1", id, "m", Check.MAINTENANCE));
+    assertEquals(Command.Result.DONE, intervene("db1", id, "m", Check.MAINTENANCE));
+    assertEquals(Command.Result.DONE, intervene("db1", id, "m", Check.MAINTENANCE));
     assertEquals(other, state.registry().instances("web").getFirst().status());
     declare("s1", passing("db", "c"), passing("web"));
     assertInstanceOf(Command.Result.Refused.class, apply(new Command.DeregisterCheck("db1", "m")));
@@ -281,9 +281,10 @@ class ExternalServicesTest {
   void aClientMayChangeOtherServicesOfTheNodeAndLearnsWhereADeclaredOneIs() {
     declare("s1", passing("db", "c"));
     Check own = History.check("o", "own", CheckStatus.PASSING);
-    assertEquals(Apply.DONE, apply(History.register("db1", Service.of("own", "own", 2), own)));
-    assertEquals(Apply.DONE, apply(new Command.DeregisterCheck("db1", "o")));
-    assertEquals(Apply.DONE, apply(new Command.DeregisterService("db1", "own")));
+    assertEquals(
+        Command.Result.DONE, apply(History.register("db1", Service.of("own", "own", 2), own)));
+    assertEquals(Command.Result.DONE, apply(new Command.DeregisterCheck("db1", "o")));
+    assertEquals(Command.Result.DONE, apply(new Command.DeregisterService("db1", "own")));
     String refusal = apply(History.register("db1", Service.of("db", "db", 2))).toString();
     assertTrue(refusal.contains("db1/db") && refusal.contains("db.json on s1"), refusal);
     assertEquals(List.of(1), ports());

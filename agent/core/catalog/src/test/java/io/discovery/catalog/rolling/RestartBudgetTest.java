@@ -148,7 +148,8 @@ class RestartBudgetTest {
     now += release ? 0 : BudgetState.STOPPED_MILLIS;
     if (release) {
       assertEquals(
-          Apply.DONE, apply(new RollingCommands.Release("b", new Decision("", "", ""))).result());
+          Command.Result.DONE,
+          apply(new RollingCommands.Release("b", new Decision("", "", ""))).result());
     }
     declare("a", State.WAITING, "web");
     assertEquals(List.of("a"), holders());
@@ -241,7 +242,8 @@ class RestartBudgetTest {
   void aDelayedDeclarationFreesNothing() {
     pool("web", "1", "a");
     declare("a", State.WAITING, "web");
-    assertEquals(Apply.CONFLICT, apply(new RollingCommands.Declare("a", 0, List.of())).result());
+    assertEquals(
+        Command.Result.CONFLICT, apply(new RollingCommands.Declare("a", 0, List.of())).result());
     assertEquals(List.of("a"), holders());
   }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.History;
@@ -214,7 +213,8 @@ class RollingChangeTest {
     apply(new RollingCommands.Release("a", about(service)));
     assertEquals(List.of(State.RELEASED, other), states("a"));
     delay = 1;
-    assertEquals(Apply.CONFLICT, apply(new RollingCommands.Release("a", about(service))).result());
+    assertEquals(
+        Command.Result.CONFLICT, apply(new RollingCommands.Release("a", about(service))).result());
   }
 
   @ParameterizedTest
@@ -233,7 +233,7 @@ class RollingChangeTest {
     Command resume = new RollingCommands.Resume(about("web"));
     assertEquals(Set.of(new Topic.TurnsOf("a")), apply(resume).changed());
     assertEquals(Set.of("db"), rolling().budgets().allowances().keySet());
-    assertEquals(Apply.CONFLICT, apply(resume).result());
+    assertEquals(Command.Result.CONFLICT, apply(resume).result());
   }
 
   @Test
@@ -251,17 +251,18 @@ class RollingChangeTest {
   @Test
   void pausesAndAllowancesAreLimitedAndExpiredOnesMakeRoom() {
     for (int i = 0; i < RollingState.MAX_PAUSES; i++) {
-      assertEquals(Apply.DONE, apply(new RollingCommands.Pause(about("s" + i))).result());
+      assertEquals(Command.Result.DONE, apply(new RollingCommands.Pause(about("s" + i))).result());
     }
     assertInstanceOf(
         Command.Result.Refused.class, apply(new RollingCommands.Pause(about("web"))).result());
     for (int i = 0; i < RollingState.MAX_PAUSES; i++) {
-      assertEquals(Apply.DONE, apply(new RollingCommands.Allow(about("s" + i), HOUR)).result());
+      assertEquals(
+          Command.Result.DONE, apply(new RollingCommands.Allow(about("s" + i), HOUR)).result());
     }
     Command allow = new RollingCommands.Allow(about("web"), HOUR);
     assertInstanceOf(Command.Result.Refused.class, apply(allow).result());
     delay = HOUR;
-    assertEquals(Apply.DONE, apply(allow).result());
+    assertEquals(Command.Result.DONE, apply(allow).result());
   }
 
   @ParameterizedTest
@@ -288,7 +289,9 @@ class RollingChangeTest {
     apply(History.register("c", Service.of("web", "web", 80)));
     ApplyResult restored =
         new ApplyResult(
-            history.now().with(before.rolling()), Apply.DONE, Set.of(new Topic.Everything()));
+            history.now().with(before.rolling()),
+            Command.Result.DONE,
+            Set.of(new Topic.Everything()));
     assertEquals(Set.of("b"), RollingChange.follow(before, restored).next().rolling().holding());
   }
 
