@@ -19,7 +19,8 @@ require 'yaml'
 #
 # Every document and service is requested once for each catalog. A request is repeated while the agent
 # restarts or has no leader. `timeout` limits the total waiting time of one catalog for the agent, whatever
-# the number of levels, documents and keys. After that, `on_error` applies: `fail` fails every lookup that
+# the number of levels, documents and keys. Each other datacenter has that time again, and its failure
+# concerns only its own services. After that, `on_error` applies: `fail` fails every lookup that
 # needs the answer, `stale` uses the answer that was stored for an earlier catalog, and `default` treats
 # the document or service as missing. `stale` and `default` log one warning. `on_error` also applies to a document
 # or service if the agent denies access to it or to a part of it.
@@ -111,7 +112,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
           compiler.instance_variable_set(:@discovery_hiera_requests, {})
     # A certificate that the agent refuses or accepts says nothing about those of other levels.
     tls = options.slice('tls', 'tls_server_name', 'ca_file', 'crl_file', 'cert_file', 'key_file').select { |_name, value| value }
-    all[[agent(options), tls]] ||= { answers: {}, denials: {}, waited: 0.0, failure: nil, warned: {},
+    all[[agent(options), tls]] ||= { answers: {}, problems: {}, waited: Hash.new(0.0), outages: {}, warned: {},
                                      tls: (call_function('discovery_hiera::tls', tls) unless tls.empty?) }
   end
 
@@ -121,12 +122,19 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     # Levels with different tokens may get different answers.
     id = [path, options['token'], options['token_file']]
     unless requests[:answers].key?(id)
-      request(requests, id, token_header(options), options) unless requests[:failure] || requests[:denials][id]
+      request(requests, id, token_header(options), options) unless known_problem(requests, id, options)
       return fallback(requests, what, id, options, context) unless requests[:answers].key?(id)
 
       context.explain { "Requested #{what} from the agent at #{agent(options)}" }
     end
     requests[:answers][id]
+  end
+
+  # Returns the result of an earlier request that also holds for this one. An outage concerns one datacenter,
+  # unless the agent itself is silent.
+  def known_problem(requests, id, options)
+    own = requests[:outages][nil]
+    requests[:problems][id] || requests[:outages][options['datacenter']] || (own unless own&.key?('status'))
   end
 
   # Returns the header with the token of the options, if there is one. No message contains the token.
@@ -146,16 +154,20 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
 
   def request(requests, id, headers, options)
     begun = now
+    datacenter = options['datacenter']
     request = { 'address' => options.fetch('address', '127.0.0.1'), 'port' => port(options),
                 'path' => id.first, 'headers' => headers, 'tls' => requests[:tls] }
     # The default covers a restart of the agent on a saturated host, and an election.
-    result = call_function('discovery_hiera::get', request, options.fetch('timeout', 30), requests[:waited])
-    requests[:waited] += now - begun
-    requests[:failure], requests[:denials][id] = result.values_at('failure', 'denial')
-    return unless result.key?('answer')
-
-    requests[:answers][id] = result['answer']
-    store(id.first, result['answer'], options) if options['on_error'] == 'stale'
+    result = call_function('discovery_hiera::get', request, options.fetch('timeout', 30), requests[:waited][datacenter])
+    requests[:waited][datacenter] += now - begun
+    if result.key?('answer')
+      requests[:answers][id] = result['answer']
+      store(id.first, result['answer'], options) if options['on_error'] == 'stale'
+    elsif result['denial'] || (result['status'] && !result['transient'])
+      requests[:problems][id] = result
+    else
+      requests[:outages][datacenter] = result
+    end
   end
 
   # Applies `on_error` after a failed or denied request. A denial does not fail every catalog, because the
@@ -163,8 +175,8 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   def fallback(requests, what, id, options, context)
     policy = options.fetch('on_error', 'fail')
     stored = stored_answer(id.first, options) if policy == 'stale'
-    denial = requests[:denials][id]
-    problem = "the agent at #{agent(options)} #{denial || requests[:failure]}"
+    denial, failure = known_problem(requests, id, options).values_at('denial', 'failure')
+    problem = "the agent at #{agent(options)} #{denial || failure}"
     remedy = "grant this host read access with discovery::policy, or set the option 'token_file'" if denial
     remedy ||= "run 'discovery info' on its host" if options['required']
     unless stored || (policy == 'default' && !options['required'])
@@ -173,8 +185,9 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
             "#{remedy || "run 'discovery info' on its host, or set 'on_error: default' to continue without data"}"
     end
     data = stored ? "the answer stored at #{stored[:at].strftime('%F %T')}" : 'no data from this Hiera level'
-    warning = "discovery_hiera: #{problem}; this catalog uses #{data}#{" for #{what}: #{remedy}" if denial}"
-    subject = denial ? id : :agent
+    single = denial || options['datacenter']
+    warning = "discovery_hiera: #{problem}; this catalog uses #{data}#{" for #{what}" if single}#{": #{remedy}" if denial}"
+    subject = single ? id : failure
     Puppet.warning(warning) unless requests[:warned][subject]
     requests[:warned][subject] = true
     context.explain { "#{problem.sub('the', 'The')}, so this catalog uses #{data} (on_error: #{policy})" }
@@ -267,7 +280,9 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     query << (service.fetch('passing', true) ? 'passing' : 'include-absent')
     path = "/v1/health/service/#{escape(service['service'])}#{'?' unless query.empty?}#{query.join('&')}"
     # A minimum protects a pool, so the service is not treated as missing if the agent does not answer.
-    text = ask(scope, "the service '#{service['service']}'", path, options.merge('required' => service.key?('min')), context)
+    settings = options.merge('required' => service.key?('min'), 'datacenter' => service['datacenter'])
+    what = ["the service '#{service['service']}'", service['datacenter']].compact.join(' in ')
+    text = ask(scope, what, path, settings, context)
     instances(text && JSON.parse(text)) ||
       refuse("the agent at #{agent(options)}", "sent an unexpected response to #{path} (key #{key})", 'correct its address')
   rescue JSON::ParserError

@@ -34,6 +34,16 @@ module PuppetX
           @head['X-Consul-Results-Filtered-By-ACLs'] == 'true'
         end
 
+        # Whether the client's permissions leave the answer empty, whatever exists.
+        def hidden?
+          @head['X-Discovery-Hidden-By-ACLs'] == 'true'
+        end
+
+        # The age in seconds of an answer that no leader confirms; nil if it is current.
+        def age
+          @head['X-Consul-LastContact'].to_i / 1000 if @head['X-Consul-KnownLeader'] == 'false'
+        end
+
         # Agents send an index with keys, even with missing ones.
         def indexed?
           @head.key?('X-Consul-Index')

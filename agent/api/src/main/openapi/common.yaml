@@ -31,6 +31,7 @@ groups:
   visibility:
     headers:
       X-Consul-Results-Filtered-By-ACLs: boolean; Present if entries were left out that the client may not read.
+      X-Discovery-Hidden-By-ACLs: boolean; Present if the permissions of a request without a token leave the answer empty, whatever exists.
   near:
     query:
       near: string; Sorts by round-trip time from this node. `_agent` is the node of the agent.

@@ -13,7 +13,8 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
   # @param request `address`, `port`, `path`, `headers`, and for HTTPS `tls`, the result of `discovery_hiera::tls`
   # @param timeout the waiting time of a whole catalog, in seconds
   # @param waited how much of it the catalog has used
-  # @return [Hash] one of `answer`, which is undefined if the path does not exist, `denial` and `failure`
+  # @return [Hash] one of `answer`, which is undefined if the path does not exist, `denial` and `failure`;
+  #   `status` if the agent has responded
   dispatch :get do
     param 'Hash[String, Any]', :request
     param 'Numeric', :timeout
@@ -30,7 +31,7 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
       remember(id, nil)
     elsif attempts.positive? && !outage[:slow]
       # A slow outage is not renewed, so that an agent that is only busy gets the whole timeout again.
-      known = result && result['failure'] == outage[:failure]
+      known = result && kind(result['failure']) == kind(outage[:failure])
       remember(id, failure: result&.fetch('failure'), slow: !known && seconds.fdiv(attempts) > slow_seconds)
     end
     result || { 'failure' => "did not answer within #{limit} s" }
@@ -45,11 +46,16 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
     while (seconds = deadline - now).positive?
       attempts += 1
       result = attempt(request, seconds) || result
-      break unless result && result['transient'] && result['failure'] != known_failure && deadline - now > pause
+      break unless result && result['transient'] && kind(result['failure']) != kind(known_failure) && deadline - now > pause
 
       sleep(pause)
     end
     [result, attempts]
+  end
+
+  # The cause of a lost datacenter names the server that was tried last, and so changes during one outage.
+  def kind(failure)
+    failure&.sub(/(No path to datacenter).*/m, '\1')
   end
 
   # The time for a request to an agent that is known to stall.
@@ -83,7 +89,8 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
   end
 
   def outcome(request, seconds)
-    result(*exchange(request, seconds))
+    answer, body = exchange(request, seconds)
+    result(answer, body).merge('status' => answer.code)
   rescue Timeout::Error
     nil
   rescue SystemCallError => e
@@ -94,7 +101,8 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
   rescue Net::ProtocolError, Net::HTTPBadResponse, Net::HTTPHeaderSyntaxError => e
     { 'failure' => "did not answer (#{e.message})" }
   rescue Puppet::Error => e
-    { 'failure' => e.message }
+    # Only this answer is too long.
+    { 'failure' => e.message, 'status' => '200' }
   rescue OpenSSL::SSL::SSLError => e
     # A connection also breaks when the agent stops.
     { 'failure' => "failed the TLS handshake (#{e.message}; check port, tls_server_name, ca_file and cert_file)",
@@ -142,6 +150,7 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
   def result(answer, body)
     return { 'denial' => "denied access (#{body.scrub[0, 400].strip})" } if answer.code == '403'
     return { 'denial' => 'denied access to a part of the answer' } if answer['X-Consul-Results-Filtered-By-ACLs'] == 'true'
+    return { 'denial' => 'denied access to the whole answer' } if answer['X-Discovery-Hidden-By-ACLs'] == 'true'
     # Agents send this header with every answer about a key, also if the key does not exist. A 404 without
     # it comes from another program.
     return { 'answer' => nil } if answer.code == '404' && answer.key?('X-Consul-Index')

@@ -27,7 +27,7 @@ require_relative '../../../puppet_x/discovery/isolated'
 #   never comes from the agent's cache
 # * `tag`: only instances with this tag
 # * `datacenter`, or `dc`: the datacenter of the service; default that of the agent. If you set this option and use no
-#   token, the agent answers from its cache, even while that datacenter is unreachable
+#   token, the agent answers from its cache, even while that datacenter is unreachable; a warning then gives the age
 # * `min`: the catalog fails if the agent reports fewer endpoints
 # * `default`: the value if the agent does not answer, for instance in the run that installs it
 # * `on_error`: `'fail'` fails the catalog, and `'default'` returns the option `default`. If that option is missing,
@@ -175,19 +175,28 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     false
   end
 
-  # Returns the text of the response. The compiler of the catalog stores which agents timed out.
+  # Returns the text of the response. The compiler of the catalog stores which agents timed out. A request
+  # for another datacenter may time out although the agent works.
   def ask(scope, name, settings)
-    agent = "#{settings['address']}:#{settings['port']}"
+    agent = settings.values_at('address', 'port')
+    source = [*agent, settings['datacenter'] || settings['dc']].compact
     compiler = scope.compiler
     stalls = compiler.instance_variable_get(:@discovery_endpoints_stalls) ||
              compiler.instance_variable_set(:@discovery_endpoints_stalls, {})
-    raise Puppet::Error, stalls[agent][:problem] if stalls.key?(agent) && now < stalls[agent][:until]
+    stall = stalls.values_at(agent, source).compact.find { |each| now < each[:until] }
+    raise Puppet::Error, stall[:problem] if stall
 
     result = get(settings, path(name, settings))
     # Half a minute: a catalog with many calls waits once, and later calls of a run still reach an agent
     # that starts during the run.
-    stalls[agent] = { problem: result[:failure], until: now + 30 } if result[:timed_out]
+    stalls[source] = { problem: result[:failure], until: now + 30 } if result[:timed_out]
+    warn_of_age(name, result[:age]) if result[:age]
     result.fetch(:answer) { raise result[:denied] ? library::Http::Denied : Puppet::Error, result[:failure] }
+  end
+
+  def warn_of_age(name, seconds)
+    Puppet.warning("discovery::endpoints('#{name}'): the datacenter is unreachable or has no leader, so the endpoints are those of " \
+                   "#{seconds} s ago: run 'discovery operator datacenters'")
   end
 
   # A waiting catalog occupies one of the few JRuby instances of a Puppet server. So the process remembers
@@ -201,7 +210,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
       remember(id, nil)
     elsif attempts.positive? && !outage[:slow]
       # A slow outage is not renewed, so that an agent that is only busy gets the whole timeout again.
-      known = result && result[:failure] == outage[:failure]
+      known = result && kind(result[:failure]) == kind(outage[:failure])
       remember(id, failure: result&.fetch(:failure), slow: !known && seconds.fdiv(attempts) > slow_seconds)
     end
     result || { failure: "did not answer within #{seconds} s", timed_out: true }
@@ -211,8 +220,15 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
   def repeat(client, path, seconds, known_failure)
     # The pause is short, because a restart takes about a second and a refused connection costs almost nothing.
     # 4 MiB are enough for some thousand instances.
-    last, attempts = client.repeat('GET', path, seconds, pause: 0.1, limit: 4 << 20) { |each| outcome(each)[:failure] != known_failure }
+    last, attempts = client.repeat('GET', path, seconds, pause: 0.1, limit: 4 << 20) do |each|
+      kind(outcome(each)[:failure]) != kind(known_failure)
+    end
     [last && outcome(last), attempts]
+  end
+
+  # The cause of a lost datacenter names the server that was tried last, and so changes during one outage.
+  def kind(failure)
+    failure&.sub(/(No path to datacenter).*/m, '\1')
   end
 
   # The time for a request to an agent that is known to stall.
@@ -249,8 +265,10 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     return { failure: result.problem, transient: result.transient? } if result.is_a?(library::Http::Failure)
     return { failure: "denied access (#{result.excerpt})", denied: true } if result.status == 403
     return { failure: 'denied access to a part of the answer', denied: true } if result.filtered?
+    return { failure: 'denied access to the whole answer', denied: true } if result.hidden?
+    return { answer: result.body, age: result.age } if result.status == 200
 
-    result.status == 200 ? { answer: result.body } : { failure: result.problem(200), transient: result.transient? }
+    { failure: result.problem(200), transient: result.transient? }
   end
 
   def instances(entries)

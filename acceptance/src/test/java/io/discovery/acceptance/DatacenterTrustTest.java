@@ -322,10 +322,7 @@ class DatacenterTrustTest {
     }
 
     // Rome reads what the DNS of Paris may read.
-    Eventually.await(
-        "web is hidden",
-        () -> rome.dig().full("web.service.paris.discovery", "SRV"),
-        text -> text.contains("NXDOMAIN"));
+    assertLookupsFail(rome, paris);
     String rules =
         "node_prefix \\\"\\\" { policy = \\\"read\\\" } service \\\"web\\\" { policy = \\\"read\\\""
             + " }";
@@ -345,5 +342,46 @@ class DatacenterTrustTest {
     assertTrue(rome.dig().full("vault.service.paris.discovery", "SRV").contains("NXDOMAIN"));
     assertEquals(
         List.of("web"), rome.http().get("/v1/catalog/services?dc=paris&stale").json().names());
+    for (String mode : List.of("", "&cached")) {
+      Http.Reply hidden = rome.http().get("/v1/health/service/vault?dc=paris" + mode);
+      assertTrue(hidden.headers().firstValue("X-Discovery-Hidden-By-ACLs").isPresent(), mode);
+    }
+
+    // The copy must not keep what is no longer permitted.
+    paris.http().put("/v1/agent/token/dns?token=french", "{\"Token\": \"x\"}").requireSuccess();
+    awaitServfail(rome, "web.service.paris");
+    awaitServfail(paris, "web.service");
+  }
+
+  private static void awaitServfail(Agent in, String name) {
+    Eventually.await(
+        name + " fails",
+        () -> in.dig().full(name + ".discovery", "SRV"),
+        text -> text.contains("SERVFAIL"));
+  }
+
+  /** A service that exists fails like one that does not. */
+  private static void assertLookupsFail(Agent rome, Agent paris) throws IOException {
+    String query = "{'Name': 'q', 'Service': {'Service': 'none', 'Failover': {'NearestN': 1}}}";
+    Eventually.awaitTrue(
+        "the query is stored",
+        () -> rome.http().send("POST", "/v1/query", query.replace('\'', '"')).status() == 200);
+    for (String name : List.of("web", "none")) {
+      for (String mode : List.of("", "&cached")) {
+        Eventually.await(
+            "the read is denied",
+            () -> rome.http().get("/v1/health/service/" + name + "?dc=paris" + mode),
+            reply -> reply.status() == 403);
+      }
+      awaitServfail(rome, name + ".service.paris");
+    }
+    awaitServfail(rome, "q.query");
+    assertEquals(500, rome.http().get("/v1/query/q/execute").status());
+    for (String path :
+        List.of("query/q/execute", "agent/why/q.query.consul", "agent/why/web?dc=paris")) {
+      String body = rome.http().get("/v1/" + path).body();
+      assertTrue(body.contains("acl.tokens.dns"), body);
+    }
+    Eventually.await("a warning", paris::logged, log -> log.contains("DNS lacks service:read"));
   }
 }

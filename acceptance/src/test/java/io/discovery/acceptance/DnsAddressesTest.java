@@ -139,7 +139,46 @@ class DnsAddressesTest {
           () -> rome.dig().brief("a.node.paris.consul", "A"),
           List.of("127.0.0.1")::equals);
       assertEquals(List.of("127.0.0.1"), paris.dig().brief("a.node.paris.consul", "A"));
+      assertAddressOverHttp(paris, rome, "rome", "127.0.1.2");
+      assertAddressOverHttp(rome, paris, "paris", "127.0.0.1");
+      assertTrue(
+          paris
+              .http()
+              .get("/v1/catalog/nodes?dc=paris")
+              .body()
+              .contains("\"Address\":\"127.0.0.1"));
     }
+  }
+
+  /** The service has the name of its datacenter. */
+  private static void assertAddressOverHttp(Agent from, Agent to, String name, String address)
+      throws IOException {
+    store(to, "PUT", "/v1/agent/service/register", "{'Name': '" + name + "', 'Port': 80}");
+    store(
+        from,
+        "POST",
+        "/v1/query",
+        "{'Name': 'q', 'Service': {'Service': '" + name + "', 'Failover': {'NearestN': 1}}}");
+    for (String each :
+        List.of(
+            "health/service/DC?dc=DC",
+            "health/service/DC?dc=DC&cached",
+            "catalog/service/DC?dc=DC",
+            "catalog/nodes?dc=DC",
+            "catalog/node/a?dc=DC",
+            "query/q/execute")) {
+      Eventually.await(
+          each + " has " + address,
+          () -> from.http().get("/v1/" + each.replace("DC", name)).body(),
+          body -> body.contains("\"Address\":\"" + address));
+    }
+    Path file =
+        Files.writeString(
+            Distribution.directory("dns-template").resolve("pool.yaml"),
+            "templates: [{path: /x, query: q, failover: true, content:"
+                + " '{{#instances}}{{address}}{{/instances}}'}]");
+    assertEquals(
+        address, from.command("template", "render", file.toString()).run().requireSuccess().out());
   }
 
   private static Agent datacenter(String name, int port, int other, String wan, boolean translate)

@@ -54,7 +54,7 @@ final class FakeAgent implements AutoCloseable {
 
   private static final String TOKEN = "X-Consul-Token: ";
   private static final String LENGTH = "Content-Length: ";
-  private static final String FILTERED = "\r\nX-Consul-Results-Filtered-By-ACLs: true\r\n";
+
   private static final int BYTE_INTERVAL_MILLIS = 20;
   private static final int TOO_LONG_BYTES = 5 * 1024 * 1024;
 
@@ -66,7 +66,7 @@ final class FakeAgent implements AutoCloseable {
   private final Queue<Reply> firstReplies = new ConcurrentLinkedQueue<>();
   private final List<String> tokens = new CopyOnWriteArrayList<>();
   private final List<String> bodies = new CopyOnWriteArrayList<>();
-  private final List<String> filtered = new CopyOnWriteArrayList<>();
+  private final Map<String, String> headers = new ConcurrentHashMap<>();
   private final Behavior behavior;
   private volatile @Nullable String leaderPath;
 
@@ -126,8 +126,13 @@ final class FakeAgent implements AutoCloseable {
 
   /** Sets a response that is marked as filtered by ACLs. */
   FakeAgent withFiltered(String path, int status, String body) {
-    filtered.add(path);
-    return with(path, status, body);
+    return with(path, status, body).withHeaders(path, "X-Consul-Results-Filtered-By-ACLs: true");
+  }
+
+  /** Sets further lines of the header for a path. */
+  FakeAgent withHeaders(String path, String... lines) {
+    headers.put(path, "\r\n" + String.join("\r\n", lines) + "\r\n");
+    return this;
   }
 
   /** Returns the different tokens of all requests, in order. */
@@ -209,9 +214,7 @@ final class FakeAgent implements AutoCloseable {
           return;
         }
         String head = head(reply.status(), length(reply.body()));
-        write(
-            out,
-            (filtered.contains(path) ? head.replaceFirst("\r\n", FILTERED) : head) + reply.body());
+        write(out, head.replaceFirst("\r\n", headers.getOrDefault(path, "\r\n")) + reply.body());
       }
       case SILENT -> {}
       case SLOW_HEADERS -> sendSlowly(out, "HTTP/1.1 200 OK\r\nX-Long: ");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -86,6 +87,57 @@ class LookupRetryTest extends HieraSpec {
       String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "timeout: 1.5");
       assertTrue(puppet.refuse(manifest).contains("did not answer within 1.5 s"));
       assertTrue(puppet.refuse(manifest).contains("did not answer within 1.0 s"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAnswerThatPermissionsEmptyIsAFailure(boolean hiera) {
+    try (FakeAgent agent =
+        FakeAgent.answering()
+            .with(PATH, "[]")
+            .withHeaders(PATH, "X-Discovery-Hidden-By-ACLs: true")) {
+      String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "");
+      assertTrue(puppet.refuse(manifest).contains("denied access"));
+    }
+  }
+
+  @Test
+  void theFailureOfADatacenterOrOfOneRequestHidesNothingElse() {
+    String remote = APP + "?dc=paris&passing";
+    try (FakeAgent agent =
+        FakeAgent.answering()
+            .with(remote, 500, "No path to datacenter: server a")
+            .with(APP + "?tag=x&passing", 400, "Bad request")
+            .with(PATH, ONE)) {
+      String local =
+          call(PuppetVersion.PUPPET_8, true, agent.port(), "timeout: 3, on_error: default");
+      String manifest =
+          "['datacenter=paris', 'tag=x'].each |$o| { lookup(\"discovery::endpoints::app?${o}\","
+              + " undef, undef, []) }\n"
+              + local;
+      Outcome.Compiled compiled = puppet.compile(manifest);
+      assertEquals(1L, value(compiled));
+      assertTrue(compiled.warnings().getFirst().contains("'app' in paris"));
+
+      int before = agent.requests().size();
+      agent.with(remote, 500, "No path to datacenter: server b");
+      assertEquals(1L, value(puppet.compile(manifest)));
+      assertEquals(before + 3, agent.requests().size(), "the same outage is not awaited again");
+    }
+  }
+
+  @Test
+  void theLastKnownEndpointsComeWithTheirAge() {
+    String remote = APP + "?dc=paris&passing&cached";
+    try (FakeAgent agent =
+        FakeAgent.answering()
+            .with(remote, ONE)
+            .withHeaders(remote, "X-Consul-Knownleader: false", "X-Consul-Lastcontact: 90000")) {
+      String manifest = call(PuppetVersion.PUPPET_8, false, agent.port(), "dc: paris");
+      Outcome.Compiled compiled = puppet.compile(manifest);
+      assertEquals(1L, value(compiled));
+      assertTrue(compiled.warnings().getFirst().contains("90 s ago"));
     }
   }
 }

@@ -10,6 +10,8 @@ import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.catalog.Topic;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
@@ -184,6 +186,7 @@ final class ClientListeners {
         hostNames(config),
         config.get(ListenerKeys.HTTP_CONFIG),
         config.get(ServerKeys.SERVICE),
+        config.get(NetworkKeys.TRANSLATE_WAN),
         page);
   }
 
@@ -265,6 +268,7 @@ final class ClientListeners {
             backend.access().identities(),
             new NodeDistances(config.nodeName(), members::coordinates),
             stored);
+    reportHiddenReads(answers, backend.access(), config.get(ServerKeys.SERVICE));
     DnsServer server =
         new DnsServer(
             vertx,
@@ -384,5 +388,17 @@ final class ClientListeners {
         seconds(config.get(DnsKeys.NODE_TTL)),
         seconds(config.get(DnsKeys.NEGATIVE_TTL)),
         config.get(NetworkKeys.TRANSLATE_WAN));
+  }
+
+  /** The servers' own service does not count: every query reads it, even one for a recursor. */
+  private static void reportHiddenReads(
+      AgentDnsCatalog of, AccessControl to, String serverService) {
+    Topic zone = new Topic.OfService(serverService);
+    of.onHiddenRead(
+        (topic, token) -> {
+          if (!topic.equals(zone)) {
+            to.recordDnsRead(topic, token);
+          }
+        });
   }
 }

@@ -4,6 +4,7 @@ import io.discovery.acl.Grant;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
 import io.discovery.api.http.CatalogRead;
+import io.discovery.api.http.EmptyAnswers;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpLimits;
 import io.discovery.api.http.HttpProblem;
@@ -14,12 +15,16 @@ import io.discovery.api.http.ResponseWriter;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.FilteredState;
+import io.discovery.catalog.acl.Hidden;
+import io.discovery.os.Failures;
 import io.discovery.raft.ReadConsistency;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -140,12 +145,24 @@ final class CatalogReadHandler {
 
   private void serve(HttpExchange exchange, CatalogRead read, ReadOptions options) {
     if (catalog.published(read.topics()) == null) {
-      exchange.after(
-          catalog.fetch(read.topics()),
-          _ -> answerOrBlock(exchange, read, options, /* cached= */ false));
+      exchange.after(fetch(read), _ -> answerOrBlock(exchange, read, options, /* cached= */ false));
     } else {
       answerOrBlock(exchange, read, options, /* cached= */ true);
     }
+  }
+
+  private CompletionStage<?> fetch(CatalogRead read) {
+    return catalog
+        .fetch(read.topics())
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    isDenied(read) ? new HttpProblem(403, Failures.reason(failure)) : failure));
+  }
+
+  /** Whether the catalog is the copy of a datacenter that shows nothing to others. */
+  private boolean isDenied(CatalogRead read) {
+    return catalog.hidden(read.topics().getFirst()) == Hidden.ALL_NAMES;
   }
 
   private static void authorize(HttpExchange exchange, CatalogRead read) {
@@ -184,7 +201,11 @@ final class CatalogReadHandler {
   private PublishedState published(CatalogRead read) {
     PublishedState published = catalog.published(read.topics());
     if (published == null) {
-      throw new HttpProblem(429, "read refused: this agent's cache is full; retry later");
+      throw isDenied(read)
+          ? HttpProblem.denied(
+              "the DNS token of the other datacenter has lost its permissions; correct"
+                  + " acl.tokens.dns on the servers there")
+          : new HttpProblem(429, "read refused: this agent's cache is full; retry later");
     }
     return published;
   }
@@ -230,6 +251,9 @@ final class CatalogReadHandler {
   private void send(
       HttpExchange exchange, EncodedAnswer answer, PublishedState published, boolean cached) {
     Request request = exchange.request();
+    if (!answer.topics().isEmpty()) {
+      EmptyAnswers.check(exchange, catalog, answer.topics().getFirst());
+    }
     if (answer.isFiltered()) {
       exchange.markFiltered();
     }

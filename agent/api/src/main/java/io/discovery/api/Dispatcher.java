@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.Authentication;
 import io.discovery.api.http.BodyProblems;
 import io.discovery.api.http.BrowserGuard;
@@ -152,7 +153,11 @@ final class Dispatcher {
     }
     restrictions.checkWrite(request);
     String tail = row.tail(path);
-    HttpExchange exchange = bare.with(Query.parse(request.query()), tail);
+    String query =
+        agent.settings().translateWan() && row.scope().ofDatacenter()
+            ? AddressTranslation.query(request, agent.datacenter())
+            : request.query();
+    HttpExchange exchange = bare.with(Query.parse(query), tail);
     exchange.guarded(() -> admit(row, exchange));
   }
 

@@ -1,6 +1,7 @@
 package io.discovery.api;
 
 import io.discovery.acl.Caller;
+import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.Authentication;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpLimits;
@@ -144,7 +145,14 @@ final class RequestForwarding {
     String node = Objects.requireNonNullElse(request.originNode(), agent.node());
     var asked =
         new ForwardedRequest(
-            request.method(), request.uri(), headers, body, node, "", to.caller(), null);
+            request.method(),
+            AddressTranslation.target(exchange),
+            headers,
+            body,
+            node,
+            "",
+            to.caller(),
+            null);
     CompletableFuture<ForwardedResponse> answer;
     try {
       answer = to.forwarder().ask(asked);

@@ -86,7 +86,7 @@ public final class RunningApi implements AutoCloseable {
           new AccessConfig.Acl(false, true, false, false, "", Map.of()),
           null);
 
-  final AccessControl access;
+  public final AccessControl access;
   public final MemoryCatalog catalog = new MemoryCatalog(LEADER);
   final FakeLocalAgent local = new FakeLocalAgent();
   final OneServerInfo info = new OneServerInfo();
@@ -244,6 +244,7 @@ public final class RunningApi implements AutoCloseable {
             Set.of(NODE, "*.consul"),
             HttpConfig.NONE,
             "consul",
+            false,
             new AgentParts.Page(true, false, false)),
         new Backend(
             forwarder == null ? catalog : new RemoteOnlyCatalog(catalog),

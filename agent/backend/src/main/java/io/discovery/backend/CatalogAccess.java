@@ -2,6 +2,7 @@ package io.discovery.backend;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.acl.Hidden;
 import io.discovery.raft.ReadConsistency;
 import java.util.List;
 import java.util.OptionalLong;
@@ -122,5 +123,13 @@ public interface CatalogAccess {
   interface Watch {
     /** Cancels the watch. A call of {@code wake} may still be in progress. */
     void cancel();
+  }
+
+  /**
+   * For the copy of another datacenter: whether that one hides the topic, as far as this agent
+   * knows.
+   */
+  default Hidden hidden(Topic topic) {
+    return Hidden.NO;
   }
 }

@@ -29,6 +29,11 @@ public interface Datacenters {
   /** Returns them by round-trip time; the same object until something in it changes. */
   List<KnownDatacenter> nearestFirst();
 
+  /** Returns false on a client agent until a server has listed them. */
+  default boolean areKnown() {
+    return true;
+  }
+
   /** Returns whether a datacenter is reachable, and why not; null if it is unknown. */
   @Nullable Reachability reach(String datacenter);
 

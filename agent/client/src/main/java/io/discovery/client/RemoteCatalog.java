@@ -161,7 +161,12 @@ public final class RemoteCatalog
   public void onDatacenters(Consumer<@Nullable List<Reachability>> listener) {
     datacenters = listener;
     // A server may have answered already.
-    thread.execute(() -> listener.accept(ForwardingCodec.datacenters(contact.status())));
+    thread.execute(
+        () ->
+            listener.accept(
+                contact.status().equals(ServerStatus.getDefaultInstance())
+                    ? null
+                    : ForwardingCodec.datacenters(contact.status())));
   }
 
   /** Returns what the servers say about policies and tokens. */

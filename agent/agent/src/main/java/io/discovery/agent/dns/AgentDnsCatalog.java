@@ -3,6 +3,7 @@ package io.discovery.agent.dns;
 import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
+import io.discovery.acl.Visibility;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
 import io.discovery.backend.PublishedState;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,12 +41,14 @@ public final class AgentDnsCatalog implements DnsCatalog {
    * A filtered topic. Encoded answers stay valid as long as the same object is returned.
    *
    * @param source weak, because the view of a rare name must not keep an old catalog in memory
+   * @param hidden whether the DNS token may see nothing of it
    */
   private record View(
       WeakReference<Registry> source,
       @Nullable Versioned<PreparedQuery> query,
       Permissions permissions,
-      Registry visible) {}
+      Registry visible,
+      boolean hidden) {}
 
   private final AnswerSources local;
   private final Datacenters others;
@@ -52,6 +56,7 @@ public final class AgentDnsCatalog implements DnsCatalog {
   private final Supplier<Distances> distances;
   private final @Nullable StoredAnswers stored;
   private final Map<Topic, View> views = new ConcurrentHashMap<>();
+  private volatile BiConsumer<Topic, Permissions> hiddenReads = (_, _) -> {};
 
   /**
    * @param stored null if only confirmed data may be answered
@@ -67,6 +72,11 @@ public final class AgentDnsCatalog implements DnsCatalog {
     this.identities = identities;
     this.distances = distances;
     this.stored = stored;
+  }
+
+  /** Sets who is told of each read of a topic of which the DNS token may see nothing. */
+  public void onHiddenRead(BiConsumer<Topic, Permissions> listener) {
+    hiddenReads = listener;
   }
 
   /** Returns the catalog for zone transfers: a secondary would keep unconfirmed data. */
@@ -120,6 +130,11 @@ public final class AgentDnsCatalog implements DnsCatalog {
     if (token == null) {
       return null;
     }
+    if (!token.isKnown()) {
+      // A revoked token is a failure, as over HTTP. Resolvers would cache "no such name".
+      hiddenReads.accept(topic, token.withAcls());
+      return null;
+    }
     Registry known = filtered(source, topic, null, token.withAcls());
     return known != null ? known : filter(source, topic, null, token.withAcls(), topic);
   }
@@ -151,8 +166,15 @@ public final class AgentDnsCatalog implements DnsCatalog {
             && view.source().refersTo(source)
             && view.query() == query
             && view.permissions().equals(granted)
-        ? view.visible()
+        ? read(topic, view)
         : null;
+  }
+
+  private Registry read(Topic topic, View view) {
+    if (view.hidden()) {
+      hiddenReads.accept(topic, view.permissions());
+    }
+    return view.visible();
   }
 
   private Registry filter(
@@ -167,8 +189,10 @@ public final class AgentDnsCatalog implements DnsCatalog {
     if (views.size() >= MAX_VIEWS) {
       views.clear();
     }
-    views.put(topic, new View(new WeakReference<>(source), query, granted, visible));
-    return visible;
+    boolean hidden = Visibility.lacking(topic, granted) != null;
+    View view = new View(new WeakReference<>(source), query, granted, visible, hidden);
+    views.put(topic, view);
+    return read(topic, view);
   }
 
   @Override
@@ -199,6 +223,11 @@ public final class AgentDnsCatalog implements DnsCatalog {
   @Override
   public List<KnownDatacenter> datacenters() {
     return others.nearestFirst();
+  }
+
+  @Override
+  public boolean knowsDatacenters() {
+    return others.areKnown();
   }
 
   @Override

@@ -37,4 +37,9 @@ record UnreachableDatacenterSource(RegistrySource source, List<KnownDatacenter> 
   public Distances distances() {
     return source.distances();
   }
+
+  @Override
+  public boolean knowsDatacenters() {
+    return source.knowsDatacenters();
+  }
 }

@@ -1,11 +1,18 @@
 package io.discovery.agent.risks;
 
+import io.discovery.acl.Permissions;
+import io.discovery.acl.Requirement;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.api.parts.ServerView;
 import io.discovery.backend.Datacenters;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.catalog.Versioned;
+import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.queries.PreparedQuery;
+import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.config.files.ConfigDirectories;
 import io.discovery.federation.Reachability;
@@ -19,6 +26,9 @@ public record AgentFaults(
     AgentParts agent, List<Feature.Running> features, ConfigDirectories files) {
   /** Longer than an election there, or the restart of its only server. */
   private static final Duration DATACENTER_DELAY = Duration.ofSeconds(30);
+
+  /** Leaves the time to replace a token. */
+  private static final Duration ACCESS_DELAY = Duration.ofMinutes(1);
 
   /** Finds nothing without a leader, because the state may then be old or incomplete. */
   public List<Fault> look() {
@@ -35,6 +45,7 @@ public record AgentFaults(
             !files.definitions().quarantined().isEmpty(),
             "What these files declare is missing or outdated. \"discovery doctor\" on the machine"
                 + " names file and key."));
+    found.add(access(agent.backend().access(), agent.state().queries()));
     if (server) {
       Datacenters others = agent.datacenters();
       found.add(
@@ -46,6 +57,36 @@ public record AgentFaults(
     }
     features.forEach(each -> found.addAll(each.faults()));
     return List.copyOf(found);
+  }
+
+  /** Only servers have the queries. What they select needs a permission, so only the log has it. */
+  static Fault access(AccessControl access, QueryState queries) {
+    List<String> causes = new ArrayList<>();
+    if (access.dnsLacksAccess()) {
+      causes.add(
+          "The DNS token of this agent is missing or revoked, or may read no instance. Other"
+              + " datacenters read with that of a server, too. Set acl.tokens.dns to a token with"
+              + " the templated policy builtin/dns. To hide all services on purpose, give the token"
+              + " the rule service_prefix \"\" { policy = \"deny\" }.");
+    }
+    List<PreparedQuery> revoked =
+        queries.byId().values().stream()
+            .map(Versioned::value)
+            .filter(
+                each ->
+                    each.hasToken()
+                        && access.identities().ofQuery(each) == Permissions.BuiltIn.NONE)
+            .toList();
+    if (!revoked.isEmpty()) {
+      PreparedQuery first = revoked.getFirst();
+      access.recordEmptyAnswer(
+          "a prepared query with an unknown token",
+          Requirement.read(AclRule.Resource.SERVICE, first.selection().service()));
+      causes.add(
+          "The token of a prepared query is revoked or has expired; this server's log names its"
+              + " service. Give the query another token, or delete it.");
+    }
+    return Fault.of(Risk.ACCESS, ACCESS_DELAY, !causes.isEmpty(), String.join(" ", causes));
   }
 
   static Fault datacenters(List<Reachability> all) {

@@ -1,5 +1,6 @@
 package io.discovery.api.catalog;
 
+import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.BodyProblems;
 import io.discovery.api.http.CatalogRead;
 import io.discovery.api.http.Endpoints;
@@ -17,6 +18,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceKey;
+import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
@@ -66,13 +68,15 @@ public record CatalogListEndpoints(String datacenter) implements Endpoints {
   }
 
   private CatalogRead nodes(HttpExchange exchange) {
+    AddressTranslation addresses = AddressTranslation.of(exchange, datacenter);
+
     InstanceFilter filter = InstanceFilter.of(exchange.query());
     return CatalogRead.ofRegistry(
         new Topic.Nodes(),
         snapshot ->
             exchange.nearSort().nodes(snapshot.registry()).stream()
                 .filter(each -> filter.matches(each.node()))
-                .map(each -> NodeJson.of(datacenter, each.node()))
+                .map(each -> NodeJson.of(datacenter, addresses.node(each.node())))
                 .filter(exchange.listFilter()));
   }
 
@@ -117,6 +121,8 @@ public record CatalogListEndpoints(String datacenter) implements Endpoints {
   }
 
   private CatalogRead service(HttpExchange exchange) {
+    AddressTranslation addresses = AddressTranslation.of(exchange, datacenter);
+
     String name = exchange.tail("Missing service name");
     InstanceFilter filter = InstanceFilter.of(exchange.query());
     return CatalogRead.ofRegistry(
@@ -124,7 +130,7 @@ public record CatalogListEndpoints(String datacenter) implements Endpoints {
         snapshot ->
             exchange.nearSort().sorted(snapshot.registry().instances(name)).stream()
                 .filter(filter::matches)
-                .map(each -> InstanceJson.of(datacenter, each))
+                .map(each -> InstanceJson.of(datacenter, addresses.instance(each)))
                 .filter(exchange.listFilter()));
   }
 
@@ -158,6 +164,7 @@ public record CatalogListEndpoints(String datacenter) implements Endpoints {
       @Nullable Record absent,
       BiFunction<NodeJson, @Nullable List<ServiceJson>, Record> answer) {
     String name = exchange.tail("Missing node name");
+    AddressTranslation addresses = AddressTranslation.of(exchange, datacenter);
     boolean isId = BodyProblems.isUuid(name);
     return new CatalogRead(
         isId ? List.of(new Topic.Nodes(), new Topic.Services()) : List.of(new Topic.OfNode(name)),
@@ -174,13 +181,16 @@ public record CatalogListEndpoints(String datacenter) implements Endpoints {
           if (found == null) {
             return absent;
           }
+          Versioned<Node> node = found.node();
           List<ServiceJson> services =
               found.services().values().stream()
+                  .map(each -> addresses.instance(new Instance(node, each, List.of())).service())
                   .map(ServiceJson::of)
                   .filter(exchange.listFilter())
                   .toList();
           return answer.apply(
-              NodeJson.of(datacenter, found.node()), found.services().isEmpty() ? null : services);
+              NodeJson.of(datacenter, addresses.node(node)),
+              found.services().isEmpty() ? null : services);
         });
   }
 }

@@ -1,6 +1,7 @@
 package io.discovery.api.catalog;
 
 import io.discovery.acl.Requirement;
+import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.CatalogRead;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
@@ -160,6 +161,7 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
       throw HttpProblem.bad(
           "An absent instance is never passing: omit ?passing or ?include-absent");
     }
+    AddressTranslation addresses = AddressTranslation.of(exchange, datacenter);
     CatalogRead.Body body =
         snapshot -> {
           List<Instance> all =
@@ -170,7 +172,9 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
               .map(
                   each ->
                       HealthJson.of(
-                          datacenter, each, passing && selection.selectsForProtection(each)))
+                          datacenter,
+                          addresses.instance(each),
+                          passing && selection.selectsForProtection(each)))
               .filter(exchange.listFilter());
         };
     Topic topic = new Topic.OfService(name);

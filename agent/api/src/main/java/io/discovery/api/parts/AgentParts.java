@@ -44,6 +44,7 @@ public record AgentParts(
    * @param hostNames names under which clients reach this agent, in lower case; {@code *.} stands
    *     for a whole domain
    * @param serverService name of the service that consists of the servers
+   * @param translateWan whether clients get the WAN addresses of other datacenters
    */
   public record Settings(
       Duration shortestTtl,
@@ -52,6 +53,7 @@ public record AgentParts(
       Set<String> hostNames,
       HttpConfig http,
       String serverService,
+      boolean translateWan,
       Page page) {}
 
   /**

@@ -7,7 +7,10 @@ import io.discovery.acl.Grant;
 import io.discovery.acl.Grants;
 import io.discovery.acl.Identity;
 import io.discovery.acl.LoginLimit;
+import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
+import io.discovery.acl.Visibility;
+import io.discovery.catalog.Topic;
 import io.discovery.catalog.acl.AclToken;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.os.AddressRange;
@@ -28,6 +31,9 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
 
   /** Longest name of an object in a denial, characters. */
   private static final int MAX_SHOWN = 300;
+
+  /** The client of all lookups with the DNS token, also of those from other datacenters. */
+  private static final String DNS = "DNS";
 
   private final AccessConfig config;
   private final IdentitySource identities;
@@ -145,6 +151,44 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
             + remedy(caller, via, requirement);
     record(shortened(client), grant.accessor(), requirement.kind(), tolerated, details);
     return tolerated ? null : DENIED + ": " + details;
+  }
+
+  /**
+   * Logs and counts a read that is not refused, but answered with nothing.
+   *
+   * @param lacking see {@link Visibility#lacking}
+   */
+  public void recordEmptyAnswer(String client, Requirement lacking) {
+    String shown = shortened(client);
+    var _ =
+        violations.add(
+            shown,
+            lacking.kind() + " (filtered)",
+            /* tolerated= */ false,
+            shown
+                + " lacks "
+                + shortened(lacking.toString())
+                + ", so its lookup finds nothing; unless that is intended, grant the permission to"
+                + " its token",
+            System.currentTimeMillis());
+  }
+
+  /** Records a lookup with the DNS token if that token can see nothing of the topic. */
+  public void recordDnsRead(Topic topic, Permissions token) {
+    Requirement lacking = Visibility.lacking(topic, token);
+    if (lacking != null) {
+      recordEmptyAnswer(DNS, lacking);
+    }
+  }
+
+  /**
+   * Whether DNS is in use, but its token is unknown or has no rules that let it find an instance.
+   */
+  public boolean dnsLacksAccess() {
+    Identity token = settings().acls() ? identities.dns() : null;
+    return token != null
+        && Visibility.lacksRulesForInstances(token.withAcls())
+        && violations.has(DNS, System.currentTimeMillis());
   }
 
   private static String shortened(String text) {

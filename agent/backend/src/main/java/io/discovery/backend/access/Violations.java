@@ -61,6 +61,12 @@ final class Violations {
     }
   }
 
+  /** Whether a violation of that client is still remembered. */
+  synchronized boolean has(String client, long now) {
+    forget(now);
+    return counts.keySet().stream().anyMatch(key -> key.client().equals(client));
+  }
+
   /** Names the latest tolerated clients; empty if there are none. */
   synchronized String tolerated(long now) {
     forget(now);

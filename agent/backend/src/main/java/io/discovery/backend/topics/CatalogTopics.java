@@ -63,7 +63,12 @@ public final class CatalogTopics {
    */
   public Publisher.Content find(
       Snapshot state, Topic topic, long epoch, long currentAt, Supplier<Permissions> visible) {
-    Version version = new Version(epoch, TopicView.mark(state, topic));
+    return find(state, topic, new Version(epoch, TopicView.mark(state, topic)), currentAt, visible);
+  }
+
+  /** The same for a caller that makes the version. */
+  public Publisher.Content find(
+      Snapshot state, Topic topic, Version version, long currentAt, Supplier<Permissions> visible) {
     return new Publisher.Content(
         version,
         scope == Scope.LOCAL ? state.index() : 0,

@@ -3,6 +3,7 @@ package io.discovery.backend.topics;
 import com.google.protobuf.UnsafeByteOperations;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.acl.Hidden;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
@@ -113,6 +114,7 @@ public final class PollCodec {
                     .setDifference(u.difference())
                     .setEpoch(u.version().epoch())
                     .setIndex(u.version().index())
+                    .setHidden(u.version().hidden().ordinal())
                     .setCurrentMillis(u.currentMillis());
             case Update.Postponed _ -> m.setPostponed(true);
             case Update.Unavailable u -> m.setUnavailable(u.why());
@@ -132,7 +134,7 @@ public final class PollCodec {
             case UNCHANGED -> new Update.Unchanged(m.getCurrentMillis(), m.getValidIndex());
             case CONTENT ->
                 new Update.Changed(
-                    new Version(m.getEpoch(), m.getIndex()),
+                    new Version(m.getEpoch(), m.getIndex(), hidden(m.getHidden())),
                     m.getContent().toByteArray(),
                     m.getDifference(),
                     m.getCurrentMillis());
@@ -143,5 +145,10 @@ public final class PollCodec {
           });
     }
     return new Answer(updates, response.getRest());
+  }
+
+  private static Hidden hidden(int ordinal) {
+    Hidden[] known = Hidden.values();
+    return ordinal >= 0 && ordinal < known.length ? known[ordinal] : Hidden.ALL_NAMES;
   }
 }

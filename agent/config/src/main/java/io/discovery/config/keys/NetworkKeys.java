@@ -79,7 +79,7 @@ public final class NetworkKeys {
       SECTION
           .bool("translate_wan_addrs", false)
           .doc(
-              "Whether DNS answers about other datacenters contain WAN addresses."
+              "Whether answers about other datacenters contain WAN addresses."
                   + " See docs/integrate/dns.md. Default: false.");
 
   private NetworkKeys() {}

@@ -3,6 +3,7 @@ package io.discovery.dns;
 import io.discovery.dns.wire.RecordData;
 import io.discovery.dns.wire.RecordType;
 import io.discovery.dns.wire.ResourceRecord;
+import io.discovery.dns.wire.ResponseCode;
 import io.discovery.dns.wire.WireName;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,9 @@ final class Aliases {
    */
   Answer answer(Question question, List<Answer.Choice> aliases) {
     List<Answer.Choice> choices = question.wantsAddresses() ? followed(question, aliases) : aliases;
+    if (choices.isEmpty() && !aliases.isEmpty()) {
+      return Answer.failure(question);
+    }
     return Answer.of(choices, new AnswerDependencies.OfRegistry(question.registry())).limitedTo(1);
   }
 
@@ -61,6 +65,10 @@ final class Aliases {
     List<Answer.Choice> choices = new ArrayList<>();
     for (int i = 0; i < aliases.size(); i++) {
       Answer target = targets.get(i);
+      if (target.code() == ResponseCode.SERVFAIL) {
+        // An alias without addresses would say that its target has none.
+        continue;
+      }
       int nearest = nearest(target);
       for (int variant = 0; variant < variants; variant++) {
         List<ResourceRecord> records = new ArrayList<>(aliases.get(i).records());

@@ -42,6 +42,16 @@ record Answer(
     return new Answer(ResponseCode.NOERROR, choices, choices.size(), List.of(), dependencies);
   }
 
+  /** It is unknown whether the name has records. Resolvers ask again, or keep what they have. */
+  static Answer failure(Question question) {
+    return new Answer(
+        ResponseCode.SERVFAIL,
+        List.of(),
+        0,
+        List.of(),
+        new AnswerDependencies.OfRegistry(question.registry()));
+  }
+
   Answer limitedTo(int most) {
     return new Answer(code, choices, Math.min(take, most), authority, dependencies);
   }

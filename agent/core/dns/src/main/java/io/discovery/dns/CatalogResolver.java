@@ -97,18 +97,22 @@ final class CatalogResolver {
           case QueryName.Service service ->
               exists(service.datacenter(), question.lookup())
                   ? services.answer(question, service)
-                  : nameError();
+                  : ofUnknownDatacenter(question);
           case QueryName.Node node ->
               exists(node.datacenter(), question.lookup())
                   ? nodes.answer(question, node)
-                  : nameError();
+                  : ofUnknownDatacenter(question);
           case QueryName.Address address -> ofLiteral(question, address);
           case QueryName.Branch branch ->
               exists(branch.datacenter(), question.lookup())
                   ? Answer.of(List.of(), new AnswerDependencies.None())
-                  : nameError();
+                  : ofUnknownDatacenter(question);
           // A query that exists has been answered before.
-          case QueryName.Query _, QueryName.Unknown _ -> nameError();
+          case QueryName.Query query ->
+              exists(query.datacenter(), question.lookup())
+                  ? nameError()
+                  : ofUnknownDatacenter(question);
+          case QueryName.Unknown _ -> nameError();
         };
     return answer.choices().isEmpty() ? negative(answer, inside.zone(), question) : answer;
   }
@@ -145,12 +149,19 @@ final class CatalogResolver {
 
   /** NXDOMAIN and NODATA contain the SOA record, so that they can be cached (RFC 2308 §3). */
   private Answer negative(Answer answer, Zone zone, Question question) {
+    if (answer.code() == ResponseCode.SERVFAIL) {
+      return answer;
+    }
     return new Answer(
         answer.code(),
         List.of(),
         0,
         List.of(zones.authority(zone, question)),
         answer.dependencies());
+  }
+
+  private static Answer ofUnknownDatacenter(Question question) {
+    return question.lookup().knowsDatacenters() ? nameError() : Answer.failure(question);
   }
 
   private static Answer nameError() {

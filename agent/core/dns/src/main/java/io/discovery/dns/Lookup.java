@@ -83,6 +83,13 @@ final class Lookup {
     return datacenters;
   }
 
+  /** See {@link RegistrySource#knowsDatacenters}. */
+  boolean knowsDatacenters() {
+    boolean knows = source.knowsDatacenters();
+    conditions.add(now -> now.knowsDatacenters() == knows);
+    return knows;
+  }
+
   /** The other datacenters if the answer depends on them, else null. */
   @Nullable List<KnownDatacenter> datacentersRead() {
     return datacenters;

@@ -56,6 +56,9 @@ final class QueryAnswers {
     }
     if (selection.leavesDatacenter() && (found.isEmpty() || selection.merge())) {
       addOthers(found, home(name), selection, question.lookup());
+      if (found.isEmpty() && !readsAll(home(name), selection, question.lookup())) {
+        return Answer.failure(question);
+      }
     }
     List<SelectedInstance> selected = new ArrayList<>();
     int ttl =
@@ -72,6 +75,13 @@ final class QueryAnswers {
         name.zone(),
         selected,
         new AnswerDependencies.OfService(service, question.registry().services().get(service)));
+  }
+
+  /** Whether no datacenter of the query is skipped. */
+  private boolean readsAll(String home, QuerySelection selection, Lookup lookup) {
+    return lookup.knowsDatacenters()
+        && selection.failover(home, settings.datacenter(), lookup.datacenters()).stream()
+            .allMatch(KnownDatacenter::reachable);
   }
 
   private void addOthers(List<Found> found, String home, QuerySelection selection, Lookup lookup) {

@@ -25,6 +25,14 @@ public interface RegistrySource {
   }
 
   /**
+   * Whether a datacenter that {@link #datacenters} lacks does not exist. A client agent learns them
+   * from a server.
+   */
+  default boolean knowsDatacenters() {
+    return true;
+  }
+
+  /**
    * The newest prepared queries that contain a {@link Topic.OfQuery}, which may be {@link
    * Topic.Remote}; null if it is not available yet. Returns the same object until it changes.
    */

@@ -53,6 +53,12 @@ class QueryAnswersTest {
     final Map<List<Object>, Snapshot> views = new HashMap<>();
     List<KnownDatacenter> known = known(true);
     Distances distances = Distances.NONE;
+    boolean knows = true;
+
+    @Override
+    public boolean knowsDatacenters() {
+      return knows;
+    }
 
     private @Nullable Snapshot view(Topic topic) {
       Topic inner = topic instanceof Topic.Remote remote ? remote.topic() : topic;
@@ -198,6 +204,33 @@ class QueryAnswersTest {
     assertEquals(List.of("10.2.0.1"), records(NAME, Type.A));
     home.check("a", "web", CheckStatus.PASSING);
     assertEquals(List.of("10.0.0.1"), records(NAME, Type.A));
+  }
+
+  @Test
+  void aQueryHasNoInstancesOnlyIfAllItsDatacentersSaySo() {
+    create("db", 2, false, "");
+    home.instance("alias", "q.query.discovery", "alias", 80);
+    assertEquals(Rcode.NXDOMAIN, ask(NAME, Type.A).getRcode());
+    source.known = known(false);
+    for (String name : List.of(NAME, "alias.service.discovery.")) {
+      assertEquals(Rcode.SERVFAIL, ask(name, Type.A).getRcode(), name);
+      assertEquals(List.of(), ask(name, Type.A).getSection(Section.AUTHORITY));
+    }
+    tokyo.instance("t", "10.2.0.1", "db", 80);
+    assertEquals(List.of("10.2.0.1"), records(NAME, Type.A));
+  }
+
+  @Test
+  void noDatacenterIsMissingUntilTheDatacentersAreKnown() {
+    create("db", 2, false, "");
+    source.known = List.of();
+    for (String name :
+        List.of("q.query", "web.service.paris", "a.node.paris", "q.query.paris", "service.paris")) {
+      source.knows = false;
+      assertEquals(Rcode.SERVFAIL, ask(name + ".discovery.", Type.A).getRcode(), name);
+      source.knows = true;
+      assertEquals(Rcode.NXDOMAIN, ask(name + ".discovery.", Type.A).getRcode(), name);
+    }
   }
 
   @Test

@@ -13,4 +13,12 @@ public record Reachability(String name, boolean reachable, String leader, String
   public String noPath() {
     return "No path to datacenter \"" + name + "\": " + problem;
   }
+
+  /** Returns the message for a lookup in a datacenter that shows no name to others. */
+  public String denial() {
+    return "Permission denied: the DNS token of datacenter "
+        + name
+        + " may read no services or no nodes, and other datacenters read with that token; set"
+        + " acl.tokens.dns on the servers there to a token with the templated policy builtin/dns";
+  }
 }

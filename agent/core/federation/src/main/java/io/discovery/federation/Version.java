@@ -1,5 +1,6 @@
 package io.discovery.federation;
 
+import io.discovery.catalog.acl.Hidden;
 import java.util.UUID;
 
 /**
@@ -8,12 +9,19 @@ import java.util.UUID;
  * @param epoch differs if the cluster was replaced or the permissions have changed. Indexes of
  *     different epochs cannot be compared
  * @param index rises with each change; 0 if there is no content
+ * @param hidden whether another datacenter has sent an empty content for lack of a permission. The
+ *     epoch changes with it
  */
-public record Version(long epoch, long index) {
+public record Version(long epoch, long index, Hidden hidden) {
   /** The version of a topic without content. */
   public static final Version NONE = new Version(0, 0);
 
   private static final long REVERTED = 1L << 62;
+
+  /** The version of a content that is not hidden. */
+  public Version(long epoch, long index) {
+    this(epoch, index, Hidden.NO);
+  }
 
   /** Returns whether a subscriber with that version needs this one. */
   public boolean replaces(Version other) {
@@ -33,7 +41,7 @@ public record Version(long epoch, long index) {
    * index only from another epoch; their next poll returns them to the real one.
    */
   Version reverted() {
-    return new Version(epoch + REVERTED, index);
+    return new Version(epoch + REVERTED, index, hidden);
   }
 
   /** Returns whether this version tells a subscriber that the servers have lost its own. */

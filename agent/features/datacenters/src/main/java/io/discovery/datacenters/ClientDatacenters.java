@@ -24,6 +24,7 @@ public final class ClientDatacenters implements Datacenters, AutoCloseable {
   private final Duration maxStale;
   private final Map<String, FollowedCatalog> catalogs = new ConcurrentHashMap<>();
   private final KnownDatacenters known = new KnownDatacenters();
+  private volatile boolean listed;
 
   /**
    * @param servers sends a call to any server; cancelling the result cancels the call
@@ -47,6 +48,9 @@ public final class ClientDatacenters implements Datacenters, AutoCloseable {
                             "",
                             "this agent cannot reach any server of its own datacenter"))
                 .toList());
+    if (all != null) {
+      listed = true;
+    }
     for (String name : List.copyOf(catalogs.keySet())) {
       FollowedCatalog gone = known.find(name) == null ? catalogs.remove(name) : null;
       if (gone != null) {
@@ -58,6 +62,11 @@ public final class ClientDatacenters implements Datacenters, AutoCloseable {
   @Override
   public List<KnownDatacenter> nearestFirst() {
     return known.nearestFirst();
+  }
+
+  @Override
+  public boolean areKnown() {
+    return listed;
   }
 
   @Override

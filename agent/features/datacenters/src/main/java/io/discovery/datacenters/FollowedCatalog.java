@@ -7,6 +7,8 @@ import io.discovery.backend.topics.TopicFollower;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.acl.Hidden;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.federation.CachedTopic;
 import io.discovery.federation.Reachability;
 import io.discovery.federation.Scope;
@@ -63,6 +65,17 @@ final class FollowedCatalog implements CatalogAccess {
     return Scheduler.SYSTEM.nanos() - content.currentAt() > maxStale.toNanos();
   }
 
+  /** The topic stays followed, so that a new permission takes effect at once. */
+  private static boolean isDenied(CachedTopic.Content content) {
+    return content.version().hidden() == Hidden.ALL_NAMES;
+  }
+
+  @Override
+  public Hidden hidden(Topic topic) {
+    CachedTopic.Content content = follower.content(topic);
+    return content == null ? Hidden.NO : content.version().hidden();
+  }
+
   @Override
   public PublishedState published() {
     return new PublishedState(Snapshot.EMPTY, 0, reach.get().leader());
@@ -71,7 +84,7 @@ final class FollowedCatalog implements CatalogAccess {
   @Override
   public @Nullable PublishedState published(List<Topic> topics) {
     CachedTopic.Content content = topics.size() == 1 ? follower.content(topics.getFirst()) : null;
-    return content == null || isExpired(content)
+    return content == null || isExpired(content) || isDenied(content)
         ? null
         : new PublishedState(content.view(), 0, reach.get().leader());
   }
@@ -111,6 +124,11 @@ final class FollowedCatalog implements CatalogAccess {
   }
 
   private void finish(CompletableFuture<@Nullable Void> result, CachedTopic.Content content) {
+    if (isDenied(content)) {
+      result.completeExceptionally(
+          CommandFailure.refused(RefusalCode.PERMISSION_DENIED, reach.get().denial()));
+      return;
+    }
     if (!isExpired(content)) {
       result.complete(null);
       return;

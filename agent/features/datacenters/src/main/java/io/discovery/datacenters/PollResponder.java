@@ -2,6 +2,7 @@ package io.discovery.datacenters;
 
 import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
+import io.discovery.acl.Visibility;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.access.IdentitySource;
@@ -11,6 +12,8 @@ import io.discovery.backend.topics.PollCodec;
 import io.discovery.backend.topics.TopicFollower;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.TopicView;
+import io.discovery.catalog.acl.Hidden;
 import io.discovery.federation.CachedTopic;
 import io.discovery.federation.EncodedTopic;
 import io.discovery.federation.Poll;
@@ -31,6 +34,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +53,7 @@ final class PollResponder {
   private final CatalogAccess catalog;
   private final CatalogTopics topics;
   private final IdentitySource identities;
+  private final BiConsumer<Topic, Permissions> hiddenReads;
   private final Supplier<@Nullable UUID> cluster;
 
   /**
@@ -62,10 +67,12 @@ final class PollResponder {
       SerialExecutor thread,
       CatalogAccess catalog,
       IdentitySource identities,
+      BiConsumer<Topic, Permissions> hiddenReads,
       Supplier<@Nullable UUID> cluster) {
     this.thread = thread;
     this.catalog = catalog;
     this.identities = identities;
+    this.hiddenReads = hiddenReads;
     this.cluster = cluster;
     topics = new CatalogTopics(catalog, Scope.REMOTE);
   }
@@ -154,21 +161,37 @@ final class PollResponder {
       throw new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
     }
     Permissions visible = identities.settings().acls() ? dns.withAcls() : Permissions.BuiltIn.ALL;
-    long epoch = epoch(Version.epoch(id), visible, state);
+
     return new HeldPoll.Attempt(
         Publisher.answer(
             poll,
-            topic -> topics.find(state, topic, epoch, since, () -> visible),
+            topic -> {
+              Hidden hidden = hidden(topic, visible);
+              if (hidden != Hidden.NO) {
+                hiddenReads.accept(topic, visible);
+              }
+              long epoch = epoch(Version.epoch(id), visible, hidden, state);
+              Version version = new Version(epoch, TopicView.mark(state, topic), hidden);
+              return topics.find(state, topic, version, since, () -> visible);
+            },
             arrivedAt,
             mayWait),
         wake -> topics.watch(state, poll, wake));
   }
 
-  /** A filtered content depends on the policies, too. */
-  private static long epoch(long unfiltered, Permissions visible, Snapshot state) {
+  private static Hidden hidden(Topic topic, Permissions visible) {
+    return visible == Permissions.BuiltIn.ALL ? Hidden.NO : Visibility.hidden(topic, visible);
+  }
+
+  /**
+   * A filtered content depends on the policies, too. An agent gets another token without a change
+   * of them.
+   */
+  private static long epoch(long unfiltered, Permissions visible, Hidden hidden, Snapshot state) {
     return visible.readsRegistry()
         ? unfiltered
-        : Version.epoch(unfiltered, state.indexOf(new Topic.Acls()));
+        : Version.epoch(
+            Version.epoch(unfiltered, state.indexOf(new Topic.Acls())), hidden.ordinal());
   }
 
   /** Answers a client agent, which may read only a part of what this server has. */
@@ -211,9 +234,14 @@ final class PollResponder {
       Permissions visible) {
     CachedTopic.Content content = copy.content(topic);
     if (content != null) {
-      long epoch = epoch(content.version().epoch(), visible, catalog.published().snapshot());
+      long epoch =
+          epoch(
+              content.version().epoch(),
+              visible,
+              hidden(topic, visible),
+              catalog.published().snapshot());
       return new Publisher.Content(
-          new Version(epoch, content.version().index()),
+          new Version(epoch, content.version().index(), content.version().hidden()),
           0,
           content.currentAt(),
           () ->

@@ -121,7 +121,13 @@ public final class ServerDatacenters
     policy = new DatacenterPolicy(settings, access::isTrusted);
     port = new DatacenterPort(vertx, settings.bindAddress(), self, this);
     dialer = new Dialer(thread, port, byName::get);
-    polls = new PollResponder(thread, catalog, access.identities(), () -> self.get().cluster());
+    polls =
+        new PollResponder(
+            thread,
+            catalog,
+            access.identities(),
+            access::recordDnsRead,
+            () -> self.get().cluster());
     changes = new DatacenterChanges(ownServers, settings.address(), this);
     // A client agent may ask before use() has run, and drops its copies of unlisted datacenters.
     add(directory.learned().keySet());

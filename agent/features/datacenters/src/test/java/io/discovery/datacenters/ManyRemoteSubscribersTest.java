@@ -75,7 +75,7 @@ class ManyRemoteSubscribersTest {
   private final List<Server> rome = threads.subList(0, 3).stream().map(this::server).toList();
 
   private PollResponder responder(SerialExecutor thread) {
-    return new PollResponder(thread, catalog, WITHOUT_ACLS, () -> new UUID(1, 1));
+    return new PollResponder(thread, catalog, WITHOUT_ACLS, (_, _) -> {}, () -> new UUID(1, 1));
   }
 
   private Server server(SerialExecutor thread) {

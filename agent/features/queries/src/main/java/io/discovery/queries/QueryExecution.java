@@ -2,6 +2,8 @@ package io.discovery.queries;
 
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Visibility;
+import io.discovery.api.http.AddressTranslation;
+import io.discovery.api.http.EmptyAnswers;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
@@ -90,7 +92,7 @@ record QueryExecution(AgentParts agent) implements Endpoints {
           } else if (!exchange.grant().permitted().allows(Permission.TO_MANAGE)) {
             exchange.require(QueryReads.toRead(run.query()));
           }
-          long contact = describe(run);
+          long contact = describe(run, 0);
           exchange.json(
               new Explained(
                   QueryJson.of(run.stored()),
@@ -109,6 +111,10 @@ record QueryExecution(AgentParts agent) implements Endpoints {
         exchange,
         run -> {
           Permissions permissions = permissions(run);
+          if (!run.query().hasToken()) {
+            EmptyAnswers.check(
+                exchange, agent.catalog(), new Topic.OfService(run.query().selection().service()));
+          }
           Function<Snapshot, List<Instance>> select =
               state -> connect ? List.of() : select(run, state, permissions);
           sort(
@@ -243,6 +249,7 @@ record QueryExecution(AgentParts agent) implements Endpoints {
             .flatMap(
                 in ->
                     in.instances().stream()
+                        .map(AddressTranslation.of(run.exchange(), in.datacenter())::instance)
                         .map(
                             each -> HealthJson.of(in.datacenter(), each, /* isProtected= */ false)))
             .limit(run.limit())
@@ -255,15 +262,15 @@ record QueryExecution(AgentParts agent) implements Endpoints {
             result.datacenter(),
             result.failovers(),
             0,
-            describe(run),
+            describe(run, result.ageMillis()),
             run.published().knownLeader(),
             run.options().consistency().text());
     run.exchange().json(json);
   }
 
   /** Sets the headers; returns the time since the last contact to the leader, ns. */
-  private long describe(Run run) {
-    long millis = agent.catalog().lastContactMillis();
+  private long describe(Run run, long remoteAgeMillis) {
+    long millis = Math.max(remoteAgeMillis, agent.catalog().lastContactMillis());
     ResponseWriter.describeUnindexed(
         run.exchange().response(), run.published(), millis, run.options().consistency().text());
     return TimeUnit.MILLISECONDS.toNanos(millis);

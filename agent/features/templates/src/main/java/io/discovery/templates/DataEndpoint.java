@@ -1,5 +1,6 @@
 package io.discovery.templates;
 
+import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
@@ -42,17 +43,17 @@ record DataEndpoint(AgentParts agent) implements Endpoints {
 
   private void answer(HttpExchange exchange) {
     Map<String, Source.Selector> sources = sources(exchange);
-    require(exchange, sources, selection());
+    require(exchange, sources, selection(exchange));
     TopicWait.then(
         exchange,
         agent.catalog(),
-        () -> topics(sources, selection()),
+        () -> topics(sources, selection(exchange)),
         () -> {
           // A server that has lost its leader would confirm a state that may be old.
           if (!agent.catalog().published().knownLeader()) {
             throw HttpProblem.noLeader();
           }
-          Selection now = selection();
+          Selection now = selection(exchange);
           require(exchange, sources, now);
           String cluster = agent.servers().cluster();
           boolean hasPrevious =
@@ -63,8 +64,12 @@ record DataEndpoint(AgentParts agent) implements Endpoints {
         });
   }
 
-  private Selection selection() {
-    return new Selection(agent.state(), agent.datacenter(), Machine.otherDatacenters(agent));
+  private Selection selection(HttpExchange exchange) {
+    return new Selection(
+        agent.state(),
+        agent.datacenter(),
+        Machine.otherDatacenters(agent),
+        AddressTranslation.of(exchange, agent.datacenter()));
   }
 
   private static List<Topic> topics(Map<String, Source.Selector> sources, Selection in) {

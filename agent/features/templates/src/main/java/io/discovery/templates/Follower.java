@@ -29,6 +29,7 @@ final class Follower {
 
   final Template template;
   final PoolMembers members;
+  private final RemoteAnswers remote;
 
   /** By their requests. */
   private final Map<String, Feed> feeds = new LinkedHashMap<>();
@@ -65,7 +66,8 @@ final class Follower {
       List<String> omitted,
       @Json.OmitEmpty Map<String, String> slowNames) {}
 
-  Follower(Template template) {
+  Follower(Template template, RemoteAnswers remote) {
+    this.remote = remote;
     this.template = template;
     members = new PoolMembers(template.sources().values().stream().anyMatch(Source::isPool));
   }
@@ -91,8 +93,9 @@ final class Follower {
       // The file is no better than before, so what was wrong with it stands.
       return;
     }
+    remote.keepOnly(feeds.keySet());
     problem = "";
-    omitted = List.of();
+    omitted = List.copyOf(reading.warnings);
     selected =
         found.values().stream()
             .flatMap(it -> it.services().stream())
@@ -127,12 +130,18 @@ final class Follower {
     public Source.@Nullable Answer to(String target, String datacenter, boolean required) {
       unused.remove(target);
       Feed feed = feeds.computeIfAbsent(target, _ -> new Feed(target, false));
+      RemoteAnswers.Last last = required ? null : remote.update(target, feed.answer());
       if (feed.answer() == null && (required || !feed.wasTried())) {
         awaited.add(feed);
       } else if (feed.answer() == null) {
-        warnings.add("the datacenter %s cannot be read: %s".formatted(datacenter, feed.problem()));
+        warnings.add(
+            "the datacenter %s cannot be read: %s; its instances are %s"
+                .formatted(
+                    datacenter,
+                    feed.problem(),
+                    last == null ? "missing" : "those of " + last.time()));
       }
-      return feed.lastAnswer();
+      return last == null ? feed.lastAnswer() : last.answer();
     }
 
     @Override

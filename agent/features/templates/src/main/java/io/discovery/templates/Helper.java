@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  */
 record Helper(Path rendered, Path state, Path socket) {
   private static final String ADDRESSES = "addresses";
+  private static final String REMOTE = ".remote";
 
   /**
    * What the helper has done.
@@ -67,12 +68,21 @@ record Helper(Path rendered, Path state, Path socket) {
             .collect(Collectors.joining()));
   }
 
+  /** See {@link RemoteAnswers}. */
+  byte[] remoteAnswers(Template of) throws IOException {
+    return Files.readAllBytes(rendered.resolve(of.id() + REMOTE));
+  }
+
+  void storeRemoteAnswers(Template of, String json) throws IOException {
+    replace(of.id() + REMOTE, json);
+  }
+
   /** Removes the contents of all other templates. */
   void keepOnly(Collection<String> ids) throws IOException {
     if (Files.isDirectory(rendered)) {
       try (Stream<Path> files = Files.list(rendered)) {
         for (Path each : files.toList()) {
-          String name = String.valueOf(each.getFileName());
+          String name = String.valueOf(each.getFileName()).replace(REMOTE, "");
           if (name.matches("[0-9a-f]{16}") && !ids.contains(name)) {
             Files.delete(each);
           }

@@ -1,6 +1,7 @@
 package io.discovery.templates;
 
 import io.discovery.acl.Requirement;
+import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.ListFilter;
 import io.discovery.api.model.CatalogJson.HealthJson;
 import io.discovery.api.model.CatalogJson.NodeJson;
@@ -36,7 +37,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others the other datacenters, nearest first
  */
-record Selection(Snapshot state, String datacenter, List<String> others) {
+record Selection(
+    Snapshot state, String datacenter, List<String> others, AddressTranslation addresses) {
+  /** For a client that gets the addresses as they are registered. */
+  Selection(Snapshot state, String datacenter, List<String> others) {
+    this(state, datacenter, others, new AddressTranslation(/* wan= */ false));
+  }
+
   /** The source's filter; refuses an invalid one. */
   static Predicate<Record> filter(Selector of) {
     return ListFilter.of(
@@ -247,7 +254,7 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
     return candidates.stream()
         .filter(it -> hasTags(of, it.service().value()))
         .filter(it -> of.filter().isEmpty() || filter.test(HealthJson.of(datacenter, it, false)))
-        .map(it -> member(it, of.healthy()));
+        .map(it -> member(addresses.instance(it), of.healthy()));
   }
 
   /** Only in a list of healthy instances does the weight change with their health. */
@@ -275,6 +282,7 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
         state.registry().nodes().values().stream()
             .map(NodeEntry::node)
             .filter(it -> filter.test(NodeJson.of(datacenter, it)))
+            .map(addresses::node)
             .map(Versioned::value)
             .map(
                 it ->

@@ -108,7 +108,7 @@ final class SourceReader {
     return new Found(
         all.stream().flatMap(each -> each.members().stream()).toList(),
         List.of(),
-        "",
+        all.stream().allMatch(each -> each.members().isEmpty()) ? firstProblem(all) : "",
         all.stream().flatMap(each -> each.services().stream()).toList(),
         null);
   }
@@ -118,13 +118,15 @@ final class SourceReader {
     // Distances change, which must not reorder a file.
     List<String> order =
         rule.merge() ? rule.datacenters().stream().sorted().toList() : rule.datacenters();
+    List<Found> asked = new ArrayList<>();
     boolean current = !members.isEmpty();
     for (String datacenter : order) {
       if (current && !rule.merge()) {
         break;
       }
+      asked.add(in(datacenter, rule.selector()));
       List<Source.Member> there =
-          in(datacenter, rule.selector()).members().stream()
+          asked.getLast().members().stream()
               .filter(it -> QuerySelection.unmet(rule.meta(), it.meta()).isEmpty())
               .filter(it -> QuerySelection.unmet(rule.nodeMeta(), it.nodeMeta()).isEmpty())
               .toList();
@@ -137,7 +139,11 @@ final class SourceReader {
         members.addAll(there);
       }
     }
-    return new Found(members, List.of(), "");
+    return new Found(members, List.of(), members.isEmpty() ? firstProblem(asked) : "");
+  }
+
+  private static String firstProblem(List<Found> all) {
+    return all.stream().map(Found::problem).filter(it -> !it.isEmpty()).findFirst().orElse("");
   }
 
   private static String target(String datacenter, Source.Selector selector) {
@@ -146,7 +152,11 @@ final class SourceReader {
 
   private Found in(String datacenter, Source.Selector selector) {
     Source.Answer answer = answers.to(target(datacenter, selector), datacenter, false);
-    Found none = new Found(List.of(), List.of(), "");
+    Found none =
+        new Found(
+            List.of(),
+            List.of(),
+            "no instance is known, and the datacenter " + datacenter + " cannot be read");
     return answer == null ? none : answer.found().getOrDefault(Template.INSTANCES, none);
   }
 }

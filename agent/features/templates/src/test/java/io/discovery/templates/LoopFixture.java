@@ -40,7 +40,7 @@ abstract class LoopFixture {
   final SteppedScheduler time = new SteppedScheduler();
   final List<Query> queries = new ArrayList<>();
   final Helper helper;
-  final TemplateLoop loop;
+  TemplateLoop loop;
   final Template web = pool("web", RELOAD);
   long index = 1;
 
@@ -53,7 +53,17 @@ abstract class LoopFixture {
             data.resolve("socket"));
     socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     socket.bind(UnixDomainSocketAddress.of(helper.socket())).configureBlocking(false);
-    loop = new TemplateLoop(agent.parts(), this::ask, helper, _ -> new CompletableFuture<>(), time);
+    loop = started();
+  }
+
+  private TemplateLoop started() {
+    return new TemplateLoop(agent.parts(), this::ask, helper, _ -> new CompletableFuture<>(), time);
+  }
+
+  void restart() {
+    loop.close();
+    queries.clear();
+    loop = started();
   }
 
   private CompletableFuture<ForwardedResponse> ask(ForwardedRequest request) {

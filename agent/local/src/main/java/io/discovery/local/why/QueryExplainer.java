@@ -9,6 +9,7 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.acl.Hidden;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.queries.QueryState;
@@ -144,7 +145,7 @@ public final class QueryExplainer {
     CatalogAccess catalog = catalog(datacenter);
     PublishedState published =
         catalog == null ? null : TopicRead.of(catalog, topic).join().published();
-    if (published == null) {
+    if (published == null && (catalog == null || catalog.hidden(topic) == Hidden.NO)) {
       return false;
     }
     DnsRules rules = byToken ? dns.rules(query) : dns.rules();
@@ -156,7 +157,10 @@ public final class QueryExplainer {
     if (there == null) {
       return false;
     }
-    Registry visible = FilteredState.of(published.snapshot().registry(), service, rules.readable());
+    Registry visible =
+        published == null
+            ? Registry.EMPTY
+            : FilteredState.of(published.snapshot().registry(), service, rules.readable());
     result.add(datacenter, isOwn, there.join(), !selection.instances(visible).isEmpty());
     return true;
   }

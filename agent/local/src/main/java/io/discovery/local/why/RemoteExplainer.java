@@ -3,6 +3,7 @@ package io.discovery.local.why;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.acl.Hidden;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.document.Durations;
 import io.discovery.federation.Reachability;
@@ -35,6 +36,9 @@ final class RemoteExplainer {
         .thenApply(
             read -> {
               PublishedState known = read.published();
+              if (catalog.hidden(new Topic.OfService(request.service())) != Hidden.NO) {
+                return new Explanation(request, List.of(hidden(reach.name())), List.of());
+              }
               if (known == null) {
                 return new Explanation(
                     request,
@@ -99,6 +103,16 @@ final class RemoteExplainer {
                   + " service"));
     }
     return new Explanation(request, steps, chains);
+  }
+
+  private static ExplanationStep hidden(String datacenter) {
+    return new ExplanationStep(
+        ExplanationStep.Link.ACCESS,
+        ExplanationStep.Finding.STOPS,
+        "other datacenters read "
+            + datacenter
+            + " with the DNS token of its servers, which may not read this service or its nodes",
+        "on the servers there, set acl.tokens.dns to a token with that permission");
   }
 
   private static ExplanationStep step(ExplanationStep.Finding finding, String text) {

@@ -11,6 +11,7 @@ import java.util.Locale;
  * would take its other services out of {@code ?passing}.
  */
 public enum Risk {
+  ACCESS("lookups find nothing, because a token is missing"),
   CERTIFICATES("certificates expire"),
   CLOCKS("the clocks of the servers differ"),
   CONFIGURATION("a change of the configuration was undone"),
@@ -76,7 +77,8 @@ public enum Risk {
   /** The feature level that its incident needs: an older leader would never end it. */
   public int level() {
     return switch (this) {
-      case CLOCKS,
+      case ACCESS,
+          CLOCKS,
           DATACENTER,
           DEFINITIONS,
           EDITS,
