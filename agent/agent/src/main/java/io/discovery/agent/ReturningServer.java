@@ -17,9 +17,9 @@ import java.time.Duration;
 
 /**
  * Asks the cluster to add a server again that has run with another identity, for example as a
- * client agent or with another data directory. The leader removes a server that the members no
- * longer know. The server's own log does not show that, so without this request it would wait for a
- * leader for ever.
+ * client agent, with another data directory, or under a name that another machine has taken. The
+ * leader removes a server that the members no longer know. The server's own log does not show that,
+ * so without this request it would wait for a leader for ever.
  */
 final class ReturningServer {
   private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
@@ -44,6 +44,7 @@ final class ReturningServer {
         String.join(
             " ",
             config.datacenter(),
+            config.nodeName(),
             config.get(NodeKeys.ID),
             config.get(TlsKeys.SERVERS).isPresent() ? "tls" : "plain",
             file.equals(data.resolve(FILE)) ? "" : data.toUri().toASCIIString());
@@ -78,7 +79,6 @@ final class ReturningServer {
 
   private Duration ask() {
     if (!cluster.rejoin().toCompletableFuture().join() || ++confirmed < CONFIRMATIONS) {
-
       return PAUSE;
     }
     store(file, identity);

@@ -162,8 +162,10 @@ public final class RestartLock {
     }
     return (voters > 0 && healthy > voters / 2)
         || waiting(
-            "a restart now would break the quorum, because these servers are not healthy: "
-                + unhealthy);
+            voters == 2
+                ? "a restart now would break the quorum, because only two servers vote; add a third"
+                : "a restart now would break the quorum, because these servers are not healthy: "
+                    + unhealthy);
   }
 
   /** The response lists the servers even if its status reports an unhealthy cluster. */
