@@ -77,7 +77,6 @@ final class ClientBackend implements AgentBackend {
     List<String> named = config.get(MemberKeys.SERVERS);
     AccessFiles files = AccessFiles.open(config.access(), data, parts);
     lock(data, parts);
-    ReturningServer.runsAsClient(config, data);
     id = NodeIdFile.readOrCreate(data.resolve(ID_FILE));
     PeerIdentity self = new PeerIdentity(id, null, config.datacenter(), config.nodeName(), true);
     connections =

@@ -168,7 +168,6 @@ final class ServerBackend implements AgentBackend {
     cluster.start();
     parts.started(opened.sources::close);
     opened.sources.start();
-    parts.started(ReturningServer.start(config, data, cluster.membership())::close);
     opened.sessions.start();
     parts.started(() -> ShutdownStack.await(opened.sessions.stop()));
     AccessConfig.Acl acl = config.access().acl();

@@ -49,7 +49,7 @@ final class Autopilot {
 
   /** A change to make. */
   sealed interface Action {
-    /** Report the current address of this server to the cluster. */
+    /** Report the current address of this server to the cluster, which adds it if necessary. */
     record ReportAddress() implements Action {}
 
     /** Promote a learner to a voter. */
@@ -129,6 +129,7 @@ final class Autopilot {
   private final Timing timing;
   private final Map<UUID, State> states = new HashMap<>();
   private final Map<UUID, IndexLag> lags = new HashMap<>();
+  private final Rejoin rejoin = new Rejoin();
   private long ledSince = -1;
 
   /**
@@ -149,11 +150,13 @@ final class Autopilot {
    */
   Output step(long now, Observation observation) {
     List<Health> healths = assess(now, observation);
-    if (!isKnown(observation.status().configuration())) {
+    Configuration members = observation.status().configuration();
+    if (rejoin.step(now, members.find(self) != null, observation.status().leader() != null)
+        || !isKnown(members)) {
       return new Output(new Action.ReportAddress(), now + STEP_NANOS);
     }
     if (!observation.status().leads() || healths.size() < 2) {
-      return new Output(null, NEVER);
+      return new Output(null, rejoin.isOver() ? NEVER : now + STEP_NANOS);
     }
     for (Health each : healths) {
       if (mayPromote(each, observation)) {

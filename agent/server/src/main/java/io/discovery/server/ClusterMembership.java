@@ -152,12 +152,6 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
             .exceptionally(_ -> false);
   }
 
-  /** Asks the cluster once to add this server again. Completes with whether it is a member. */
-  public CompletionStage<Boolean> rejoin() {
-    Status now = local.status();
-    return now == null ? CompletableFuture.completedStage(false) : joinRequest.ask(now);
-  }
-
   /**
    * Sets the servers and members of the datacenter, as gossip reports them.
    *

@@ -40,6 +40,7 @@ class AutopilotTest {
   private final Autopilot autopilot = new Autopilot(SELF, "1:1", 3, Timing.DEFAULT);
   private AutopilotSettings settings = AutopilotSettings.DEFAULT;
   private Role role = Role.LEADER;
+  private @Nullable UUID otherLeader = B;
   private long now;
   private long applied = 100;
   private long logIndex = 100;
@@ -63,7 +64,7 @@ class AutopilotTest {
   private Autopilot.Observation observation() {
     Configuration now = new Configuration(List.copyOf(members.values()), 1);
     return new Autopilot.Observation(
-        new Status(7, role, role == Role.LEADER ? SELF : B, now, true),
+        new Status(7, role, role == Role.LEADER ? SELF : otherLeader, now, true),
         applied,
         logIndex,
         matched,
@@ -96,6 +97,33 @@ class AutopilotTest {
         new Autopilot.Output(null, Autopilot.NEVER),
         autopilot.step(now, observation()),
         "no further step is needed");
+  }
+
+  @Test
+  void aServerThatStartsAndHearsNoLeaderAsksUntilItStaysAMember() {
+    threeVoters();
+    role = Role.FOLLOWER;
+    otherLeader = null;
+    assertNull(actionWithin(3));
+    assertEquals(new Autopilot.Action.ReportAddress(), actionWithin(1));
+    otherLeader = B;
+    assertNull(actionWithin(2));
+    members.remove(SELF);
+    assertEquals(new Autopilot.Action.ReportAddress(), actionWithin(1));
+    threeVoters();
+    assertNull(actionWithin(11));
+    assertEquals(Autopilot.NEVER, autopilot.step(now, observation()).wakeAt());
+  }
+
+  @Test
+  void aServerThatIsRemovedWhileItRunsStaysOut() {
+    threeVoters();
+    role = Role.FOLLOWER;
+    assertNull(actionWithin(1));
+    otherLeader = null;
+    assertNull(actionWithin(20));
+    members.remove(SELF);
+    assertNull(actionWithin(20));
   }
 
   @Test
