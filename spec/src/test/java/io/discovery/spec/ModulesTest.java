@@ -109,7 +109,7 @@ class ModulesTest {
           List.of(),
           links(built.resolve(module)).stream().filter(link -> link.contains("..")).toList());
     }
-    String readme = Files.readString(built.resolve("discovery/README.md"));
+    String readme = Files.readString(built.resolve("discovery/README.md")).replace('\n', ' ');
     assertTrue(readme.contains(" docs/operate/backups.md of the project describes"), readme);
   }
 
