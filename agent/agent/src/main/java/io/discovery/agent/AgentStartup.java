@@ -241,7 +241,7 @@ final class AgentStartup implements AutoCloseable {
     // If the configuration is refused, its last good files also provide definitions and watches.
     List<ConfigFile> lastGood =
         new ArrayList<>(config.refused().isEmpty() ? List.of() : config.files());
-    LastGoodDefinitions stored = new LastGoodDefinitions(data);
+    LastGoodDefinitions stored = new LastGoodDefinitions(Scheduler.SYSTEM, data);
     parts.started(stored::close);
     lastGood.addAll(stored.read());
     PolicySync policies = new PolicySync(backend.catalog(), config.nodeName(), config.server());

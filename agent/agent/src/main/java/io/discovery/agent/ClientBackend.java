@@ -258,7 +258,8 @@ final class ClientBackend implements AgentBackend {
   @Override
   public void followKeys(Gossip members, Tls tls, Path data, ShutdownStack parts)
       throws IOException {
-    KeyFollower follower = new KeyFollower(members.encryption(), catalog::callAnyServer);
+    KeyFollower follower =
+        new KeyFollower(Scheduler.SYSTEM, members.encryption(), catalog::callAnyServer);
     parts.started(follower::close);
     follower.follow();
   }

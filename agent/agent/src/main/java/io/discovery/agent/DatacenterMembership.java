@@ -11,6 +11,7 @@ import io.discovery.config.keys.TlsKeys;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.localstate.LocalView;
+import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
 import io.discovery.serf.GossipAccess;
 import io.discovery.serf.GossipSettings;
@@ -77,7 +78,7 @@ final class DatacenterMembership {
                 config.get(MemberKeys.VERIFY_INCOMING),
                 config.get(MemberKeys.VERIFY_OUTGOING),
                 !config.get(MemberKeys.KEYRING_IN_MEMORY)));
-    DuplicateIdLog duplicates = new DuplicateIdLog(id, config.server());
+    DuplicateIdLog duplicates = new DuplicateIdLog(Scheduler.SYSTEM, id, config.server());
     return new Gossip(
         settings,
         access,

@@ -2,6 +2,7 @@ package io.discovery.agent;
 
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.TlsKeys;
+import io.discovery.runtime.Scheduler;
 import io.discovery.tls.CertificateWatch;
 import io.discovery.tls.Expiry;
 import io.discovery.tls.ProtectedKey;
@@ -75,7 +76,7 @@ record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable Certifi
             .filter(Objects::nonNull)
             .filter(each -> !each.settings().revocationsUrls().isEmpty())
             .toList();
-    return ports.isEmpty() ? null : new RevocationPoller(ports, data);
+    return ports.isEmpty() ? null : new RevocationPoller(Scheduler.SYSTEM, ports, data);
   }
 
   /** Returns what expires on any port. */

@@ -23,11 +23,12 @@ public final class LastGoodDefinitions {
   private final Path file;
 
   /** A disk that hangs must not stop the thread that reads the definitions. */
-  private final Loop loop = Scheduler.SYSTEM.loop("last-good", this::write);
+  private final Loop loop;
 
   private volatile List<ConfigFile> wanted = List.of();
 
-  public LastGoodDefinitions(Path data) {
+  public LastGoodDefinitions(Scheduler scheduler, Path data) {
+    loop = scheduler.loop("last-good", this::write);
     file = data.resolve("last-good-definitions.jsonl");
   }
 

@@ -31,7 +31,7 @@ final class BackgroundWriter {
   private static final String NAME = "gossip-files";
 
   private final GossipStore store;
-  private final Loop loop = Scheduler.SYSTEM.loop(NAME, this::step);
+  private final Loop loop;
   private final AtomicReference<@Nullable StoredMembers> snapshot = new AtomicReference<>();
   private final AtomicReference<@Nullable KeyringHistory> history = new AtomicReference<>();
   private final AtomicReference<@Nullable Keyring> keyring = new AtomicReference<>();
@@ -39,7 +39,8 @@ final class BackgroundWriter {
   private final AtomicReference<@Nullable Map<InetAddress, Long>> addresses =
       new AtomicReference<>();
 
-  BackgroundWriter(GossipStore store) {
+  BackgroundWriter(Scheduler scheduler, GossipStore store) {
+    loop = scheduler.loop(NAME, this::step);
     this.store = store;
   }
 

@@ -13,6 +13,7 @@ import io.discovery.gossip.message.Coordinate;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.swim.SwimRules;
 import io.discovery.os.Failures;
+import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.StorageFull;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -73,11 +74,11 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     this.access = access;
     this.settings = settings;
     store = new GossipStore(settings.data());
-    writer = new BackgroundWriter(store);
+    writer = new BackgroundWriter(Scheduler.SYSTEM, store);
     events = new GossipEvents(settings, listener, writer);
-    addresses = new JoinAddresses(settings, access, events, this::post);
+    addresses = new JoinAddresses(Scheduler.SYSTEM, settings, access, events, this::post);
     encryption = new GossipEncryption(settings, store, writer, events);
-    joinRetry = new JoinRetry(settings.joins(), addresses, listener::fatal);
+    joinRetry = new JoinRetry(Scheduler.SYSTEM, settings.joins(), addresses, listener::fatal);
     events.onChange(all -> joinRetry.changed(all, settings.node()));
   }
 

@@ -29,6 +29,7 @@ final class JoinAddresses {
   /** Minimum time between two look-ups of the configured names for unknown senders, s. */
   private static final long RESOLVE_SECONDS = 10;
 
+  private final Scheduler scheduler;
   private final AddressBook addresses;
   private final List<String> configured;
   private final GossipAccess access;
@@ -42,7 +43,13 @@ final class JoinAddresses {
     void post(Input input) throws GossipFailure;
   }
 
-  JoinAddresses(GossipSettings settings, GossipAccess access, GossipEvents events, InputSink post) {
+  JoinAddresses(
+      Scheduler scheduler,
+      GossipSettings settings,
+      GossipAccess access,
+      GossipEvents events,
+      InputSink post) {
+    this.scheduler = scheduler;
     addresses = new AddressBook(settings.listen(), settings.advertised());
     configured = settings.joins().all();
     this.access = access;
@@ -155,7 +162,7 @@ final class JoinAddresses {
         // A join reports this error.
       }
     }
-    Scheduler.SYSTEM.after(Duration.ofSeconds(RESOLVE_SECONDS), resolving::release);
+    scheduler.after(Duration.ofSeconds(RESOLVE_SECONDS), resolving::release);
   }
 
   /** A failure is ignored: the other member may be a client agent, or admit this one anyway. */

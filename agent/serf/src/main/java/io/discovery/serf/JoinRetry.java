@@ -32,19 +32,26 @@ final class JoinRetry implements AutoCloseable {
   /** Servers that merely restart are back within this time, and their return costs no joins. */
   private static final Duration BEFORE_REJOIN = Duration.ofSeconds(10);
 
+  private final Scheduler scheduler;
   private final GossipSettings.Joins joins;
   private final JoinAddresses members;
   private final Consumer<String> fatal;
   private volatile @Nullable Thread thread;
   private int turn;
-  private final Loop rejoin = Scheduler.SYSTEM.loop("gossip-join", this::rejoin);
+  private final Loop rejoin;
   private volatile boolean joined;
   private volatile boolean withoutServers;
 
   /**
    * @param fatal called when it gives up
    */
-  JoinRetry(GossipSettings.Joins joins, JoinAddresses members, Consumer<String> fatal) {
+  JoinRetry(
+      Scheduler scheduler,
+      GossipSettings.Joins joins,
+      JoinAddresses members,
+      Consumer<String> fatal) {
+    this.scheduler = scheduler;
+    rejoin = scheduler.loop("gossip-join", this::rejoin);
     this.joins = joins;
     this.members = members;
     this.fatal = fatal;
@@ -73,7 +80,7 @@ final class JoinRetry implements AutoCloseable {
   }
 
   private void run(List<String> before) {
-    long begun = System.nanoTime();
+    long begun = scheduler.nanos();
     Duration longest = joins.retryInterval();
     Backoff pauses = new Backoff(FIRST_PAUSE, longest);
     try {
@@ -84,7 +91,7 @@ final class JoinRetry implements AutoCloseable {
           scheduleRejoin();
           return;
         }
-        if (isOver(Duration.ofNanos(System.nanoTime() - begun))) {
+        if (isOver(Duration.ofNanos(scheduler.nanos() - begun))) {
           fatal.accept(
               "no address in retry_join could be joined, and retry_max is reached: " + why);
           return;
@@ -117,8 +124,8 @@ final class JoinRetry implements AutoCloseable {
   }
 
   /** All agents lose their servers at the same moment. */
-  private static Duration spread(Duration pause) {
-    return pause.plusMillis(Scheduler.SYSTEM.random().nextLong(1 + pause.toMillis() / 2));
+  private Duration spread(Duration pause) {
+    return pause.plusMillis(scheduler.random().nextLong(1 + pause.toMillis() / 2));
   }
 
   private Duration rejoin() {

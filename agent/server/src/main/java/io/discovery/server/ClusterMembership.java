@@ -15,6 +15,7 @@ import io.discovery.raft.log.DataDirectory;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.consensus.InitialState;
 import io.discovery.server.consensus.Transport;
@@ -65,6 +66,7 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
    * @param fatal called when the process must stop, with the cause and the remedy
    */
   ClusterMembership(
+      Scheduler scheduler,
       DataDirectory directory,
       BootstrapState found,
       ClusterSettings settings,
@@ -85,6 +87,7 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
     this.fatal = fatal;
     joinRequest =
         new JoinRequest(
+            scheduler,
             local,
             leader,
             peers,

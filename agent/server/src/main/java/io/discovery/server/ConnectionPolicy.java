@@ -22,6 +22,8 @@ final class ConnectionPolicy {
   /** Least time between two look-ups of a name, which any host can cause by connecting. */
   private static final Duration LOOKUP_PAUSE = Duration.ofSeconds(10);
 
+  private final Scheduler scheduler;
+
   /** The configured host names, each with the addresses that it had last. */
   private final Map<String, List<InetAddress>> names = new ConcurrentHashMap<>();
 
@@ -30,7 +32,8 @@ final class ConnectionPolicy {
   private volatile Set<InetAddress> members = Set.of();
   private volatile Set<InetAddress> found = Set.of();
 
-  ConnectionPolicy(List<String> addresses) {
+  ConnectionPolicy(Scheduler scheduler, List<String> addresses) {
+    this.scheduler = scheduler;
     for (String each : addresses) {
       InetAddress literal = literal(HostPort.of(each).host());
       if (literal == null) {
@@ -87,7 +90,7 @@ final class ConnectionPolicy {
     } catch (UnknownHostException e) {
       // The code that connects to this name reports the error.
     } finally {
-      Scheduler.SYSTEM.after(LOOKUP_PAUSE, () -> resolving.remove(name));
+      scheduler.after(LOOKUP_PAUSE, () -> resolving.remove(name));
     }
   }
 

@@ -28,6 +28,7 @@ final class JoinRequest {
 
   private static final int CALL_MILLIS = 5_000;
 
+  private final Scheduler scheduler;
   private final LocalServer local;
   private final LeaderProxy leader;
   private final ClusterPeers peers;
@@ -42,12 +43,14 @@ final class JoinRequest {
    * @param copied gets the leader's refusal of a {@link CopiedServer}, once; may block
    */
   JoinRequest(
+      Scheduler scheduler,
       LocalServer local,
       LeaderProxy leader,
       ClusterPeers peers,
       PeerConnections connections,
       ClusterSettings settings,
       Consumer<String> copied) {
+    this.scheduler = scheduler;
     this.local = local;
     this.leader = leader;
     this.peers = peers;
@@ -70,7 +73,7 @@ final class JoinRequest {
                           System.Logger.Level.INFO, "accepted by cluster=" + joinable.cluster());
                       onAccepted.accept(joinable.cluster());
                     }
-                    Scheduler.SYSTEM.after(PAUSE, () -> inProgress.set(false));
+                    scheduler.after(PAUSE, () -> inProgress.set(false));
                   });
     }
   }

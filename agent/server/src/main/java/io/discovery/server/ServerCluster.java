@@ -60,7 +60,7 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     local =
         new LocalServer(
             scheduler, found.self(), found.cluster(), settings.datacenter(), settings.nodeName());
-    policy = new ConnectionPolicy(settings.addresses());
+    policy = new ConnectionPolicy(scheduler, settings.addresses());
     connections =
         new PeerConnections(raft, settings.bindAddress(), local::identity, settings.tls());
     ClusterPeers peers =
@@ -81,7 +81,16 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     names = new NodeNames(scheduler::nanos);
     membership =
         new ClusterMembership(
-            directory, found, settings, local, connections, peers, leader, catalog, fatal);
+            scheduler,
+            directory,
+            found,
+            settings,
+            local,
+            connections,
+            peers,
+            leader,
+            catalog,
+            fatal);
   }
 
   /**

@@ -13,14 +13,17 @@ public final class DuplicateIdLog {
   /** Changes of the members are collected for this time, because a step reads all of them. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
+  private final Scheduler scheduler;
   private final DuplicateIds duplicates;
-  private final Loop loop = Scheduler.SYSTEM.loop("duplicate-ids", this::step);
+  private final Loop loop;
   private volatile List<Member> members = List.of();
 
   /**
    * @param server a server reports all members, a client agent only its own id
    */
-  public DuplicateIdLog(String ownId, boolean server) {
+  public DuplicateIdLog(Scheduler scheduler, String ownId, boolean server) {
+    this.scheduler = scheduler;
+    loop = scheduler.loop("duplicate-ids", this::step);
     duplicates = new DuplicateIds(ownId, server);
   }
 
@@ -33,8 +36,8 @@ public final class DuplicateIdLog {
   }
 
   private Duration step() {
-    DuplicateIds.Output output = duplicates.step(Scheduler.SYSTEM.nanos(), members);
+    DuplicateIds.Output output = duplicates.step(scheduler.nanos(), members);
     output.warnings().forEach(each -> LOG.log(System.Logger.Level.WARNING, each));
-    return Scheduler.SYSTEM.until(output.wakeAt());
+    return scheduler.until(output.wakeAt());
   }
 }

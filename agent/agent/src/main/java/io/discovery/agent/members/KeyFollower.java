@@ -19,6 +19,7 @@ public final class KeyFollower implements AutoCloseable {
   /** Pause after a failed call, ms: a fraction of the shortest phase of a rotation. */
   private static final long RETRY_MILLIS = 1_000;
 
+  private final Scheduler scheduler;
   private final GossipEncryption encryption;
   private final Function<Call, CompletableFuture<Reply>> servers;
   private volatile boolean closed;
@@ -27,7 +28,10 @@ public final class KeyFollower implements AutoCloseable {
    * @param servers calls any server
    */
   public KeyFollower(
-      GossipEncryption encryption, Function<Call, CompletableFuture<Reply>> servers) {
+      Scheduler scheduler,
+      GossipEncryption encryption,
+      Function<Call, CompletableFuture<Reply>> servers) {
+    this.scheduler = scheduler;
     this.encryption = encryption;
     this.servers = servers;
   }
@@ -46,8 +50,7 @@ public final class KeyFollower implements AutoCloseable {
             .exceptionally(_ -> false)
             .thenAccept(
                 adopted ->
-                    Scheduler.SYSTEM.after(
-                        Duration.ofMillis(adopted ? 0 : RETRY_MILLIS), this::follow));
+                    scheduler.after(Duration.ofMillis(adopted ? 0 : RETRY_MILLIS), this::follow));
   }
 
   private boolean adopt(GossipKeys held, Reply reply) {

@@ -44,7 +44,7 @@ public final class RevocationPoller implements AutoCloseable {
   private final List<RevocationSource> sources;
   private final List<Tls> ports;
   private final Path file;
-  private final Loop loop = Scheduler.SYSTEM.loop("revocations", this::pollAndLog);
+  private final Loop loop;
 
   /** The last logged problem of each address that has one. */
   private final Map<RevocationSource, WarnOnChange> problems = new HashMap<>();
@@ -68,7 +68,8 @@ public final class RevocationPoller implements AutoCloseable {
    * @param ports at least one, all with the same {@link TlsSettings#revocationsUrls}
    * @param data data directory of the agent
    */
-  public RevocationPoller(List<Tls> ports, Path data) {
+  public RevocationPoller(Scheduler scheduler, List<Tls> ports, Path data) {
+    loop = scheduler.loop("revocations", this::pollAndLog);
     this.ports = List.copyOf(ports);
     sources =
         ports.getFirst().settings().revocationsUrls().stream().map(RevocationSource::new).toList();

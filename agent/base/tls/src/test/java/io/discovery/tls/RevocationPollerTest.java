@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.runtime.Scheduler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerOptions;
@@ -137,7 +138,7 @@ class RevocationPollerTest {
   @Test
   void aRevocationSurvivesBadDownloadsAndARestart() throws IOException {
     Tls port = port(false, new Server(authority.issue("localhost")));
-    RevocationPoller poller = new RevocationPoller(List.of(port), directory);
+    RevocationPoller poller = new RevocationPoller(Scheduler.SYSTEM, List.of(port), directory);
     String none = port.revokedDigest();
     String older = lists(authority);
     serve(older);
@@ -157,7 +158,7 @@ class RevocationPollerTest {
     }
 
     Tls restarted = Tls.read("server", port.settings());
-    RevocationPoller again = new RevocationPoller(List.of(restarted), directory);
+    RevocationPoller again = new RevocationPoller(Scheduler.SYSTEM, List.of(restarted), directory);
     serve(older);
     assertThrows(IOException.class, again::poll);
     assertEquals(revoked, restarted.revokedDigest());
@@ -175,7 +176,8 @@ class RevocationPollerTest {
     authority.revokeLast();
     serve(lists(authority));
     for (Map.Entry<Server, String> each : reasons.entrySet()) {
-      RevocationPoller poller = new RevocationPoller(List.of(port(true, each.getKey())), directory);
+      RevocationPoller poller =
+          new RevocationPoller(Scheduler.SYSTEM, List.of(port(true, each.getKey())), directory);
       String why = String.valueOf(assertThrows(IOException.class, poller::poll).getMessage());
       assertTrue(why.contains(each.getValue()), why);
       assertFalse(why.contains("s3cr3t"), why);
@@ -186,7 +188,7 @@ class RevocationPollerTest {
   private RevocationPoller settled(Tls port) throws IOException {
     serve(lists(authority));
     now = now.plus(Duration.ofHours(1));
-    RevocationPoller poller = new RevocationPoller(List.of(port), directory);
+    RevocationPoller poller = new RevocationPoller(Scheduler.SYSTEM, List.of(port), directory);
     poller.poll();
     // The first lists have changed the credentials.
     poller.poll();
@@ -268,7 +270,7 @@ class RevocationPollerTest {
     authority.revokeLast();
     Tls port = port(true, server);
     String inFile = port.revokedDigest();
-    RevocationPoller poller = new RevocationPoller(List.of(port), directory);
+    RevocationPoller poller = new RevocationPoller(Scheduler.SYSTEM, List.of(port), directory);
     poller.poll();
     poller.poll();
     assertEquals(inFile, port.revokedDigest());

@@ -8,6 +8,7 @@ import io.discovery.federation.Reachability;
 import io.discovery.federation.Update;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.SerialExecutor;
 import java.time.Duration;
 import java.util.List;
@@ -82,7 +83,11 @@ public final class ClientDatacenters implements Datacenters, AutoCloseable {
             datacenter,
             name ->
                 new FollowedCatalog(
-                    thread, poll -> send(name, poll), () -> known.of(name), maxStale));
+                    Scheduler.SYSTEM,
+                    thread,
+                    poll -> send(name, poll),
+                    () -> known.of(name),
+                    maxStale));
   }
 
   private CompletableFuture<List<Update>> send(String datacenter, Poll poll) {

@@ -38,19 +38,21 @@ final class FollowedCatalog implements CatalogAccess {
   private static final long EVICT_MILLIS = 10_000;
 
   final TopicFollower follower;
+  private final Scheduler scheduler;
   private final Supplier<Reachability> reach;
   private final Duration maxStale;
 
   private final Scheduler.Timer evictTimer;
 
   FollowedCatalog(
+      Scheduler scheduler,
       SerialExecutor thread,
       TopicFollower.Sender sender,
       Supplier<Reachability> reach,
       Duration maxStale) {
+    this.scheduler = scheduler;
     follower =
-        new TopicFollower(
-            Scheduler.SYSTEM, Scope.REMOTE, thread, sender, () -> reach.get().reachable());
+        new TopicFollower(scheduler, Scope.REMOTE, thread, sender, () -> reach.get().reachable());
     this.reach = reach;
     this.maxStale = maxStale.compareTo(LEAST_MAX_STALE) < 0 ? LEAST_MAX_STALE : maxStale;
     evictTimer = thread.every(Duration.ofMillis(EVICT_MILLIS), this::evict);
@@ -62,7 +64,7 @@ final class FollowedCatalog implements CatalogAccess {
   }
 
   private boolean isExpired(CachedTopic.Content content) {
-    return Scheduler.SYSTEM.nanos() - content.currentAt() > maxStale.toNanos();
+    return scheduler.nanos() - content.currentAt() > maxStale.toNanos();
   }
 
   /** The topic stays followed, so that a new permission takes effect at once. */
@@ -134,7 +136,7 @@ final class FollowedCatalog implements CatalogAccess {
       return;
     }
     Reachability now = reach.get();
-    long seconds = TimeUnit.NANOSECONDS.toSeconds(Scheduler.SYSTEM.nanos() - content.currentAt());
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(scheduler.nanos() - content.currentAt());
     fail(
         result,
         "the cached data of datacenter %s has expired: it is %d s old, more than dns_config.max_stale (%d s). Refreshing it fails: %s"
@@ -160,8 +162,7 @@ final class FollowedCatalog implements CatalogAccess {
     return size() == 0
         ? 0
         : Math.max(
-            0,
-            TimeUnit.NANOSECONDS.toMillis(Scheduler.SYSTEM.nanos() - follower.oldestCurrentAt()));
+            0, TimeUnit.NANOSECONDS.toMillis(scheduler.nanos() - follower.oldestCurrentAt()));
   }
 
   @Override

@@ -49,6 +49,7 @@ final class PollResponder {
   /** How long an answer without news waits for the leader's confirmation, ms. */
   private static final long CONFIRM_MILLIS = 300;
 
+  private final Scheduler scheduler;
   private final SerialExecutor thread;
   private final CatalogAccess catalog;
   private final CatalogTopics topics;
@@ -64,11 +65,13 @@ final class PollResponder {
   private CompletableFuture<?> confirmation = CompletableFuture.completedFuture(null);
 
   PollResponder(
+      Scheduler scheduler,
       SerialExecutor thread,
       CatalogAccess catalog,
       IdentitySource identities,
       BiConsumer<Topic, Permissions> hiddenReads,
       Supplier<@Nullable UUID> cluster) {
+    this.scheduler = scheduler;
     this.thread = thread;
     this.catalog = catalog;
     this.identities = identities;
@@ -90,7 +93,7 @@ final class PollResponder {
 
   /** Answers another datacenter. It reads what this datacenter's DNS may read. */
   CompletableFuture<Reply> publish(Poll poll) {
-    long arrivedAt = Scheduler.SYSTEM.nanos();
+    long arrivedAt = scheduler.nanos();
     return answer(
         new HeldPoll.Source() {
           @Override
@@ -113,7 +116,7 @@ final class PollResponder {
   private CompletableFuture<Reply> answer(HeldPoll.Source source) {
     CompletableFuture<Reply> held =
         HeldPoll.answer(
-            Scheduler.SYSTEM,
+            scheduler,
             thread,
             source,
             HOLD,
@@ -141,7 +144,7 @@ final class PollResponder {
    */
   private CompletableFuture<?> confirm() {
     if (confirmation.isDone()) {
-      long askedAt = Scheduler.SYSTEM.nanos();
+      long askedAt = scheduler.nanos();
       confirmation =
           catalog
               .current(ReadConsistency.LEASE)
@@ -200,7 +203,7 @@ final class PollResponder {
       FollowedCatalog source,
       Supplier<Reachability> reach,
       Supplier<Permissions> visible) {
-    long arrivedAt = Scheduler.SYSTEM.nanos();
+    long arrivedAt = scheduler.nanos();
     Map<Topic, String> removed = new HashMap<>();
     return answer(
         mayWait -> {

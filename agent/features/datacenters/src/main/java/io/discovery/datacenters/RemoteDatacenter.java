@@ -15,6 +15,7 @@ import io.discovery.rpc.Call;
 import io.discovery.rpc.CallFailure;
 import io.discovery.rpc.DatacenterConnection;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.SerialExecutor;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -67,7 +68,7 @@ final class RemoteDatacenter {
       String name, SerialExecutor thread, Supplier<Reachability> reach, Duration maxStale) {
     this.name = name;
     this.thread = thread;
-    catalog = new FollowedCatalog(thread, this::poll, reach, maxStale);
+    catalog = new FollowedCatalog(Scheduler.SYSTEM, thread, this::poll, reach, maxStale);
   }
 
   List<DatacenterConnection> connections() {

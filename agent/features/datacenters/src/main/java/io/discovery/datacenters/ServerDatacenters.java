@@ -23,6 +23,7 @@ import io.discovery.rpc.DatacenterPort;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.SerialExecutor;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.discovery.tls.Tls;
@@ -123,6 +124,7 @@ public final class ServerDatacenters
     dialer = new Dialer(thread, port, byName::get);
     polls =
         new PollResponder(
+            Scheduler.SYSTEM,
             thread,
             catalog,
             access.identities(),

@@ -15,6 +15,7 @@ import io.discovery.federation.Reachability;
 import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
+import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.SerialExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +76,8 @@ class ManyRemoteSubscribersTest {
   private final List<Server> rome = threads.subList(0, 3).stream().map(this::server).toList();
 
   private PollResponder responder(SerialExecutor thread) {
-    return new PollResponder(thread, catalog, WITHOUT_ACLS, (_, _) -> {}, () -> new UUID(1, 1));
+    return new PollResponder(
+        Scheduler.SYSTEM, thread, catalog, WITHOUT_ACLS, (_, _) -> {}, () -> new UUID(1, 1));
   }
 
   private Server server(SerialExecutor thread) {
@@ -83,7 +85,11 @@ class ManyRemoteSubscribersTest {
         thread,
         responder(thread),
         new FollowedCatalog(
-            thread, poll -> Polls.updates(paris.publish(poll)), () -> PARIS, Duration.ofDays(1)));
+            Scheduler.SYSTEM,
+            thread,
+            poll -> Polls.updates(paris.publish(poll)),
+            () -> PARIS,
+            Duration.ofDays(1)));
   }
 
   @AfterEach

@@ -17,14 +17,16 @@ import java.time.Duration;
 final class RemovalTask implements LeaderTask.Work {
   private static final System.Logger LOG = System.getLogger("io.discovery.policies");
 
+  private final Scheduler scheduler;
   private final AgentParts agent;
   private final LeaderTask task;
   private final TopicWakeup policies;
   private Removals removals = new Removals();
 
-  RemovalTask(AgentParts agent, Leadership leadership) {
+  RemovalTask(Scheduler scheduler, AgentParts agent, Leadership leadership) {
+    this.scheduler = scheduler;
     this.agent = agent;
-    task = new LeaderTask("reservations", agent.catalog(), leadership, this);
+    task = new LeaderTask("reservations", agent.catalog(), leadership, scheduler, this);
     policies = new TopicWakeup(agent.catalog(), new Topic.Acls(), task);
   }
 
@@ -43,7 +45,7 @@ final class RemovalTask implements LeaderTask.Work {
     Survey.Result found = new Survey(agent).everywhere(rules, "").join();
     if (found.problem().isEmpty()) {
       removals
-          .due(found.instances(), agent.state().registry(), Scheduler.SYSTEM.nanos())
+          .due(found.instances(), agent.state().registry(), scheduler.nanos())
           .forEach(this::remove);
     }
     return Removals.DELAY;

@@ -4,6 +4,7 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ public final class ReservationsFeature implements Feature {
     return new OnAgent(
         host.parts(),
         server != null && enforces
-            ? new RemovalTask(host.parts(), server.leadership()).loop()
+            ? new RemovalTask(Scheduler.SYSTEM, host.parts(), server.leadership()).loop()
             : null);
   }
 

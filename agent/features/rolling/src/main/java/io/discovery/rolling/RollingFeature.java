@@ -54,7 +54,7 @@ public final class RollingFeature implements Feature {
       new TurnEndpoints(agent, turns).addTo(routes);
       new RollingEndpoints(agent).addTo(routes);
       new ConnectEndpoint(agent, turns).addTo(routes);
-      new RunPermitEndpoints(agent, new RunPermits()).addTo(routes);
+      new RunPermitEndpoints(Scheduler.SYSTEM, agent, new RunPermits()).addTo(routes);
     }
 
     @Override

@@ -16,7 +16,8 @@ import io.discovery.runtime.Scheduler;
 import java.time.Duration;
 
 /** {@code /v1/rolling/permit}: the leader's {@link RunPermits}, on the event loop of handlers. */
-record RunPermitEndpoints(AgentParts agent, RunPermits permits) implements Endpoints {
+record RunPermitEndpoints(Scheduler scheduler, AgentParts agent, RunPermits permits)
+    implements Endpoints {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @Override
@@ -47,12 +48,7 @@ record RunPermitEndpoints(AgentParts agent, RunPermits permits) implements Endpo
             () ->
                 exchange.json(
                     permits.request(
-                        agent.state(),
-                        node,
-                        turn,
-                        early,
-                        Scheduler.SYSTEM.nanos(),
-                        Scheduler.SYSTEM.millis())));
+                        agent.state(), node, turn, early, scheduler.nanos(), scheduler.millis())));
   }
 
   private void release(HttpExchange exchange) {

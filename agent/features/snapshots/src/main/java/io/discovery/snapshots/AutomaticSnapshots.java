@@ -66,7 +66,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
   /** Start of the run in progress, ms since the epoch, or {@link #NEVER}. */
   private volatile long runningSince = NEVER;
 
-  private final Loop loop = Scheduler.SYSTEM.loop("snapshots", () -> Duration.ofMillis(run()));
+  private final Loop loop;
 
   /**
    * The cluster whose state is saved.
@@ -109,12 +109,14 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
    * @param clock ms since the epoch
    */
   public AutomaticSnapshots(
+      Scheduler scheduler,
       Duration every,
       int keep,
       Path directory,
       CatalogAccess catalog,
       Supplier<Cluster> cluster,
       LongSupplier clock) {
+    loop = scheduler.loop("snapshots", () -> Duration.ofMillis(run()));
     this.every = every;
     this.policy = new SnapshotPolicy(every, keep);
     this.directory = new SnapshotDirectory(directory);

@@ -7,6 +7,7 @@ import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.schema.ConfigSection;
+import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class SnapshotsFeature implements Feature {
         agent,
         endpoints,
         new AutomaticSnapshots(
+            Scheduler.SYSTEM,
             config.get(SnapshotKeys.EVERY),
             config.get(SnapshotKeys.KEEP),
             directory,

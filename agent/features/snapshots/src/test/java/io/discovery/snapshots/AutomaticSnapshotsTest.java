@@ -12,6 +12,7 @@ import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
@@ -73,6 +74,7 @@ class AutomaticSnapshotsTest {
 
   private AutomaticSnapshots in(Path directory) {
     return new AutomaticSnapshots(
+        Scheduler.SYSTEM,
         Duration.ofDays(1),
         3,
         directory,
@@ -227,6 +229,7 @@ class AutomaticSnapshotsTest {
     CountDownLatch asked = new CountDownLatch(1);
     AutomaticSnapshots server =
         new AutomaticSnapshots(
+            Scheduler.SYSTEM,
             Duration.ofDays(1),
             3,
             parent.resolve("kept"),

@@ -17,6 +17,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.os.TemporaryDirectory;
+import io.discovery.runtime.Scheduler;
 import io.discovery.snapshots.archive.ArchiveWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -49,6 +50,7 @@ class StoredSnapshotEndpointsTest {
   private Feature.Running automatic(AgentParts parts) {
     opened.add(
         new AutomaticSnapshots(
+            Scheduler.SYSTEM,
             Duration.ofDays(1),
             7,
             kept,
