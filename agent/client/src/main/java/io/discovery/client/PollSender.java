@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the polls for topics of this datacenter to a server. Any thread. */
@@ -28,6 +29,7 @@ final class PollSender implements TopicFollower.Sender {
   private final Scheduler scheduler;
   private final ServerClient servers;
   private final SourceChoice choice;
+  private final Predicate<Topic.Subscribable> hasAnswer;
 
   /** Whether a server has not known POLL_LOCAL. All versions answer FOLLOW. */
   private volatile boolean older;
@@ -35,8 +37,13 @@ final class PollSender implements TopicFollower.Sender {
   /** The cluster of the last answer to FOLLOW. */
   private volatile @Nullable UUID cluster;
 
-  PollSender(Scheduler scheduler, ServerClient servers, SourceChoice choice) {
+  PollSender(
+      Scheduler scheduler,
+      ServerClient servers,
+      SourceChoice choice,
+      Predicate<Topic.Subscribable> hasAnswer) {
     this.choice = choice;
+    this.hasAnswer = hasAnswer;
     this.scheduler = scheduler;
     this.servers = servers;
   }
@@ -99,7 +106,8 @@ final class PollSender implements TopicFollower.Sender {
 
   private void deliver(Poll poll, List<Update> updates, CompletableFuture<List<Update>> result) {
     Duration wait = choice.holdBack(scheduler.nanos(), poll, updates);
-    if (wait.isZero()) {
+    // A copy that denies the name is not worth keeping.
+    if (wait.isZero() || !hasAnswer.test(poll.topics().getFirst().topic())) {
       result.complete(updates);
       return;
     }

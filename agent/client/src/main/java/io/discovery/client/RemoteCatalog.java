@@ -20,6 +20,7 @@ import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.federation.CachedTopic;
 import io.discovery.federation.Reachability;
 import io.discovery.federation.Scope;
 import io.discovery.federation.TopicCache;
@@ -113,7 +114,7 @@ public final class RemoteCatalog
     choice = new SourceChoice(scheduler.nanos(), Source.COPY, maxStale);
     servers = new ServerClient(scheduler, connections, directory, access.tokens(), choice);
 
-    polls = new PollSender(scheduler, servers, choice);
+    polls = new PollSender(scheduler, servers, choice, this::hasAnswer);
     follower = new TopicFollower(scheduler, Scope.LOCAL, thread, polls, choice::isReachable);
     follower.cache().pin(own);
     writes = new OwnWrites(scheduler, follower, thread, own);
@@ -125,6 +126,12 @@ public final class RemoteCatalog
     directory.onChange(search::askNow);
     search.askNow();
     fetchOwnNode();
+  }
+
+  private boolean hasAnswer(Topic.Subscribable topic) {
+    CachedTopic cached = follower.cache().find(topic);
+    CachedTopic.Content content = cached == null ? null : cached.peek();
+    return content != null && SourceChoice.hasAnswer(content.view(), topic);
   }
 
   /** Requests this agent's node until a server has answered. */
@@ -219,7 +226,8 @@ public final class RemoteCatalog
       follower.forgetSizes();
     }
     identities.resume(changed);
-    if (changed || first) {
+    boolean diverted = !status.getLeader().isEmpty() && servers.takeDiverted();
+    if (changed || first || diverted) {
       follower.restart();
     }
     server = which;
@@ -355,6 +363,12 @@ public final class RemoteCatalog
                 CommandFailure.Kind.REFUSED,
                 "the write was refused, because this agent has left the cluster"))
         : send(command, token)
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure != null) {
+                    choice.writeFailed(scheduler.nanos());
+                  }
+                })
             .thenCompose(
                 applied -> {
                   long index = follower.cache().toLocalIndex(applied.index());

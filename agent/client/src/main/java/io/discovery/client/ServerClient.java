@@ -64,6 +64,7 @@ final class ServerClient {
   private final ServerDirectory directory;
   private final ServerSelection selection;
   private final AgentTokens tokens;
+  private final AtomicBoolean pollDiverted = new AtomicBoolean();
   private final CurrentServer current;
   private final SourceChoice choice;
   private volatile Pacing pacing = new Pacing(0);
@@ -75,6 +76,9 @@ final class ServerClient {
 
   /** Time of the last answer of a server, ns. */
   private volatile long answeredAt;
+
+  /** The server that has last told its state. */
+  private volatile String lastAnswered = "";
 
   ServerClient(
       Scheduler scheduler,
@@ -165,6 +169,14 @@ final class ServerClient {
     }
   }
 
+  /**
+   * Returns whether a poll has gone to another server since the last call. It may wait there for
+   * minutes, and nothing would tell if that server fell behind.
+   */
+  boolean takeDiverted() {
+    return pollDiverted.getAndSet(false);
+  }
+
   /** Sets whether no server can be reached. */
   void unreachable(boolean all) {
     unreachable = all;
@@ -218,6 +230,7 @@ final class ServerClient {
         .thenApply(
             answer -> {
               answeredAt = scheduler.nanos();
+              lastAnswered = answer.server();
               choice.answered();
               order.subList(0, order.indexOf(answer.server())).forEach(this::avoid);
               return answer;
@@ -225,6 +238,8 @@ final class ServerClient {
   }
 
   private CompletableFuture<Reply> askState(String server, Call call, Runnable onLate) {
+    // A server that is down is late, too, but its connection has not stalled.
+    boolean worked = server.equals(lastAnswered);
     AtomicBoolean late = new AtomicBoolean();
     CompletableFuture<Reply> reply =
         connections.call(
@@ -237,7 +252,7 @@ final class ServerClient {
     var _ =
         reply.whenComplete(
             (_, failure) -> {
-              if (failure != null && late.get()) {
+              if (failure != null && late.get() && worked) {
                 choice.late(scheduler.nanos());
               }
             });
@@ -370,6 +385,11 @@ final class ServerClient {
       if (reply.isForAnotherServer() && mayMove()) {
         for (String other : order()) {
           if (!tried.contains(other)) {
+            if (reply.status() == Reply.Status.NOT_LEADER
+                && (call.method() == Call.Method.POLL_LOCAL
+                    || call.method() == Call.Method.FOLLOW)) {
+              pollDiverted.set(true);
+            }
             send(other);
             return;
           }

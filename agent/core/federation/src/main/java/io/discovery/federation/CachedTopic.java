@@ -34,6 +34,9 @@ public final class CachedTopic {
   /** Whether the next poll asks for the whole content, because a difference did not fit. */
   boolean needsWhole;
 
+  /** The index of the version that has arrived last. {@link TopicCache#invalidate} keeps it. */
+  long receivedIndex;
+
   /** Whether polls have the publisher compare the content, and not only its version. */
   boolean unverified;
 

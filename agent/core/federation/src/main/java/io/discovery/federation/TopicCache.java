@@ -109,6 +109,21 @@ public final class TopicCache {
     return reverts;
   }
 
+  /**
+   * Whether a topic has changed at an index up to which its content was valid. Servers cannot see
+   * that revert if they have passed the old version, or if the poll has named none.
+   */
+  private boolean contradicts(CachedTopic cached, Version sent) {
+    CachedTopic.Content known = cached.content;
+    return cached.unverified
+        && known != null
+        && sent.epoch() == known.version().epoch()
+        && (sent.equals(known.version())
+            || (sent.replaces(known.version())
+                && sent.index() != cached.receivedIndex
+                && indexes.toLocal(sent.index()) <= known.view().index()));
+  }
+
   /** Any content may be from the lost history, so all count as those of a replaced cluster. */
   private void revert(long epoch) {
     for (CachedTopic each : byTopic.values()) {
@@ -129,7 +144,8 @@ public final class TopicCache {
     switch (update) {
       case Update.Changed changed -> {
         Version seen = before == null ? Version.NONE : before.version();
-        if (scope == Scope.LOCAL && changed.version().reverts(seen)) {
+        if (scope == Scope.LOCAL
+            && (changed.version().reverts(seen) || contradicts(cached, changed.version()))) {
           revert(seen.epoch());
         } else if (before == null
             || changed.version().replaces(seen)
@@ -185,6 +201,7 @@ public final class TopicCache {
                 currentAt)
             : new CachedTopic.Content(view, encoded, version, currentAt);
     cached.unverified = false;
+    cached.receivedIndex = version.index();
     cached.bytes = encoded.bytes().length;
     outcome.changed().add(cached.topic);
   }

@@ -145,6 +145,57 @@ class SourceChoiceTest {
   }
 
   @Test
+  void failedWritesProlongTheWaitUpToALimit_andOldDataStaysARisk() {
+    pass(60);
+    report(client, true, false);
+    Version rebuilt = new Version(2, 5);
+    assertEquals(10, held(WEB, OLD, rebuilt));
+    for (int i = 0; i < 8; i++) {
+      pass(5);
+      client.writeFailed(now);
+    }
+    report(client, true, false);
+
+    assertEquals(5, held(WEB, OLD, rebuilt));
+    assertEquals(
+        new Freshness(Source.COPY, Cause.NEW_HISTORY, 100_000, true), client.freshness(now));
+  }
+
+  @Test
+  void theWaitBeginsAgainIfTheNewServersLoseTheirLeader() {
+    assertEquals(10, held(WEB, OLD, new Version(2, 5)));
+    report(client, false, false);
+    pass(15);
+
+    assertEquals(10, held(WEB, OLD, new Version(2, 5)));
+  }
+
+  @Test
+  void theDiskKeepsItsAgeWhileConnectionsStall() {
+    client.answeredFromDisk(now, 100_000);
+    stall(6, 5);
+
+    assertEquals(130_000, client.freshness(now).ageMillis());
+  }
+
+  @Test
+  void aRestartedServerDoesNotMakeACopyYounger() {
+    client.reported(now, new SourceChoice.Report(false, false, 100_000, 3_500));
+    report(client, false, false);
+
+    assertEquals(100_000, client.freshness(now).ageMillis());
+  }
+
+  @Test
+  void aLeaderFromBeforeAPauseDoesNotEndTheRisk() {
+    pass(100);
+    server.reported(now, new SourceChoice.Report(true, false, 100_000, 3_500));
+    report(server, false, false);
+
+    assertTrue(server.freshness(now).isRisk());
+  }
+
+  @Test
   void servicesWaitAfterEachRevert() {
     for (int i = 0; i < 2; i++) {
       assertEquals(0, held(WEB, OLD, OLD.reverted()));

@@ -118,6 +118,25 @@ class TopicCacheTest {
   }
 
   @Test
+  void aClientAgentTakesAnotherContentAtTheSameVersionForARevert() {
+    TopicCache local = new TopicCache(Scope.LOCAL);
+    Poller polls = new Poller(local);
+    polls.add(WEB, 0);
+    for (int history = 0; history < 2; history++) {
+      state = Snapshot.EMPTY;
+      register("web", "history" + history);
+      local.verify();
+      Poll poll = Objects.requireNonNull(polls.nextPoll(history * SECOND));
+      var _ =
+          polls.answered(
+              poll, Objects.requireNonNull(answer(poll, state, 1, 0, false)), history * SECOND);
+
+      // Watches and encoded answers would miss a change without a higher index.
+      assertEquals(history, local.reverts());
+    }
+  }
+
+  @Test
   void aNewTopicReplacesAWaitingPollButNotOneThatFetches() {
     poller.add(WEB, 0);
     Poll first = poll(0);

@@ -32,6 +32,9 @@ public final class SourceChoice {
   /** An agent looks for servers every two seconds, and repeats a failed write within five. */
   private static final long SETTLE = 10 * SECOND;
 
+  /** The limit of that time, because the servers may refuse only this agent's writes. */
+  private static final long MAX_SETTLE = 45 * SECOND;
+
   /** Data that is not updated for so long is a risk. A restart of the servers takes less. */
   private static final long RISK = 60 * SECOND;
 
@@ -74,6 +77,9 @@ public final class SourceChoice {
   /** Its previous value. A server reports a good state before the polls have any result. */
   private long beforeLastReport;
 
+  /** The earliest contact with a leader among the servers since then: any may have sent a topic. */
+  private long oldestLedAt = NEVER;
+
   private volatile String relay = "";
   private long relaySince;
   private long relaySearchAt = NEVER;
@@ -83,6 +89,12 @@ public final class SourceChoice {
   private long heldEpoch;
 
   private long heldAt = NEVER;
+
+  /** The end of that time, which failed writes postpone. */
+  private long heldUntil;
+
+  /** Whether no service of that epoch has been let through yet. */
+  private boolean holding;
 
   /** When the data from the disk was current; {@link #NEVER} while it is not used. */
   private volatile long storedAt = NEVER;
@@ -124,7 +136,7 @@ public final class SourceChoice {
     Report last = report;
     Cause cause = cause(now);
     long outdated = Math.max(now - currentAt, stalls.span(now));
-    if (usesDisk() && (cause == Cause.NO_SERVER || cause == Cause.NO_LEADER)) {
+    if (usesDisk() && cause != Cause.NONE && cause != Cause.LAGGING) {
       long age = now - storedAt;
       return age > maxStale
           ? new Freshness(Source.NONE, cause, 0, outdated >= RISK)
@@ -136,12 +148,12 @@ public final class SourceChoice {
     if (cause == Cause.NONE) {
       return new Freshness(usual, cause, 0, false);
     }
-    long age = Math.max(outdated / MILLI, last.behindMillis() + (now - reportedAt) / MILLI);
+    long age = Math.max(outdated, now - oldestLedAt) / MILLI;
     if (usual == Source.REPLICA && cause == Cause.LAGGING) {
       // Only the first query for a name gets old data, and the lag is a risk of its own.
       return new Freshness(last.hasLeader() ? Source.LEADER : Source.RELAY, cause, age, false);
     }
-    return new Freshness(usual, cause, age, outdated >= RISK && cause != Cause.NEW_HISTORY);
+    return new Freshness(usual, cause, age, outdated >= RISK);
   }
 
   private Cause cause(long now) {
@@ -166,21 +178,41 @@ public final class SourceChoice {
 
   /** Takes the state of the server. */
   public synchronized void reported(long now, Report state) {
+    long ledAt = now - state.behindMillis() * MILLI;
+    oldestLedAt = Math.min(oldestLedAt, ledAt);
     report = state;
     reportedAt = now;
     reachable = true;
     if (state.hasLeader()) {
       storedAt = NEVER;
+    } else {
+      interruptSettling();
     }
     if (state.hasLeader() && !state.lagging() && !isSettling(now) && !failedPolls.lasts(now)) {
       beforeLastReport = currentAt;
-      currentAt = now;
+      currentAt = Math.max(currentAt, ledAt);
+      oldestLedAt = ledAt;
     }
   }
 
   /** No server has answered the request for its state, or it has refused this agent. */
   public synchronized void unreachable() {
     reachable = false;
+    interruptSettling();
+  }
+
+  /** No agent can register without a leader, so that time must not count. */
+  private void interruptSettling() {
+    if (holding) {
+      heldAt = NEVER;
+    }
+  }
+
+  /** A write has failed. After a rebuild, those of the other agents probably fail, too. */
+  public synchronized void writeFailed(long now) {
+    if (isSettling(now)) {
+      heldUntil = Math.min(now + SETTLE, heldAt + MAX_SETTLE);
+    }
   }
 
   public boolean isReachable() {
@@ -210,6 +242,7 @@ public final class SourceChoice {
   public synchronized void late(long now) {
     if (answeredSinceStall) {
       stalls.add(now);
+      currentAt = beforeLastReport;
     }
     answeredSinceStall = false;
   }
@@ -250,16 +283,20 @@ public final class SourceChoice {
         || wanted.topic() instanceof Topic.OfBriefService)) {
       return Duration.ZERO;
     }
-    if (heldAt == NEVER || changed.version().epoch() != heldEpoch) {
+    if (heldAt == NEVER
+        || changed.version().epoch() != heldEpoch
+        || (!holding && now - heldUntil > SETTLE)) {
       heldEpoch = changed.version().epoch();
       heldAt = now;
+      heldUntil = now + SETTLE;
       currentAt = beforeLastReport;
     }
-    return Duration.ofNanos(Math.max(0, heldAt + SETTLE - now));
+    holding = isSettling(now);
+    return Duration.ofNanos(holding ? heldUntil - now : 0);
   }
 
   private boolean isSettling(long now) {
-    return heldAt != NEVER && now - heldAt < SETTLE;
+    return heldAt != NEVER && now < heldUntil;
   }
 
   /**
