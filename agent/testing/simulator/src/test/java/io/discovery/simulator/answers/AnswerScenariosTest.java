@@ -1,0 +1,69 @@
+package io.discovery.simulator.answers;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.discovery.backend.access.AccessMode;
+import io.discovery.simulator.world.World;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Combinations of faults in which random runs have found bugs. The same rules are checked. */
+class AnswerScenariosTest {
+  private final Site site;
+
+  AnswerScenariosTest(@TempDir Path directory) throws IOException {
+    site = new Site(new World(1, false), new AccessMode(true, directory), 3, 3, /* acls= */ true);
+    site.run(80);
+  }
+
+  @Test
+  void namesStayWhileRebuiltServersLackTheTokensOfAgents() {
+    site.rebuild();
+    site.withholdAgentTokens(45);
+    site.run(90);
+  }
+
+  @Test
+  void anAgentRegistersAgainAfterARevertThatAlsoChangesItsPermissions() {
+    Host client = site.clients.getLast();
+    Runnable revert = site.backUp();
+    site.toggle(client.instances.getFirst());
+    site.run(20);
+    site.inject(List.of(client), Host.Fault.AGENT_TOKEN_REVOKED, 10);
+    site.run(10);
+    revert.run();
+    site.run(170);
+  }
+
+  @Test
+  void aCopyThatRevokedTokensHaveEmptiedIsNotKeptAfterARebuild() {
+    site.inject(site.clients, Host.Fault.AGENT_TOKEN_REVOKED, 40);
+    site.inject(site.clients, Host.Fault.DNS_TOKEN_REVOKED, 40);
+    site.run(40);
+    site.rebuild();
+    site.run(70);
+  }
+
+  @Test
+  void noPollStaysAtAServerThatWasTheOnlyOneToTakeIt() {
+    Host apart = site.servers.getFirst();
+    List<Host> restarted = site.servers.subList(1, 3);
+    restarted.forEach(each -> site.cut(apart, each, 100));
+    site.cut(restarted.getFirst(), restarted.getLast(), 20);
+    site.inject(restarted, Host.Fault.AGENT_KILLED, 1);
+    site.run(40);
+    site.toggle(site.instances.getLast());
+    site.run(50);
+  }
+
+  @Test
+  void serversThatAreDownAreNoStallingConnections() {
+    site.inject(site.servers.subList(0, 2), Host.Fault.POWERED_OFF, 100);
+    site.run(100);
+
+    assertFalse(site.counts.containsKey("STALLING"));
+  }
+}
