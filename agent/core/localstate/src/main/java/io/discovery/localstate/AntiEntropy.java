@@ -10,6 +10,7 @@ import io.discovery.localstate.SyncStates.State;
 import io.discovery.runtime.retry.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -410,7 +411,8 @@ final class AntiEntropy {
     long number = ++commands;
     inFlightCommands.put(
         number,
-        new InFlightCommand(Set.copyOf(subjects), units, command instanceof Command.Register, -1));
+        new InFlightCommand(
+            new LinkedHashSet<>(subjects), units, command instanceof Command.Register, -1));
     subjects.forEach(each -> states.set(each, State.IN_FLIGHT));
     subjects.forEach(notices::submitted);
     conflicts.sent(subjects);
