@@ -19,6 +19,12 @@ final class Trial {
    */
   static final Duration TIMEOUT = Duration.ofSeconds(25);
 
+  /** On an overloaded host the first connections take several times as long as the start. */
+  private static final int STARTS_PER_TIMEOUT = 4;
+
+  /** The module and {@code discovery restart} wait for no longer trial. */
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
+
   /** After a Puppet run, a resolver may still repeat a failure for some seconds. */
   static final Duration AFTER_RUN = Duration.ofSeconds(15);
 
@@ -47,16 +53,23 @@ final class Trial {
   private final Set<Condition> baseline = EnumSet.noneOf(Condition.class);
   private final Set<Condition> lost = EnumSet.noneOf(Condition.class);
   private final Map<Condition, Duration> failingSince = new EnumMap<>(Condition.class);
+  private final Duration timeout;
   private Phase phase = Phase.STEADY;
   private Duration deadline;
   private Duration hostDeadline;
   private Duration settle = Duration.ZERO;
   private @Nullable Duration goodSince;
 
-  /** Begins at a start of the agent, with the baseline of its last run. */
-  Trial(Duration now, Collection<Condition> stored) {
+  /**
+   * Begins at a start of the agent, with the baseline of its last run.
+   *
+   * @param start how long the start took
+   */
+  Trial(Duration now, Collection<Condition> stored, Duration start) {
+    long millis = STARTS_PER_TIMEOUT * start.toMillis();
+    timeout = Duration.ofMillis(Math.clamp(millis, TIMEOUT.toMillis(), MAX_TIMEOUT.toMillis()));
     baseline.addAll(stored);
-    deadline = now.plus(TIMEOUT);
+    deadline = now.plus(timeout);
     hostDeadline = deadline;
   }
 
@@ -69,7 +82,7 @@ final class Trial {
     phase = Phase.PROVISIONAL;
     settle = stable;
     goodSince = null;
-    deadline = now.plus(TIMEOUT);
+    deadline = now.plus(timeout);
     hostDeadline = deadline;
   }
 
@@ -98,7 +111,7 @@ final class Trial {
    */
   Decision step(Duration now, Map<Condition, Boolean> met, boolean running) {
     if (running && now.plus(AFTER_RUN).compareTo(hostDeadline) > 0) {
-      hostDeadline = now.plus(phase == Phase.CONTROL ? TIMEOUT : AFTER_RUN);
+      hostDeadline = now.plus(phase == Phase.CONTROL ? timeout : AFTER_RUN);
     }
     return switch (phase) {
       case STEADY -> follow(now, met, running);

@@ -54,7 +54,8 @@ final class TrialLoop implements Loop.Step {
     FallbackFiles.State before = files.state();
     host = new HostProbe(cluster.config(), before.domains());
     lock = new QuorumLock(cluster.config());
-    trial = new Trial(now(), fallback.baseline());
+    Duration start = Duration.ofMillis(System.currentTimeMillis() - started);
+    trial = new Trial(now(), fallback.baseline(), start);
     // Only a restart that this class began leaves lost conditions.
     mayHoldLock = !before.lost().isEmpty();
     if (!cluster.config().refused().isEmpty()) {

@@ -17,13 +17,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class TrialTest {
   private static final List<Condition> ALL = List.of(Condition.values());
   private static final long TIMEOUT = Trial.TIMEOUT.toSeconds();
 
-  private final Trial trial = new Trial(Duration.ZERO, ALL);
+  private Trial trial = new Trial(Duration.ZERO, ALL, Duration.ofSeconds(1));
   private boolean running;
 
   private void change(long second) {
@@ -41,6 +42,14 @@ class TrialTest {
     change(0);
     assertEquals(List.of(NONE, NONE, NONE, CONFIRM), List.of(at(0), at(1, LEADER), at(2), at(3)));
     assertEquals(NONE, at(100, LEADER));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 40", "600, 60"})
+  void aHostThatStartsSlowlyGetsMoreTime(long start, long timeout) {
+    trial = new Trial(Duration.ZERO, ALL, Duration.ofSeconds(start));
+    change(0);
+    assertEquals(List.of(NONE, FALL_BACK), List.of(at(timeout - 1, LEADER), at(timeout, LEADER)));
   }
 
   @ParameterizedTest
