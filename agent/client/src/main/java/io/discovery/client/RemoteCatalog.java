@@ -82,6 +82,7 @@ public final class RemoteCatalog
   private volatile Contact contact;
   private volatile Consumer<@Nullable List<Reachability>> datacenters = _ -> {};
   private String server = "";
+  private boolean wasDiverted;
   private volatile boolean closed;
   private volatile boolean left;
 
@@ -227,6 +228,11 @@ public final class RemoteCatalog
     }
     identities.resume(changed);
     boolean diverted = !status.getLeader().isEmpty() && servers.takeDiverted();
+    if (diverted && wasDiverted && !changed && servers.mayMove()) {
+      // It names a leader, but does not catch up, as with a disk that has hung since its start.
+      servers.avoid(which);
+    }
+    wasDiverted = diverted;
     if (changed || first || diverted) {
       follower.restart();
     }

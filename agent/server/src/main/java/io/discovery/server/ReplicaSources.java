@@ -112,7 +112,9 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
     if (log != null && catalog.hasCaughtUp()) {
       long behind =
           Math.max(catalog.lastContactMillis(), TimeUnit.NANOSECONDS.toMillis(log.lagNanos()));
-      boolean led = hasLeader() || log.status().soleVoter();
+      // After a pause, a leader that was replaced still takes itself for one.
+      boolean led =
+          log.status().soleVoter() || (log.status().leads() ? log.holdsLease() : hasLeader());
       choice.reported(
           scheduler.nanos(), new SourceChoice.Report(led, isLagging(), behind, Long.MAX_VALUE));
     }

@@ -44,6 +44,9 @@ final class LocalPolls {
   /** The least time after the arrival of a poll that an answer can state. */
   private static final long AFTER_ARRIVAL_NANOS = 1_000_000;
 
+  /** A subscriber takes its copy for current while a poll is held, so this wait must be short. */
+  private static final Duration CONFIRM = Duration.ofSeconds(3);
+
   private record Response(Update update, byte[] body) {}
 
   private final Scheduler scheduler;
@@ -148,7 +151,9 @@ final class LocalPolls {
     }
 
     private CatalogAccess.Watch confirm(Runnable wake) {
-      confirmation = catalog.current(ReadConsistency.LEASE).toCompletableFuture();
+      confirmation =
+          scheduler.orTimeout(
+              catalog.current(ReadConsistency.LEASE).toCompletableFuture(), CONFIRM);
       var _ = confirmation.whenComplete((_, _) -> wake.run());
       return () -> {};
     }

@@ -166,7 +166,9 @@ class SourceChoiceTest {
     assertEquals(10, held(WEB, OLD, new Version(2, 5)));
     report(client, false, false);
     pass(15);
+    report(client, true, false);
 
+    assertEquals(Cause.NEW_HISTORY, client.freshness(now).cause());
     assertEquals(10, held(WEB, OLD, new Version(2, 5)));
   }
 
@@ -193,6 +195,37 @@ class SourceChoiceTest {
     report(server, false, false);
 
     assertTrue(server.freshness(now).isRisk());
+  }
+
+  @Test
+  void theWaitOutlastsTheNextAttemptOfAFailedWrite() {
+    assertEquals(10, held(WEB, OLD, new Version(2, 5)));
+    client.writeFailed(now);
+
+    assertEquals(15, held(WEB, OLD, new Version(2, 5)));
+  }
+
+  @Test
+  void aConnectionThatStallsAtOnceDoesNotEndAnOutage() {
+    pass(100);
+    report(client, true, false);
+    report(client, true, false);
+    for (int i = 0; i < 6; i++) {
+      stall(1, 4);
+      report(client, true, false);
+    }
+
+    assertEquals(124_000, client.freshness(now).ageMillis());
+  }
+
+  @Test
+  void oldDataFromTheDiskStaysARiskAfterAMomentWithALeader() {
+    pass(100);
+    report(client, true, false);
+    client.unreachable();
+    client.answeredFromDisk(now, 100_000);
+
+    assertTrue(client.freshness(now).isRisk());
   }
 
   @Test

@@ -35,6 +35,9 @@ public final class SourceChoice {
   /** The limit of that time, because the servers may refuse only this agent's writes. */
   private static final long MAX_SETTLE = 45 * SECOND;
 
+  /** From a failed write to the result of the next: the longest pause, and a timeout. */
+  private static final long NEXT_WRITE = 15 * SECOND;
+
   /** Data that is not updated for so long is a risk. A restart of the servers takes less. */
   private static final long RISK = 60 * SECOND;
 
@@ -43,6 +46,9 @@ public final class SourceChoice {
 
   /** Longer than the timeout of a write, together with the pause before its next attempt. */
   private static final long STALL_GAP = 30 * SECOND;
+
+  /** A connection that cannot carry the changes of an outage stalls within this time. */
+  private static final long FIRST_STALL = 15 * SECOND;
 
   /** Longer than the pause before a failed poll is repeated. */
   private static final long POLL_GAP = 5 * SECOND;
@@ -63,6 +69,7 @@ public final class SourceChoice {
 
   private final Source usual;
   private final long maxStale;
+  private final long startedAt;
   private final Series stalls = new Series(MIN_STALLS, STALL_GAP);
   private final Series failedPolls = new Series(1, POLL_GAP);
 
@@ -76,6 +83,11 @@ public final class SourceChoice {
 
   /** Its previous value. A server reports a good state before the polls have any result. */
   private long beforeLastReport;
+
+  /** Its value during the last outage, to which a stall returns it until {@link #provenAt}. */
+  private long beforeOutage;
+
+  private long provenAt;
 
   /** The earliest contact with a leader among the servers since then: any may have sent a topic. */
   private long oldestLedAt = NEVER;
@@ -105,6 +117,7 @@ public final class SourceChoice {
    */
   public SourceChoice(long now, Source usual, Duration maxStale) {
     this.usual = usual;
+    startedAt = now;
     this.maxStale = maxStale.toNanos();
     reportedAt = now;
     currentAt = now;
@@ -138,6 +151,8 @@ public final class SourceChoice {
     long outdated = Math.max(now - currentAt, stalls.span(now));
     if (usesDisk() && cause != Cause.NONE && cause != Cause.LAGGING) {
       long age = now - storedAt;
+      // A leader that was reported for a moment has not made this data any younger.
+      outdated = Math.max(outdated, Math.min(age, now - startedAt));
       return age > maxStale
           ? new Freshness(Source.NONE, cause, 0, outdated >= RISK)
           : new Freshness(Source.DISK, cause, age / MILLI, outdated >= RISK);
@@ -185,10 +200,19 @@ public final class SourceChoice {
     reachable = true;
     if (state.hasLeader()) {
       storedAt = NEVER;
+      resumeSettling(now);
     } else {
       interruptSettling();
     }
-    if (state.hasLeader() && !state.lagging() && !isSettling(now) && !failedPolls.lasts(now)) {
+    if (state.hasLeader()
+        && !state.lagging()
+        && !isSettling(now)
+        && !failedPolls.lasts(now)
+        && !stalls.lasts(now)) {
+      if (now - currentAt > FIRST_STALL) {
+        beforeOutage = currentAt;
+        provenAt = now + FIRST_STALL;
+      }
       beforeLastReport = currentAt;
       currentAt = Math.max(currentAt, ledAt);
       oldestLedAt = ledAt;
@@ -208,10 +232,19 @@ public final class SourceChoice {
     }
   }
 
+  private void resumeSettling(long now) {
+    if (holding && heldAt == NEVER) {
+      heldAt = now;
+      heldUntil = now + SETTLE;
+    } else if (now - heldUntil > SETTLE) {
+      holding = false;
+    }
+  }
+
   /** A write has failed. After a rebuild, those of the other agents probably fail, too. */
   public synchronized void writeFailed(long now) {
     if (isSettling(now)) {
-      heldUntil = Math.min(now + SETTLE, heldAt + MAX_SETTLE);
+      heldUntil = Math.min(now + NEXT_WRITE, heldAt + MAX_SETTLE);
     }
   }
 
@@ -242,7 +275,7 @@ public final class SourceChoice {
   public synchronized void late(long now) {
     if (answeredSinceStall) {
       stalls.add(now);
-      currentAt = beforeLastReport;
+      currentAt = now < provenAt ? beforeOutage : beforeLastReport;
     }
     answeredSinceStall = false;
   }

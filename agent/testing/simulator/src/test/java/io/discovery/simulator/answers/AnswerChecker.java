@@ -93,6 +93,13 @@ final class AnswerChecker {
       return;
     }
     long stated = now - freshness.ageMillis() * Site.MILLI;
+    if (process.host.server
+        && !answer.inMemory()
+        && !present
+        && site.truth.lastFault(instance) >= stated - NOTICE_NANOS) {
+      // A server's log may end with a right verdict that was never committed.
+      return;
+    }
     boolean honest = site.truth.held(instance, present, stated - NOTICE_NANOS);
     // A server that lags has a risk of its own.
     boolean reported =

@@ -7,6 +7,7 @@ import io.discovery.simulator.world.World;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,25 @@ class AnswerScenariosTest {
     site.run(40);
     site.toggle(site.instances.getLast());
     site.run(50);
+  }
+
+  @Test
+  void aPausedLeaderKnowsTheAgeOfItsReplica() {
+    Host leader = Objects.requireNonNull(site.leader()).process().host;
+    site.inject(List.of(leader), Host.Fault.PAUSED, 50);
+    site.inject(List.of(leader), Host.Fault.PARTITIONED, 80);
+    site.toggle(site.instances.getLast());
+    site.run(80);
+  }
+
+  @Test
+  void agentsLeaveARebuiltServerThatDoesNotCatchUp() {
+    site.toggle(site.instances.getLast());
+    for (Host slow : site.servers) {
+      site.inject(List.of(slow), Host.Fault.DISK_HANGS, 70);
+      site.rebuild();
+      site.run(100);
+    }
   }
 
   @Test
