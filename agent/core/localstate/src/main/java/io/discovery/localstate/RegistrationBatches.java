@@ -5,7 +5,7 @@ import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.SyncStates.State;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -18,7 +18,7 @@ final class RegistrationBatches {
   private final StepContext step;
   private final List<Service> services = new ArrayList<>();
   private final List<Check> checks = new ArrayList<>();
-  private final Set<SyncItem> subjects = new HashSet<>();
+  private final Set<SyncItem> subjects = new LinkedHashSet<>();
   private int units;
 
   RegistrationBatches(AntiEntropy sync, SyncStates states, DesiredState desired, StepContext step) {
