@@ -10,8 +10,6 @@ import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.access.AccessControl;
-import io.discovery.catalog.Topic;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
@@ -268,7 +266,7 @@ final class ClientListeners {
             backend.access().identities(),
             new NodeDistances(config.nodeName(), members::coordinates),
             stored);
-    reportHiddenReads(answers, backend.access(), config.get(ServerKeys.SERVICE));
+    answers.reportTo(backend.access(), config.get(ServerKeys.SERVICE));
     DnsServer server =
         new DnsServer(
             vertx,
@@ -388,17 +386,5 @@ final class ClientListeners {
         seconds(config.get(DnsKeys.NODE_TTL)),
         seconds(config.get(DnsKeys.NEGATIVE_TTL)),
         config.get(NetworkKeys.TRANSLATE_WAN));
-  }
-
-  /** The servers' own service does not count: every query reads it, even one for a recursor. */
-  private static void reportHiddenReads(
-      AgentDnsCatalog of, AccessControl to, String serverService) {
-    Topic zone = new Topic.OfService(serverService);
-    of.onHiddenRead(
-        (topic, token) -> {
-          if (!topic.equals(zone)) {
-            to.recordDnsRead(topic, token);
-          }
-        });
   }
 }

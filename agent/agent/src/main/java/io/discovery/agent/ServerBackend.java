@@ -136,7 +136,9 @@ final class ServerBackend implements AgentBackend {
     ServerIdentities identities =
         new ServerIdentities(
             catalog, config.datacenter(), config.access(), access.mode(), access.tokens());
-    authorization = new ClientAuthorization(access.control(identities), identities, catalog);
+    authorization =
+        new ClientAuthorization(
+            access.control(identities), identities, catalog, config.get(ServerKeys.SERVICE));
     datacenters =
         new ServerDatacenters(
             datacenterSettings(config, tls, data),

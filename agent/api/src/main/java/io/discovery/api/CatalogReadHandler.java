@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import io.discovery.acl.Emptied;
 import io.discovery.acl.Grant;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
@@ -252,7 +253,7 @@ final class CatalogReadHandler {
       HttpExchange exchange, EncodedAnswer answer, PublishedState published, boolean cached) {
     Request request = exchange.request();
     if (!answer.topics().isEmpty()) {
-      EmptyAnswers.check(exchange, catalog, answer.topics().getFirst());
+      EmptyAnswers.check(exchange, catalog, answer.topics().getFirst(), answer.emptied());
     }
     if (answer.isFiltered()) {
       exchange.markFiltered();
@@ -286,7 +287,10 @@ final class CatalogReadHandler {
         read.part(),
         read.part().in(published.snapshot()),
         unfiltered,
-        visible.filtered());
+        visible.filtered(),
+        visible.filtered()
+            ? Emptied.of(published.snapshot(), read.topics().getFirst(), permissions)
+            : null);
   }
 
   private void requireAnswerable(PublishedState published, ReadOptions options) {

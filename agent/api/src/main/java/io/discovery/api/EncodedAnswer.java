@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import io.discovery.acl.Emptied;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
 import io.discovery.api.http.CatalogRead;
@@ -37,6 +38,7 @@ final class EncodedAnswer {
   private final Buffer plain;
   private final List<Requirement> unfiltered;
   private final boolean filtered;
+  private final @Nullable Emptied emptied;
   private final SharedHeaders headers = new SharedHeaders();
   private @Nullable Buffer gzipped;
 
@@ -48,6 +50,7 @@ final class EncodedAnswer {
   /**
    * @param unfiltered see {@link CatalogRead#unfiltered}
    * @param filtered whether something was left out for lack of permissions
+   * @param emptied null unless everything was
    */
   EncodedAnswer(
       ResponseContent content,
@@ -57,7 +60,9 @@ final class EncodedAnswer {
       CatalogRead.Part part,
       Object source,
       List<Requirement> unfiltered,
-      boolean filtered) {
+      boolean filtered,
+      @Nullable Emptied emptied) {
+    this.emptied = emptied;
     this.unfiltered = unfiltered;
     this.filtered = filtered;
     this.content = content;
@@ -71,6 +76,10 @@ final class EncodedAnswer {
 
   ResponseContent content() {
     return content;
+  }
+
+  @Nullable Emptied emptied() {
+    return emptied;
   }
 
   boolean isFiltered() {

@@ -120,7 +120,7 @@ final class Fleet implements AutoCloseable {
           new ClientRpcHandler(
               Scheduler.SYSTEM,
               catalog,
-              new ClientAuthorization(access, identities, catalog),
+              new ClientAuthorization(access, identities, catalog, "consul"),
               status(),
               request -> fleet.http.ask(request),
               cluster.agents()::answer,

@@ -1,5 +1,6 @@
 package io.discovery.agent.dns;
 
+import io.discovery.acl.Emptied;
 import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
@@ -7,6 +8,7 @@ import io.discovery.acl.Visibility;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
 import io.discovery.backend.PublishedState;
+import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.access.IdentitySource;
 import io.discovery.backend.topics.AnswerSources;
 import io.discovery.catalog.FilteredState;
@@ -25,7 +27,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +42,16 @@ public final class AgentDnsCatalog implements DnsCatalog {
    * A filtered topic. Encoded answers stay valid as long as the same object is returned.
    *
    * @param source weak, because the view of a rare name must not keep an old catalog in memory
-   * @param hidden whether the DNS token may see nothing of it
+   * @param onRead records a read if the token sees nothing of it
    */
   private record View(
       WeakReference<Registry> source,
       @Nullable Versioned<PreparedQuery> query,
       Permissions permissions,
       Registry visible,
-      boolean hidden) {}
+      Runnable onRead) {}
+
+  private record Reports(AccessControl access, Topic except) {}
 
   private final AnswerSources local;
   private final Datacenters others;
@@ -56,7 +59,7 @@ public final class AgentDnsCatalog implements DnsCatalog {
   private final Supplier<Distances> distances;
   private final @Nullable StoredAnswers stored;
   private final Map<Topic, View> views = new ConcurrentHashMap<>();
-  private volatile BiConsumer<Topic, Permissions> hiddenReads = (_, _) -> {};
+  private volatile @Nullable Reports reports;
 
   /**
    * @param stored null if only confirmed data may be answered
@@ -74,9 +77,17 @@ public final class AgentDnsCatalog implements DnsCatalog {
     this.stored = stored;
   }
 
-  /** Sets who is told of each read of a topic of which the DNS token may see nothing. */
-  public void onHiddenRead(BiConsumer<Topic, Permissions> listener) {
-    hiddenReads = listener;
+  /**
+   * Reports the reads that permissions leave empty. The servers' own service does not count: every
+   * query reads it, even one for a recursor.
+   */
+  public void reportTo(AccessControl access, String serverService) {
+    reports = new Reports(access, new Topic.OfService(serverService));
+  }
+
+  private @Nullable AccessControl reportsOf(Topic topic) {
+    Reports to = reports;
+    return to == null || to.except().equals(topic) ? null : to.access();
   }
 
   /** Returns the catalog for zone transfers: a secondary would keep unconfirmed data. */
@@ -132,7 +143,11 @@ public final class AgentDnsCatalog implements DnsCatalog {
     }
     if (!token.isKnown()) {
       // A revoked token is a failure, as over HTTP. Resolvers would cache "no such name".
-      hiddenReads.accept(topic, token.withAcls());
+      AccessControl access = reportsOf(topic);
+      Requirement lacking = access == null ? null : Visibility.lacking(topic, token.withAcls());
+      if (access != null && lacking != null) {
+        access.recordEmptyAnswer(AccessControl.DNS, lacking);
+      }
       return null;
     }
     Registry known = filtered(source, topic, null, token.withAcls());
@@ -166,14 +181,12 @@ public final class AgentDnsCatalog implements DnsCatalog {
             && view.source().refersTo(source)
             && view.query() == query
             && view.permissions().equals(granted)
-        ? read(topic, view)
+        ? read(view)
         : null;
   }
 
-  private Registry read(Topic topic, View view) {
-    if (view.hidden()) {
-      hiddenReads.accept(topic, view.permissions());
-    }
+  private static Registry read(View view) {
+    view.onRead().run();
     return view.visible();
   }
 
@@ -189,10 +202,31 @@ public final class AgentDnsCatalog implements DnsCatalog {
     if (views.size() >= MAX_VIEWS) {
       views.clear();
     }
-    boolean hidden = Visibility.lacking(topic, granted) != null;
-    View view = new View(new WeakReference<>(source), query, granted, visible, hidden);
+    AccessControl access = reportsOf(topic);
+    Runnable onRead =
+        access == null
+            ? () -> {}
+            : access.recorder(
+                query == null ? AccessControl.DNS : AccessControl.QUERY,
+                topic,
+                Visibility.lacking(topic, granted),
+                Emptied.of(Snapshot.EMPTY.with(source), content, granted),
+                () -> emptied(topic));
+    View view = new View(new WeakReference<>(source), query, granted, visible, onRead);
     views.put(topic, view);
-    return read(topic, view);
+    return read(view);
+  }
+
+  private @Nullable Emptied emptied(Topic topic) {
+    Snapshot view = inMemory(topic);
+    Identity token = identities.dns();
+    if (view == null || token == null) {
+      return null;
+    }
+    Versioned<PreparedQuery> query =
+        topic instanceof Topic.OfQuery named ? local.queriesOf(view).ofLabels(named.name()) : null;
+    return Emptied.of(
+        view, topic, query == null ? token.withAcls() : identities.ofQuery(query.value()));
   }
 
   @Override

@@ -2,25 +2,44 @@ package io.discovery.agent.risks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import io.discovery.acl.Caller;
+import io.discovery.acl.Emptied;
+import io.discovery.acl.Permissions;
+import io.discovery.agent.dns.AgentDnsCatalog;
 import io.discovery.api.RunningApi;
 import io.discovery.api.http.EmptyAnswers;
 import io.discovery.backend.CommandFailure;
+import io.discovery.backend.Datacenters;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AgentTokens;
+import io.discovery.backend.access.ServerIdentities;
+import io.discovery.backend.clientrpc.ClientAuthorization;
+import io.discovery.backend.topics.AnswerSources;
 import io.discovery.catalog.QueryCommands;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.acl.AclToken;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.queries.QueryTemplate;
+import io.discovery.dns.Distances;
+import io.discovery.federation.source.Freshness;
+import io.discovery.federation.source.SourceChoice;
+import io.discovery.rpc.PeerIdentity;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +50,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AccessRiskTest {
   private static final String ADMIN = "11111111-1111-4111-8111-111111111111";
   private static final String UNKNOWN = "22222222-2222-4222-8222-222222222222";
+  private static final String OTHER_NODE =
+      "service_prefix '' { policy = 'read' } node 'other' { policy = 'read' } ";
+  private static final Topic DB = new Topic.OfService("db");
 
   @AutoClose
   private final RunningApi api =
@@ -46,6 +68,8 @@ class AccessRiskTest {
               new AccessConfig.Acl(true, false, false, false, "", Map.of()),
               null));
 
+  private int policies;
+
   @BeforeEach
   void aService() {
     assertEquals(
@@ -60,14 +84,16 @@ class AccessRiskTest {
   }
 
   private void anonymousHas(String rules) {
-    put("acl/policy", "{'Name': 'p', 'Rules': '" + rules.replace("'", "\\'") + "'}");
-    put("acl/token/" + AclToken.ANONYMOUS_ID, "{'Policies': [{'Name': 'p'}]}");
+    String name = "p" + policies++;
+    put("acl/policy", "{'Name': '" + name + "', 'Rules': '" + rules.replace("'", "\\'") + "'}");
+    put("acl/token/" + AclToken.ANONYMOUS_ID, "{'Policies': [{'Name': '" + name + "'}]}");
   }
 
   private void lookUp() {
     api.access.recordDnsRead(
         new Topic.OfService("db"),
-        Objects.requireNonNull(api.access.identities().dns()).withAcls());
+        Objects.requireNonNull(api.access.identities().dns()).withAcls(),
+        () -> api.catalog.published().snapshot());
   }
 
   private boolean isRisk() {
@@ -85,7 +111,8 @@ class AccessRiskTest {
           service_prefix '' { policy = 'read' }, true, true
           node_prefix '' { policy = 'read' }, true, true
           service_prefix '' { policy = 'deny' }, true, false
-          node_prefix '' { policy = 'read' } service 'web' { policy = 'read' }, true, false
+          node_prefix '' { policy = 'read' } service 'web' { policy = 'read' }, true, true
+          node_prefix '' { policy = 'read' } service 'db' { policy = 'deny' } service 'web' { policy = 'read' }, true, false
           node_prefix '' { policy = 'read' } service_prefix 'd' { policy = 'read' }, false, false
           """)
   void theClientLearnsOnlyItsPermissions_andOnlyAnOmissionIsARisk(
@@ -96,9 +123,136 @@ class AccessRiskTest {
       assertEquals(200, answer.statusCode());
       assertEquals(hidden, answer.headers().firstValue(EmptyAnswers.HEADER).isPresent());
     }
-    assertFalse(isRisk(), "DNS is not in use");
     lookUp();
     assertEquals(risk, isRisk());
+  }
+
+  private final class Published implements AnswerSources {
+    @Override
+    public Snapshot viewForDns(Topic topic) {
+      return api.catalog.published().snapshot();
+    }
+
+    @Override
+    public SourceChoice choice() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Freshness freshness() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<?> fetchForDns(Topic topic) {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  private AgentDnsCatalog dns() {
+    AgentDnsCatalog dns =
+        new AgentDnsCatalog(
+            new Published(), Datacenters.NONE, api.access.identities(), () -> Distances.NONE, null);
+    dns.reportTo(api.access, "servers");
+    return dns;
+  }
+
+  private void poll(Topic topic) {
+    new ClientAuthorization(
+            api.access, (ServerIdentities) api.access.identities(), api.catalog, "servers")
+        .recordPoll(
+            new PeerIdentity(
+                new UUID(1, 1), null, "dc1", "other", true, new Caller.Host("10.0.0.8", true)),
+            "",
+            topic);
+  }
+
+  private void read(String reader, String name) {
+    switch (reader) {
+      case "dns" -> assertNotNull(dns().registry(new Topic.OfService(name)));
+      case "dns query" -> assertNotNull(dns().registry(new Topic.OfQuery(name)));
+      case "poll" -> poll(new Topic.OfService(name));
+      case "poll query" -> poll(new Topic.OfQuery(name));
+      default -> {
+        HttpResponse<String> answer = api.get("/v1/health/service/" + name);
+        assertEquals("[]", answer.body().strip());
+        assertFalse(answer.headers().map().toString().toLowerCase(Locale.ROOT).contains("by-acls"));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http", "dns", "dns query", "poll", "poll query"})
+  void hiddenNodesOfAllInstancesAreARiskUntilARuleDecides(String reader) {
+    query("db", AclToken.ANONYMOUS_SECRET);
+    query("empty", AclToken.ANONYMOUS_SECRET);
+    for (String policy : List.of("read", "deny")) {
+      anonymousHas(OTHER_NODE);
+      read(reader, "empty");
+      assertFalse(isRisk());
+      read(reader, "db");
+      assertTrue(isRisk());
+      anonymousHas(OTHER_NODE + "node 'unrelated' { policy = 'deny' }");
+      assertTrue(isRisk());
+      anonymousHas(OTHER_NODE + "node_prefix 'N' { policy = '" + policy + "' }");
+      assertFalse(isRisk());
+    }
+    read(reader, "db");
+    assertFalse(isRisk());
+  }
+
+  @Test
+  void theRiskEndsWithoutLookups_orWithOneVisibleInstance() {
+    anonymousHas(OTHER_NODE);
+    read("http", "db");
+    assertFalse(api.access.lookupsLackRules(System.currentTimeMillis() + 91 * 60_000L));
+    read("http", "db");
+    assertTrue(isRisk(), "a cached answer counts");
+    put(
+        "catalog/register",
+        "{'Node': 'other', 'Address': '10.0.0.8', 'Service': {'Service': 'db'}}");
+    assertFalse(isRisk());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kv/a/?recurse", "catalog/node/n"})
+  void keysAndNodesCount_butNotForAClientWithoutAnyPermission(String path) {
+    put("kv/a/b", "1");
+    var _ = api.get("/v1/" + path);
+    var _ = api.get("/v1/health/service/db");
+    assertFalse(isRisk());
+    anonymousHas(OTHER_NODE + "key 'other' { policy = 'read' }");
+    var _ = api.get("/v1/" + path);
+    assertTrue(isRisk());
+  }
+
+  @Test
+  void whatAgentsReadWithoutALookupIsNoRisk() {
+    put(
+        "catalog/register",
+        "{'Node': 'n', 'Address': '10.0.0.9', 'Service': {'Service': 'servers'}}");
+    read("dns", "servers");
+    read("poll", "servers");
+    poll(new Topic.OfNode("n"));
+    assertFalse(isRisk());
+  }
+
+  @Test
+  void recordingACachedAnswerAllocatesNothing() {
+    Emptied found = Emptied.of(api.catalog.published().snapshot(), DB, Permissions.BuiltIn.NONE);
+    Runnable hit = api.access.recorder("client", DB, null, found, () -> found);
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    int hits = 20_000;
+    long bytes = 0;
+    // The first round links the code.
+    for (int round = 0; round < 2; round++) {
+      long before = threads.getCurrentThreadAllocatedBytes();
+      for (int i = 0; i < hits; i++) {
+        hit.run();
+      }
+      bytes = threads.getCurrentThreadAllocatedBytes() - before;
+    }
+    assertEquals(0, bytes / hits);
   }
 
   @Test
@@ -110,23 +264,27 @@ class AccessRiskTest {
     assertFalse(isRisk());
   }
 
-  @Test
-  void theUnknownTokenOfAQueryIsARisk() {
+  private void query(String service, String secret) {
     PreparedQuery query =
         new PreparedQuery(
-            "id",
-            "q",
+            "id-" + service,
+            service,
             "",
             "",
             new QueryTemplate(false, "", false),
-            QuerySelection.ofHealth("db", false, List.of()),
+            QuerySelection.ofHealth(service, false, List.of()),
             "",
             0,
             "");
     var _ =
         CommandFailure.await(
             api.catalog.submit(
-                new QueryCommands.Create(query.withTokenHash(AclToken.hash(UNKNOWN)))));
+                new QueryCommands.Create(query.withTokenHash(AclToken.hash(secret)))));
+  }
+
+  @Test
+  void theUnknownTokenOfAQueryIsARisk() {
+    query("db", UNKNOWN);
     assertTrue(isRisk());
     put("acl/token", "{'SecretID': '" + UNKNOWN + "'}");
     assertFalse(isRisk());

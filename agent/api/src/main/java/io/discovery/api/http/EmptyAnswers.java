@@ -1,17 +1,26 @@
 package io.discovery.api.http;
 
 import io.discovery.acl.Caller;
+import io.discovery.acl.Credential;
+import io.discovery.acl.Emptied;
 import io.discovery.acl.Grant;
+import io.discovery.acl.Identity;
 import io.discovery.acl.Requirement;
 import io.discovery.acl.Visibility;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.PublishedState;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.backend.access.IdentitySource;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.acl.AclToken;
 import io.discovery.catalog.acl.Hidden;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells client and operator when an answer is empty for lack of a permission. Only the permissions
- * decide, never the data, so the client does not learn whether something hidden exists.
+ * decide what the client is told, never the data, so it does not learn whether something hidden
+ * exists.
  */
 public final class EmptyAnswers {
   /** Marks such an answer where Consul's header for filtered results cannot. */
@@ -20,14 +29,17 @@ public final class EmptyAnswers {
   private EmptyAnswers() {}
 
   /** Marks and records the answer about a topic, or refuses the request. */
-  public static void check(HttpExchange exchange, CatalogAccess catalog, Topic topic) {
+  public static void check(
+      HttpExchange exchange, CatalogAccess catalog, Topic topic, @Nullable Emptied emptied) {
     if (catalog.hidden(topic) != Hidden.NO) {
       mark(exchange);
     }
     Grant grant = exchange.grant();
-    Requirement lacking =
-        grant.accessor().isEmpty() ? null : Visibility.lacking(topic, grant.effective());
-    if (lacking == null) {
+    if (grant.accessor().isEmpty()) {
+      return;
+    }
+    Requirement lacking = Visibility.lacking(topic, grant.effective());
+    if (lacking == null && emptied == null) {
       return;
     }
     Caller caller = exchange.request().caller();
@@ -37,14 +49,47 @@ public final class EmptyAnswers {
       exchange.require(lacking);
     }
     // A copy was filtered before it arrived.
-    if (anonymous || catalog.ageMillis().isPresent()) {
+    if (lacking != null && (anonymous || catalog.ageMillis().isPresent())) {
       mark(exchange);
     }
-    exchange
-        .access()
-        .recordEmptyAnswer(
-            caller + (anonymous ? " without a token" : " with the token " + grant.accessor()),
-            lacking);
+    AccessControl access = exchange.access();
+    String client =
+        caller + (anonymous ? " without a token" : " with the token " + grant.accessor());
+    if (anonymous && lacking instanceof Requirement.Any) {
+      // No risk: whoever reaches the port, or forgets a token, could raise it in a closed cluster.
+      access.recordEmptyAnswer(client, lacking);
+      return;
+    }
+    Credential token =
+        new Credential.Token(anonymous ? AclToken.ANONYMOUS_SECRET : exchange.secret());
+    access
+        .recorder(
+            client,
+            topic,
+            lacking,
+            emptied,
+            () -> again(access.identities(), caller, token, catalog, topic))
+        .run();
+  }
+
+  private static @Nullable Emptied again(
+      IdentitySource identities,
+      Caller caller,
+      Credential secret,
+      CatalogAccess catalog,
+      Topic topic) {
+    Identity token = identities.find(secret);
+    PublishedState published = catalog.published(List.of(topic));
+    if (token == null || published == null) {
+      return null;
+    }
+    Identity machine =
+        token.isAnonymous() && caller instanceof Caller.Certificate holder
+            ? identities.find(new Credential.Certificate(holder))
+            : Identity.UNKNOWN;
+    return machine == null
+        ? null
+        : Emptied.of(published.snapshot(), topic, token.withAcls().or(machine.withAcls()));
   }
 
   private static void mark(HttpExchange exchange) {

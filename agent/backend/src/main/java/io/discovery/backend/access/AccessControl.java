@@ -3,6 +3,7 @@ package io.discovery.backend.access;
 import io.discovery.acl.AccessSettings;
 import io.discovery.acl.AuditedChange;
 import io.discovery.acl.Caller;
+import io.discovery.acl.Emptied;
 import io.discovery.acl.Grant;
 import io.discovery.acl.Grants;
 import io.discovery.acl.Identity;
@@ -10,6 +11,7 @@ import io.discovery.acl.LoginLimit;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
 import io.discovery.acl.Visibility;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.acl.AclToken;
 import io.discovery.catalog.refusal.ReleasedTexts;
@@ -18,6 +20,8 @@ import io.discovery.os.Enforcement;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.net.InetAddress;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The access control of one agent, shared by its listeners. Any thread; returns at once. */
@@ -33,13 +37,17 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
   private static final int MAX_SHOWN = 300;
 
   /** The client of all lookups with the DNS token, also of those from other datacenters. */
-  private static final String DNS = "DNS";
+  public static final String DNS = "DNS";
+
+  /** The client of all lookups with the token of a prepared query. */
+  public static final String QUERY = "a prepared query";
 
   private final AccessConfig config;
   private final IdentitySource identities;
   private final AgentTokens tokens;
   private final AuditLog audit;
   private final Violations violations = new Violations();
+  private final EmptiedLookups emptied = new EmptiedLookups();
   private final LoginLimit logins = new LoginLimit();
   private final ReservationControl reservations = new ReservationControl(this, System::nanoTime);
 
@@ -159,26 +167,76 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
    * @param lacking see {@link Visibility#lacking}
    */
   public void recordEmptyAnswer(String client, Requirement lacking) {
-    String shown = shortened(client);
-    var _ =
-        violations.add(
-            shown,
-            lacking.kind() + " (filtered)",
-            /* tolerated= */ false,
-            shown
-                + " lacks "
-                + shortened(lacking.toString())
-                + ", so its lookup finds nothing; unless that is intended, grant the permission to"
-                + " its token",
-            System.currentTimeMillis());
+    counter(client, lacking, "filtered", "lookup").accept(System.currentTimeMillis());
   }
 
-  /** Records a lookup with the DNS token if that token can see nothing of the topic. */
-  public void recordDnsRead(Topic topic, Permissions token) {
-    Requirement lacking = Visibility.lacking(topic, token);
-    if (lacking != null) {
-      recordEmptyAnswer(DNS, lacking);
+  private LongConsumer counter(String client, Requirement lacking, String cause, String lookup) {
+    String shown = shortened(client);
+    var key =
+        new Violations.Key(shown, lacking.kind() + " (" + cause + ")", /* tolerated= */ false);
+    String details =
+        shown
+            + " lacks "
+            + shortened(lacking.toString())
+            + ", so its "
+            + shortened(lookup)
+            + " finds nothing; unless that is intended, grant the permission to its token";
+    return now -> {
+      var _ = violations.add(key, details, now);
+    };
+  }
+
+  /**
+   * Returns what records a lookup if permissions leave it empty. A cache runs it for each hit, so
+   * it allocates only when it logs.
+   *
+   * @param lacking see {@link Visibility#lacking}
+   * @param again repeats the lookup with current data and permissions, on any thread, so that the
+   *     risk ends with its cause
+   */
+  public Runnable recorder(
+      String client,
+      Topic topic,
+      @Nullable Requirement lacking,
+      @Nullable Emptied found,
+      Supplier<@Nullable Emptied> again) {
+    LongConsumer record;
+    if (found != null && !found.intended()) {
+      // Counted apart, so that intended denials do not keep it out of the log.
+      record =
+          counter(client, found.lacking(), "no rule", "lookup of \"" + found.name() + '"')
+              .andThen(emptied.recorder(client, topic, again));
+    } else {
+      emptied.forget(client, topic);
+      Requirement shown = found == null ? lacking : found.lacking();
+      if (shown == null) {
+        return () -> {};
+      }
+      record = counter(client, shown, "filtered", "lookup");
     }
+    return () -> record.accept(System.currentTimeMillis());
+  }
+
+  /** Records a lookup with the DNS token if that token sees nothing of the topic in that state. */
+  public void recordDnsRead(Topic topic, Permissions token, Supplier<Snapshot> state) {
+    Supplier<@Nullable Emptied> lookup =
+        () -> {
+          Identity now = identities.dns();
+          // With this token, the instances of a query are read as those of its service.
+          return now == null || topic instanceof Topic.OfQuery
+              ? null
+              : Emptied.of(state.get(), topic, now.withAcls());
+        };
+    recorder(DNS, topic, Visibility.lacking(topic, token), lookup.get(), lookup).run();
+  }
+
+  /**
+   * Whether a recent lookup would still find nothing of what exists, without a deny rule for it.
+   *
+   * @param now ms since the epoch
+   */
+  public boolean lookupsLackRules(long now) {
+    return emptied.anyRemains(now);
   }
 
   /**

@@ -23,7 +23,10 @@ final class Violations {
   /** Time after which a pair is forgotten, ms: longer than the interval of nightly jobs. */
   private static final long KEEP_MILLIS = 26 * 3_600_000L;
 
-  private record Key(String client, String permission, boolean tolerated) {}
+  record Key(String client, String permission, boolean tolerated) {}
+
+  private static final Key OTHERS_DENIED = new Key("other clients", "other permissions", false);
+  private static final Key OTHERS_TOLERATED = new Key("other clients", "other permissions", true);
 
   private static final class Count {
     long total;
@@ -34,14 +37,18 @@ final class Violations {
   private final SequencedMap<Key, Count> counts = new LinkedHashMap<>();
 
   /** Counts a violation; returns whether it was logged. */
-  synchronized boolean add(
-      String client, String permission, boolean tolerated, String details, long now) {
-    Key key = new Key(client, permission, tolerated);
-    forget(now);
-    if (counts.size() >= MAX_NAMED && !counts.containsKey(key)) {
-      key = new Key("other clients", "other permissions", tolerated);
+  boolean add(String client, String permission, boolean tolerated, String details, long now) {
+    return add(new Key(client, permission, tolerated), details, now);
+  }
+
+  /** The same; it allocates nothing between two reports of a pair. */
+  synchronized boolean add(Key pair, String details, long now) {
+    Count count = counts.get(counted(pair));
+    if (count == null || now >= count.reportAt) {
+      forget(now);
     }
-    Count count = counts.getOrDefault(key, new Count());
+    Key key = counted(pair);
+    count = counts.computeIfAbsent(key, _ -> new Count());
     counts.putLast(key, count);
     count.total++;
     count.lastAt = now;
@@ -50,9 +57,16 @@ final class Violations {
     }
     count.reportAt = now + REPORT_MILLIS;
     String event =
-        tolerated ? "access allowed only because access.mode is permissive" : "access denied";
+        key.tolerated() ? "access allowed only because access.mode is permissive" : "access denied";
     LOG.log(System.Logger.Level.WARNING, event + " count=" + count.total + ": " + details);
     return true;
+  }
+
+  private Key counted(Key pair) {
+    if (counts.size() < MAX_NAMED || counts.containsKey(pair)) {
+      return pair;
+    }
+    return pair.tolerated() ? OTHERS_TOLERATED : OTHERS_DENIED;
   }
 
   private void forget(long now) {

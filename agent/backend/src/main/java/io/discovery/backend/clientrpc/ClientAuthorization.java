@@ -3,6 +3,7 @@ package io.discovery.backend.clientrpc;
 import io.discovery.acl.AuditedChange;
 import io.discovery.acl.CommandRequirements;
 import io.discovery.acl.Credential;
+import io.discovery.acl.Emptied;
 import io.discovery.acl.Grant;
 import io.discovery.acl.Grants;
 import io.discovery.acl.Identity;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides on a server what a client agent may do. Any thread; returns at once. */
@@ -45,13 +47,18 @@ public final class ClientAuthorization {
   private final AccessControl access;
   private final ServerIdentities identities;
   private final CatalogAccess catalog;
+  private final Topic serverService;
 
   /** Creates it for the catalog of this server. */
   public ClientAuthorization(
-      AccessControl access, ServerIdentities identities, CatalogAccess catalog) {
+      AccessControl access,
+      ServerIdentities identities,
+      CatalogAccess catalog,
+      String serverService) {
     this.access = access;
     this.identities = identities;
     this.catalog = catalog;
+    this.serverService = new Topic.OfService(serverService);
   }
 
   public AccessControl access() {
@@ -121,8 +128,34 @@ public final class ClientAuthorization {
           ? BuiltIn.ALL
           : granted;
     }
+    return ofQuery(name);
+  }
+
+  private Permissions ofQuery(String name) {
     Versioned<PreparedQuery> query = catalog.published().snapshot().queries().ofLabels(name);
     return query == null ? BuiltIn.NONE : identities.ofQuery(query.value());
+  }
+
+  /**
+   * Records a poll of which ACLs leave no instance, because the agent cannot tell that from a
+   * service without instances. Agents follow their node and the servers' service without a lookup.
+   */
+  public void recordPoll(PeerIdentity peer, String tokens, Topic topic) {
+    if (topic instanceof Topic.OfNode || topic.equals(serverService)) {
+      return;
+    }
+    Credential agent = credential(peer, tokens);
+    Supplier<@Nullable Emptied> lookup =
+        () ->
+            Emptied.of(
+                catalog.published().snapshot(),
+                topic,
+                topic instanceof Topic.OfQuery query
+                    ? ofQuery(query.name())
+                    : identities.resolve(agent).withAcls());
+    String client =
+        topic instanceof Topic.OfQuery ? AccessControl.QUERY : "DNS of " + peer.principal();
+    access.recorder(client, topic, null, lookup.get(), lookup).run();
   }
 
   /** What the agent may read of the catalog at this moment. */

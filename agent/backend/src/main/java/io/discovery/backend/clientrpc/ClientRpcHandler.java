@@ -128,6 +128,11 @@ public final class ClientRpcHandler {
     if (!catalog.hasCaughtUp() || catalog.published().snapshot().index() == 0 || cluster == null) {
       return Reply.NO_LEADER.now();
     }
+    if (from.client() && authorization.access().settings().acls()) {
+      LocalPolls.decode(call).topics().stream()
+          .findFirst()
+          .ifPresent(wanted -> authorization.recordPoll(from, call.token(), wanted.topic()));
+    }
     return limited(
         polls.answer(
             call, cluster, topic -> authorization.permissions(from, call, topic), tickets(from)),

@@ -85,10 +85,7 @@ final class LocalPolls {
       Function<Topic, Permissions> permissions,
       ToLongFunction<ResponsePart.Continuation> tickets) {
     Call.Method method = call.method();
-    Poll poll =
-        method == Call.Method.FOLLOW
-            ? FollowCodec.decodePoll(call.body())
-            : PollCodec.decodePoll(call.body(), Scope.LOCAL).poll();
+    Poll poll = decode(call);
     if (poll.topics().size() != 1) {
       throw new IllegalArgumentException(
           "internal error: a poll for data of this datacenter must ask for exactly one topic");
@@ -104,6 +101,12 @@ final class LocalPolls {
         source,
         hold,
         updates -> paced(encode(method, updates.getFirst(), cluster, tickets)));
+  }
+
+  static Poll decode(Call call) {
+    return call.method() == Call.Method.FOLLOW
+        ? FollowCodec.decodePoll(call.body())
+        : PollCodec.decodePoll(call.body(), Scope.LOCAL).poll();
   }
 
   /** If the subscriber is ahead, the leader decides whether this server lags or was reverted. */

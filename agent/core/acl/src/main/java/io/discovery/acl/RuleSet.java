@@ -74,6 +74,16 @@ public final class RuleSet implements Permissions {
     };
   }
 
+  /** Whether a rule, and not the default, denies it. */
+  boolean hasDenyRule(Requirement.Named read) {
+    String name = fold(read.resource(), read.name());
+    Table table = tables.get(read.resource());
+    return table != null
+        && !allows(read)
+        && (table.exact().containsKey(name)
+            || table.prefixes().keySet().stream().anyMatch(name::startsWith));
+  }
+
   private boolean allowsName(Resource resource, String given, Level wanted) {
     String name = fold(resource, given);
     Table table = tables.get(resource);

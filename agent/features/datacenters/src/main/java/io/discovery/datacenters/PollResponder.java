@@ -54,7 +54,7 @@ final class PollResponder {
   private final CatalogAccess catalog;
   private final CatalogTopics topics;
   private final IdentitySource identities;
-  private final BiConsumer<Topic, Permissions> hiddenReads;
+  private final BiConsumer<Topic, Permissions> filteredReads;
   private final Supplier<@Nullable UUID> cluster;
 
   /**
@@ -69,13 +69,13 @@ final class PollResponder {
       SerialExecutor thread,
       CatalogAccess catalog,
       IdentitySource identities,
-      BiConsumer<Topic, Permissions> hiddenReads,
+      BiConsumer<Topic, Permissions> filteredReads,
       Supplier<@Nullable UUID> cluster) {
     this.scheduler = scheduler;
     this.thread = thread;
     this.catalog = catalog;
     this.identities = identities;
-    this.hiddenReads = hiddenReads;
+    this.filteredReads = filteredReads;
     this.cluster = cluster;
     topics = new CatalogTopics(catalog, Scope.REMOTE);
   }
@@ -164,14 +164,15 @@ final class PollResponder {
       throw new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
     }
     Permissions visible = identities.settings().acls() ? dns.withAcls() : Permissions.BuiltIn.ALL;
+    boolean filters = !visible.readsRegistry();
 
     return new HeldPoll.Attempt(
         Publisher.answer(
             poll,
             topic -> {
               Hidden hidden = hidden(topic, visible);
-              if (hidden != Hidden.NO) {
-                hiddenReads.accept(topic, visible);
+              if (filters) {
+                filteredReads.accept(topic, visible);
               }
               long epoch = epoch(Version.epoch(id), visible, hidden, state);
               Version version = new Version(epoch, TopicView.mark(state, topic), hidden);

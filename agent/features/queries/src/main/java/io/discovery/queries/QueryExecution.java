@@ -1,5 +1,6 @@
 package io.discovery.queries;
 
+import io.discovery.acl.Emptied;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Visibility;
 import io.discovery.api.http.AddressTranslation;
@@ -18,6 +19,7 @@ import io.discovery.api.model.CatalogJson.HealthJson;
 import io.discovery.api.model.QueryJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.PublishedState;
+import io.discovery.backend.access.AccessControl;
 import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
@@ -36,6 +38,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** {@code execute} and {@code explain} of prepared queries. As in Consul, neither blocks. */
 record QueryExecution(AgentParts agent) implements Endpoints {
@@ -111,10 +114,7 @@ record QueryExecution(AgentParts agent) implements Endpoints {
         exchange,
         run -> {
           Permissions permissions = permissions(run);
-          if (!run.query().hasToken()) {
-            EmptyAnswers.check(
-                exchange, agent.catalog(), new Topic.OfService(run.query().selection().service()));
-          }
+          checkEmpty(run, permissions);
           Function<Snapshot, List<Instance>> select =
               state -> connect ? List.of() : select(run, state, permissions);
           sort(
@@ -131,6 +131,35 @@ record QueryExecution(AgentParts agent) implements Endpoints {
                 result.collect(() -> answer(run, result));
               });
         });
+  }
+
+  private void checkEmpty(Run run, Permissions permissions) {
+    Topic topic = new Topic.OfService(run.query().selection().service());
+    Emptied found =
+        permissions.readsRegistry()
+            ? null
+            : Emptied.of(run.published().snapshot(), topic, permissions);
+    if (!run.query().hasToken()) {
+      EmptyAnswers.check(run.exchange(), agent.catalog(), topic, found);
+    } else if (found != null) {
+      AccessControl access = run.exchange().access();
+      String id = run.query().id();
+      String name = run.exchange().tail();
+      access
+          .recorder(AccessControl.QUERY, topic, null, found, () -> emptied(access, id, name))
+          .run();
+    }
+  }
+
+  private @Nullable Emptied emptied(AccessControl access, String id, String name) {
+    Snapshot state = agent.catalog().published().snapshot();
+    Versioned<PreparedQuery> query = state.queries().withId(id);
+    return query == null || !query.value().hasToken()
+        ? null
+        : Emptied.of(
+            state,
+            new Topic.OfService(query.value().rendered(name).selection().service()),
+            access.identities().ofQuery(query.value()));
   }
 
   /** A limit below 1 is none. */

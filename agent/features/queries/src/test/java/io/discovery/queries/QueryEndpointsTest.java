@@ -133,7 +133,9 @@ class QueryEndpointsTest {
     assertTrue(finds(READER, "plain"));
     assertFalse(finds(NOBODY, "plain"));
     assertTrue(finds(NOBODY, "open"));
+    assertFalse(api.access.lookupsLackRules(System.currentTimeMillis()));
     assertFalse(finds(ADMIN, "closed"));
+    assertTrue(api.access.lookupsLackRules(System.currentTimeMillis()));
     assertEquals("ACL not found", expect(403, get(ADMIN, "query/revoked/execute")));
     assertFalse(expect(200, get(ADMIN, "query")).contains(READER));
   }

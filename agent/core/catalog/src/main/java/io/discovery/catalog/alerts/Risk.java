@@ -11,7 +11,7 @@ import java.util.Locale;
  * would take its other services out of {@code ?passing}.
  */
 public enum Risk {
-  ACCESS("lookups find nothing, because a token is missing"),
+  ACCESS("lookups find nothing, because a permission is missing"),
   CERTIFICATES("certificates expire"),
   CLOCKS("the clocks of the servers differ"),
   CONFIGURATION("a change of the configuration was undone"),

@@ -172,13 +172,21 @@ public final class Explainer {
       return;
     }
     Set<String> names = new TreeSet<>(catalog.services());
+    names.remove(service);
     List<String> near = NearNames.of(service, names);
+    boolean partial = evidence.dns().partial();
     String ask =
-        "if a file on another node declares it, ask about that node: "
-            + ShellWords.of("discovery", "why", service, "-node", "NODE");
+        partial
+            ? "run the same command on a server, which knows whether a permission is missing"
+            : "if a file on another node declares it, ask about that node: "
+                + ShellWords.of("discovery", "why", service, "-node", "NODE");
     steps.add(
         Link.QUESTION.stops(
-            "no node has registered a service \"" + service + '"',
+            (partial
+                    ? "this agent has received no instance of \""
+                    : "no node has registered a service \"")
+                + service
+                + '"',
             near.isEmpty() ? ask : "did you mean " + String.join(" or ", near) + "? Or " + ask));
   }
 

@@ -1,6 +1,7 @@
 package io.discovery.localstate.explanation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Versioned;
@@ -140,6 +141,7 @@ class InstanceStepsTest {
       boolean mayRead, Finding finding, String words) {
     dns = new DnsRules(false, (_, _) -> mayRead, true, _ -> IPV4);
     assertStep(Link.ACCESS, finding, words);
+    assertFalse(explain().toString().contains("no node has registered"));
   }
 
   @ParameterizedTest

@@ -170,7 +170,7 @@ final class ServerAgent implements AgentProcess, Transport {
     return new ClientRpcHandler(
         process.scheduler,
         catalog,
-        new ClientAuthorization(access, identities, catalog),
+        new ClientAuthorization(access, identities, catalog, "consul"),
         status,
         _ -> unused(),
         (_, _) -> unused(),
