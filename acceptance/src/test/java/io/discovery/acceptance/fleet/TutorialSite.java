@@ -26,7 +26,7 @@ final class TutorialSite implements AutoCloseable {
   private static final String ARCHIVE =
       """
       tar -cf "$0" --exclude=target --exclude=src/test run pom.xml LICENSE agent/dist packaging \\
-        spec/bin puppet-module hiera-backend facter-plugin examples
+        spec/bin puppet-module hiera-backend facter-plugin examples agent/features/*/src/main/helper
       tar -rf "$0" agent/dist/target/discovery
       """;
 
