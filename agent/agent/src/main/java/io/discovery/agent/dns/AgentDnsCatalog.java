@@ -210,7 +210,7 @@ public final class AgentDnsCatalog implements DnsCatalog {
                 query == null ? AccessControl.DNS : AccessControl.QUERY,
                 topic,
                 Visibility.lacking(topic, granted),
-                Emptied.of(Snapshot.EMPTY.with(source), content, granted),
+                Emptied.of(source, content, granted),
                 () -> emptied(topic));
     View view = new View(new WeakReference<>(source), query, granted, visible, onRead);
     views.put(topic, view);

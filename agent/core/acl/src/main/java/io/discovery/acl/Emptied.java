@@ -4,6 +4,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.queries.PreparedQuery;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.ServiceEntry;
 import java.util.List;
 import java.util.function.Function;
@@ -22,32 +23,41 @@ public record Emptied(String name, Requirement lacking, boolean intended) {
   public static @Nullable Emptied of(Snapshot state, Topic topic, Permissions permissions) {
     return switch (topic) {
       case Topic.Remote t -> of(state, t.topic(), permissions);
-      case Topic.OfService t -> ofService(state, t.name(), permissions);
-      case Topic.OfBriefService t -> ofService(state, t.name(), permissions);
       case Topic.OfQuery t -> {
         PreparedQuery query = state.queries().resolve(t.name());
         yield query == null || !query.hasToken()
             ? null
-            : ofService(state, query.selection().service(), permissions);
+            : ofService(state.registry(), query.selection().service(), permissions);
       }
-      case Topic.OfNode t ->
-          ofEntries(
-              t.name(),
-              state.registry().node(t.name()).stream().toList(),
-              _ -> List.of(Requirement.read(Resource.NODE, t.name())),
-              permissions);
       case Topic.KeyPrefix t ->
           ofEntries(
               t.prefix(),
               state.kv().below(t.prefix()),
               each -> List.of(Requirement.read(Resource.KEY, each.value().key())),
               permissions);
+      default -> of(state.registry(), topic, permissions);
+    };
+  }
+
+  /** The same for a service or a node. */
+  public static @Nullable Emptied of(Registry registry, Topic topic, Permissions permissions) {
+    return switch (topic) {
+      case Topic.Remote t -> of(registry, t.topic(), permissions);
+      case Topic.OfService t -> ofService(registry, t.name(), permissions);
+      case Topic.OfBriefService t -> ofService(registry, t.name(), permissions);
+      case Topic.OfNode t ->
+          ofEntries(
+              t.name(),
+              registry.node(t.name()).stream().toList(),
+              _ -> List.of(Requirement.read(Resource.NODE, t.name())),
+              permissions);
       default -> null;
     };
   }
 
-  private static @Nullable Emptied ofService(Snapshot state, String name, Permissions permissions) {
-    ServiceEntry service = state.registry().service(name).orElse(null);
+  private static @Nullable Emptied ofService(
+      Registry registry, String name, Permissions permissions) {
+    ServiceEntry service = registry.service(name).orElse(null);
     return service == null
         ? null
         : ofEntries(
