@@ -2,6 +2,7 @@ package io.discovery.backend.access;
 
 import io.discovery.acl.Emptied;
 import io.discovery.catalog.Topic;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
@@ -47,7 +48,7 @@ final class EmptiedLookups {
 
   /** Whether one of them would still find nothing for lack of a rule. */
   boolean anyRemains(long now) {
-    for (Map.Entry<Key, Lookup> each : lookups.entrySet()) {
+    for (Map.Entry<Key, Lookup> each : List.copyOf(lookups.entrySet())) {
       Lookup lookup = each.getValue();
       Emptied found = now - lookup.lastAt > KEEP_MILLIS ? null : lookup.again.get();
       if (found != null && !found.intended()) {

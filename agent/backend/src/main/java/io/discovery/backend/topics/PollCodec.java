@@ -114,7 +114,7 @@ public final class PollCodec {
                     .setDifference(u.difference())
                     .setEpoch(u.version().epoch())
                     .setIndex(u.version().index())
-                    .setHidden(u.version().hidden().ordinal())
+                    .setHidden(u.version().hidden().number())
                     .setCurrentMillis(u.currentMillis());
             case Update.Postponed _ -> m.setPostponed(true);
             case Update.Unavailable u -> m.setUnavailable(u.why());
@@ -147,8 +147,12 @@ public final class PollCodec {
     return new Answer(updates, response.getRest());
   }
 
-  private static Hidden hidden(int ordinal) {
-    Hidden[] known = Hidden.values();
-    return ordinal >= 0 && ordinal < known.length ? known[ordinal] : Hidden.ALL_NAMES;
+  private static Hidden hidden(int number) {
+    for (Hidden each : Hidden.values()) {
+      if (each.number() == number) {
+        return each;
+      }
+    }
+    return Hidden.ALL_NAMES;
   }
 }

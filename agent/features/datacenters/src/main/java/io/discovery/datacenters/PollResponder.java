@@ -195,7 +195,7 @@ final class PollResponder {
     return visible.readsRegistry()
         ? unfiltered
         : Version.epoch(
-            Version.epoch(unfiltered, state.indexOf(new Topic.Acls())), hidden.ordinal());
+            Version.epoch(unfiltered, state.indexOf(new Topic.Acls())), hidden.number());
   }
 
   /** Answers a client agent, which may read only a part of what this server has. */

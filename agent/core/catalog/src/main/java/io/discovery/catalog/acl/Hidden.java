@@ -6,9 +6,20 @@ package io.discovery.catalog.acl;
  */
 public enum Hidden {
   /** The reader may see the topic, or a part of it. */
-  NO,
+  NO(0),
   /** The reader may see other names, but not this one. */
-  NAME,
+  NAME(1),
   /** The reader may see no name of this kind. */
-  ALL_NAMES
+  ALL_NAMES(2);
+
+  private final int number;
+
+  Hidden(int number) {
+    this.number = number;
+  }
+
+  /** Stands for this value between agents. */
+  public int number() {
+    return number;
+  }
 }

@@ -31,6 +31,8 @@ public final class DiskSchedule {
   }
 
   /**
+   * Whether the copy must be written now.
+   *
    * @param marks the index of each topic
    * @param contactMillis time of the last news from a leader, ms since the epoch
    */

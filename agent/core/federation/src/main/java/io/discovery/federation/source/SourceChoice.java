@@ -364,6 +364,8 @@ public final class SourceChoice {
   }
 
   /**
+   * Takes the result of a search for a relay.
+   *
    * @param current the addresses of the servers that have a leader and do not lag
    */
   public synchronized void relayFound(long now, List<String> current) {
