@@ -17,6 +17,7 @@ import io.discovery.agent.routes.OpenApiSchemas.Typed;
 import io.discovery.api.agent.OpenApiEndpoint;
 import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
+import io.discovery.catalog.refusal.RefusalCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -97,6 +98,7 @@ final class OpenApiDocument {
       content.path("operations").fieldNames().forEachRemaining(name -> tags.put(name, tag));
     }
     schemas = new OpenApiSchemas(sources, objects);
+    addRefusal(root.withObject("/components/responses/Error"));
     Map<String, ObjectNode> paths = new TreeMap<>();
     operations.forEach(
         (name, entry) -> {
@@ -199,10 +201,19 @@ final class OpenApiDocument {
           && (each.getKey().equals("200")
               || content.has("application/json")
               || (content.isEmpty() && row.action() instanceof Route.Action.Read))) {
-        ((ObjectNode) each.getValue()).set("headers", headers);
+        ((ObjectNode) each.getValue()).set("headers", headers.deepCopy());
+      }
+      if (each.getKey().matches("[45]..")) {
+        addRefusal((ObjectNode) each.getValue());
       }
     }
     responses.putObject("default").put("$ref", "#/components/responses/Error");
+  }
+
+  private void addRefusal(ObjectNode response) {
+    String name = RefusalCode.HEADER;
+    JsonNode text = response.textNode("string; The cause as a code, such as `permission-denied`.");
+    response.withObject("/headers").set(name, shared("headers", "error", name, value(name, text)));
   }
 
   private static Set<String> groupsOf(Route row, JsonNode entry, boolean json) {
