@@ -297,6 +297,11 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
+        <artifactId>discovery-timeline</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
         <artifactId>discovery-reservations</artifactId>
         <version>${project.version}</version>
       </dependency>

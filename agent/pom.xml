@@ -45,6 +45,7 @@
     <module>features/inventory</module>
     <module>features/reservations</module>
     <module>features/expected</module>
+    <module>features/timeline</module>
     <module>features/external</module>
     <module>features/watches</module>
     <module>features/snapshots</module>

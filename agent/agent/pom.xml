@@ -53,6 +53,10 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-timeline</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-reservations</artifactId>
     </dependency>
     <dependency>

@@ -15,6 +15,7 @@ import io.discovery.rolling.RollingFeature;
 import io.discovery.runtime.Scheduler;
 import io.discovery.snapshots.SnapshotsFeature;
 import io.discovery.templates.TemplatesFeature;
+import io.discovery.timeline.TimelineFeature;
 import io.discovery.watches.WatchesFeature;
 import io.discovery.web.WebFeature;
 import java.io.IOException;
@@ -48,6 +49,7 @@ public final class Features {
           new RollingFeature(),
           new SnapshotsFeature(),
           new TemplatesFeature(),
+          new TimelineFeature(),
           new WatchesFeature(),
           new WebFeature());
 
