@@ -2,6 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.agent.Agent;
 import io.discovery.command.Output;
+import io.discovery.command.Terminal;
 import io.discovery.config.AgentOptions;
 import io.discovery.os.Signals;
 import io.discovery.telemetry.log.Logging;
@@ -28,7 +29,8 @@ public final class Main {
     System.exit(
         agent == null
             // System.out would hide why a write failed.
-            ? Verbs.run(new Output(new FileOutputStream(FileDescriptor.out)), err, args)
+            ? Verbs.run(
+                new Output(new FileOutputStream(FileDescriptor.out), Terminal.of(1)), err, args)
             : Agent.run(agent, err));
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
 import io.discovery.command.Output;
+import io.discovery.command.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,6 +23,7 @@ class OutputTest extends FakeAgent {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final StringWriter err = new StringWriter();
   private String answer = "";
+  private Terminal terminal = Terminal.NONE;
 
   OutputTest() throws IOException {}
 
@@ -34,7 +36,7 @@ class OutputTest extends FakeAgent {
 
   private int run(OutputStream to, String verb) {
     String[] args = verb.formatted("-http-addr=" + address()).split(" ");
-    return Verbs.run(new Output(to), new PrintWriter(err, true), args);
+    return Verbs.run(new Output(to, terminal), new PrintWriter(err, true), args);
   }
 
   @Test
@@ -42,6 +44,41 @@ class OutputTest extends FakeAgent {
     answer = "[{\"Key\": \"k\", \"Flags\": 0, \"Value\": \"AP+AG8M=\"}]";
     assertEquals(0, run(out, "kv get %s k"), err::toString);
     assertArrayEquals(new byte[] {0, -1, -128, 27, -61, '\n'}, out.toByteArray());
+  }
+
+  private String printed(Terminal on, String verb) {
+    terminal = on;
+    out.reset();
+    int _ = run(out, verb);
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "members %s | failed | [{'Name': 'a', 'Status': 4}, {'Name': 'failed', 'Status': 1}]",
+        "history %s c | critical | [{'Status': 'critical', 'Output': '\\u001b[31m'}]",
+        "why %s web | NOT answered | {'Service': 'web'}",
+        "status %s | CRITICAL | {'Report': {'Status': 'critical'}}"
+      })
+  void colourMarksTheStatusAndMovesNothing(String verb, String status, String json) {
+    answer = json.replace('\'', '"');
+    String plain = printed(Terminal.NONE, verb);
+    String coloured = printed(Terminal.COLOUR, verb);
+    assertEquals(plain, printed(Terminal.MONOCHROME, verb));
+    assertEquals(plain, coloured.replaceAll("\033\\[\\d+m", ""));
+    assertTrue(coloured.contains("\033[31m" + status + "\033[0m"), coloured);
+    assertEquals(coloured.indexOf("\033[31m"), coloured.lastIndexOf("\033[31m"), coloured);
+    assertEquals(-1, printed(Terminal.COLOUR, verb.formatted("-format=json %s")).indexOf('\033'));
+  }
+
+  @Test
+  void aKeyIsEscapedOnATerminalAndUnchangedInAPipe() {
+    answer = "[\"a\\u001b[2J\"]";
+    assertEquals("a\\u001b[2J\n", printed(Terminal.MONOCHROME, "kv get -keys %s"));
+    assertEquals("a\033[2J\n", printed(Terminal.NONE, "kv get -keys %s"));
   }
 
   /** Returns a stream that fails after a number of bytes. */

@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.agent.Version;
@@ -54,6 +55,18 @@ class UsageTest {
   void theVerbsOfFeaturesAreFoundByName(String verb) {
     assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), verb, "-h"));
     assertTrue(out.toString().startsWith("Usage: discovery " + verb + " "), out.toString());
+  }
+
+  @Test
+  void theHelpHasEveryVerbInOneGroup() {
+    assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "-h"));
+    String help = out.toString();
+    assertTrue(help.contains("\nFind a fault:\n  status "), help);
+    assertFalse(help.contains("Other commands:"), "add the new verb to HelpGroups:\n" + help);
+    for (String verb : Verbs.parser().getSubcommands().keySet()) {
+      assertEquals(
+          1, help.lines().filter(line -> line.startsWith("  " + verb + " ")).count(), verb);
+    }
   }
 
   @Test

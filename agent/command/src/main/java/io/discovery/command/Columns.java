@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A table with a heading; columns are separated by two spaces. */
 public final class Columns {
-  private final List<List<String>> rows = new ArrayList<>();
+  private final List<List<Object>> rows = new ArrayList<>();
 
   public Columns(Object... heading) {
     row(heading);
@@ -31,15 +30,20 @@ public final class Columns {
             .collect(Collectors.joining(between));
   }
 
+  /** Adds a row; a cell may be a {@link StatusText}. */
   public void row(Object... cells) {
-    rows.add(Stream.of(cells).map(cell -> TerminalText.of(cell.toString())).toList());
+    rows.add(List.of(cells));
+  }
+
+  private static int width(Object cell) {
+    return TerminalText.of(cell.toString()).length();
   }
 
   public void print(PrintWriter out) {
     List<Integer> widths = new ArrayList<>();
-    for (List<String> row : rows) {
+    for (List<Object> row : rows) {
       for (int i = 0; i < row.size(); i++) {
-        int width = row.get(i).length();
+        int width = width(row.get(i));
         if (i == widths.size()) {
           widths.add(width);
         } else {
@@ -47,12 +51,12 @@ public final class Columns {
         }
       }
     }
-    for (List<String> row : rows) {
+    for (List<Object> row : rows) {
       StringBuilder line = new StringBuilder();
       for (int i = 0; i < row.size(); i++) {
-        line.append(row.get(i));
+        line.append(StatusText.join(out, row.get(i)));
         if (i < row.size() - 1) {
-          line.repeat(' ', widths.get(i) - row.get(i).length() + 2);
+          line.repeat(' ', widths.get(i) - width(row.get(i)) + 2);
         }
       }
       out.println(line);

@@ -11,14 +11,24 @@ import org.jspecify.annotations.Nullable;
 /** Standard output for text and raw bytes, which remembers why a write failed. */
 public final class Output extends PrintWriter {
   private final Stream stream;
+  private final Terminal terminal;
 
   public Output(OutputStream stream) {
-    this(new Stream(stream));
+    this(stream, Terminal.NONE);
   }
 
-  private Output(Stream stream) {
+  public Output(OutputStream stream, Terminal terminal) {
+    this(new Stream(stream), terminal);
+  }
+
+  private Output(Stream stream, Terminal terminal) {
     super(stream, true, StandardCharsets.UTF_8);
     this.stream = stream;
+    this.terminal = terminal;
+  }
+
+  Terminal terminal() {
+    return terminal;
   }
 
   /** Remembers the exception of a failed write, which {@link PrintWriter} hides. */

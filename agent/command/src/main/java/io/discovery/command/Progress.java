@@ -4,8 +4,6 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -45,15 +43,8 @@ public final class Progress implements AutoCloseable {
     return new Progress(err, isTerminal(2) && !isTerminal(1), System::nanoTime);
   }
 
-  /** The JDK's console says nothing of standard error, and a native call would slow the start. */
   private static boolean isTerminal(int descriptor) {
-    try {
-      String device = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
-      return (device.startsWith("/dev/pts/") || device.startsWith("/dev/tty"))
-          && !"dumb".equals(System.getenv("TERM"));
-    } catch (IOException e) {
-      return false;
-    }
+    return Terminal.of(descriptor) != Terminal.NONE;
   }
 
   /** Shows the text if the last line is old enough. */

@@ -97,7 +97,7 @@ public final class RootCommand extends Verb {
           if (!(failure instanceof ApiException)) {
             throw failure;
           }
-          err.println(failure.getMessage());
+          err.println(TerminalText.of(String.valueOf(failure.getMessage()).replace("\r\n", "\n")));
           return FAILED;
         });
     int status;

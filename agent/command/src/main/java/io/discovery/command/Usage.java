@@ -37,6 +37,16 @@ final class Usage extends Help {
         : usage + CONNECTION_HEADING + optionListExcludingGroups(connection);
   }
 
+  @Override
+  public String commandListHeading(Object... parameters) {
+    return commandSpec().parent() == null ? "" : super.commandListHeading(parameters);
+  }
+
+  @Override
+  public String commandList() {
+    return commandSpec().parent() == null ? HelpGroups.of(this) : super.commandList();
+  }
+
   /** Prints flags without the label of their optional value, as in {@code -enable=false}. */
   @Override
   public IParamLabelRenderer parameterLabelRenderer() {

@@ -62,13 +62,19 @@ public abstract class Verb implements Callable<Integer> {
     return spec.commandLine().getErr();
   }
 
+  /** Prints a line: unchanged for a program, and like {@link #show} on a terminal. */
   protected final void println(String line) {
-    out().println(line);
+    out().println(TerminalText.ifTerminal(out(), line));
   }
 
   /** Prints a line that may contain text of other programs, see {@link TerminalText}. */
   protected final void show(String line) {
     out().println(TerminalText.of(line));
+  }
+
+  /** The same for a line in parts, of which some are a {@link StatusText}. */
+  protected final void show(Object... parts) {
+    out().println(StatusText.join(out(), parts));
   }
 
   /** Like {@link #show}, on standard error. */

@@ -1,7 +1,6 @@
 package io.discovery.cli.acl;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import io.discovery.api.json.Json;
 import io.discovery.api.model.AclJson.Certificates;
 import io.discovery.api.model.AclJson.Link;
 import io.discovery.api.model.AclJson.NodeIdentity;
@@ -11,7 +10,7 @@ import io.discovery.api.model.AclJson.ServiceIdentity;
 import io.discovery.api.model.AclJson.TemplateJson;
 import io.discovery.api.model.AclJson.TemplatedPolicy;
 import io.discovery.api.model.AclJson.TokenJson;
-import io.discovery.command.JsonValues;
+import io.discovery.command.FormatOption;
 import io.discovery.command.Response;
 import io.discovery.command.TerminalText;
 import io.discovery.document.shell.ShellWords;
@@ -23,36 +22,25 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Prints tokens, policies and roles in Consul's layout, which scripts parse. */
-final class AclOutput {
+final class AclOutput extends FormatOption {
   private static final int LABEL_WIDTH = 14;
   private static final int TOKEN_LABEL_WIDTH = 18;
   private static final int TEMPLATE_LABEL_WIDTH = 17;
   private static final String INDENT = "   ";
 
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
-
   @Option(names = "-meta", description = "Also prints the hash and the Raft indexes.")
   private boolean meta;
 
-  private boolean json;
   private int width = LABEL_WIDTH;
   private String indent = "";
 
   /** Checked before the request: the secret of a new token cannot be printed a second time. */
-  @Option(names = "-format", paramLabel = "<format>", description = "pretty (default) or json.")
-  void format(String format) {
-    json = format.equals("json");
-    if (!json && !format.equals("pretty")) {
-      throw new ParameterException(
-          spec.commandLine(), "-format " + format + " is unknown; write \"pretty\" or \"json\".");
-    }
+  @Override
+  protected void parsedUnknown(String name) {
+    throw usageError("-format " + name + " is unknown; write \"pretty\" or \"json\".");
   }
 
   void token(Response token) {
@@ -103,16 +91,8 @@ final class AclOutput {
   private void named(Response response, Runnable pretty) {
     print(response, pretty);
     indent = "";
-    if (!json) {
+    if (!isJson()) {
       line("");
-    }
-  }
-
-  private void print(Response response, Runnable pretty) {
-    if (json) {
-      line(JsonValues.indented(response.as(Json.Raw.class).text()));
-    } else {
-      pretty.run();
     }
   }
 
@@ -263,6 +243,6 @@ final class AclOutput {
   }
 
   private void line(String text) {
-    spec.commandLine().getOut().println(indent + TerminalText.of(text));
+    out().println(indent + TerminalText.of(text));
   }
 }

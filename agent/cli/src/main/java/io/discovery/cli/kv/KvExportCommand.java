@@ -5,9 +5,12 @@ import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
+import io.discovery.command.FormatOption;
+import io.discovery.command.JsonList;
 import io.discovery.command.Progress;
 import java.util.Base64;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code kv export}, in Consul's format. */
@@ -19,26 +22,25 @@ import picocli.CommandLine.Parameters;
     })
 final class KvExportCommand extends ApiVerb {
 
+  @Mixin private FormatOption format;
+
   @Parameters(arity = "0..1", paramLabel = "KEY_OR_PREFIX")
   private String prefix = "";
 
-  private boolean empty = true;
-
   @Override
   protected void run() {
+    format.requireKnown();
+    JsonList list = new JsonList(out());
     String path = "/v1/kv/" + ApiClient.encodePath(Arguments.key(prefix)) + "?recurse=";
     try (Progress progress = Progress.besideOutput(err())) {
       var _ =
           client()
-              .forEachIfFound(path, KeyJson.class, progress.counting("Keys exported", this::print));
+              .forEachIfFound(
+                  path,
+                  KeyJson.class,
+                  progress.counting("Keys exported", key -> list.addText(entry(key))));
     }
-    // After a failure the list stays open, so that an incomplete export cannot be imported.
-    println(empty ? "[]" : "\n]");
-  }
-
-  private void print(KeyJson key) {
-    out().print((empty ? "[\n" : ",\n") + entry(key));
-    empty = false;
+    list.end();
   }
 
   private static String entry(KeyJson of) {

@@ -6,11 +6,16 @@ import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.Columns;
+import io.discovery.command.FormatOption;
+import io.discovery.command.JsonList;
 import io.discovery.command.Output;
 import io.discovery.command.Progress;
+import io.discovery.command.TerminalText;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -18,6 +23,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "get", description = "Prints the value of a key, or the keys below a prefix.")
 final class KvGetCommand extends ApiVerb {
   private static final String READ = "Keys read";
+
+  @Mixin private FormatOption format;
 
   @Parameters(arity = "0..1", paramLabel = "KEY_OR_PREFIX")
   private String key = "";
@@ -47,6 +54,7 @@ final class KvGetCommand extends ApiVerb {
 
   @Override
   protected void run() {
+    boolean json = format.isJson();
     String name = Arguments.key(key);
     String query = "";
     if (keys) {
@@ -57,15 +65,21 @@ final class KvGetCommand extends ApiVerb {
       throw new ApiException("Error! Missing KEY argument");
     }
     String path = "/v1/kv/" + ApiClient.encodePath(name) + query;
+    JsonList list = new JsonList(out());
+    Consumer<String> eachKey = json ? list::add : this::println;
+    Consumer<KeyJson> eachEntry = !json ? this::print : recurse ? list::add : format::printJson;
     boolean found;
     try (Progress progress = Progress.besideOutput(err())) {
       found =
           keys
-              ? client().forEachIfFound(path, String.class, progress.counting(READ, this::println))
-              : client().forEachIfFound(path, KeyJson.class, progress.counting(READ, this::print));
+              ? client().forEachIfFound(path, String.class, progress.counting(READ, eachKey))
+              : client().forEachIfFound(path, KeyJson.class, progress.counting(READ, eachEntry));
     }
     if (!found && !keys && !recurse) {
       throw new ApiException("Error! No key exists at: " + name);
+    }
+    if (json && (keys || recurse)) {
+      list.end();
     }
   }
 
@@ -76,7 +90,7 @@ final class KvGetCommand extends ApiVerb {
       }
       details(entry).print(out());
     } else {
-      out().print(recurse ? entry.key() + ":" : "");
+      out().print(recurse ? TerminalText.ifTerminal(out(), entry.key()) + ":" : "");
       Output.print(value(entry), out());
       out().println();
     }

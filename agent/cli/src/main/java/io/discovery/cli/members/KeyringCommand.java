@@ -5,6 +5,7 @@ import io.discovery.api.model.OperatorJson.RotationJson;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Deadline;
+import io.discovery.command.FormatOption;
 import io.discovery.command.Response;
 import io.discovery.gossip.keys.Key;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code keyring}: the gossip keys of all members, which can be changed while they run. */
@@ -32,6 +34,8 @@ public final class KeyringCommand extends ApiVerb {
 
   /** Time for several rotations, because revocations may cause some first. */
   private static final Duration ROTATION_TIMEOUT = Duration.ofMinutes(1);
+
+  @Mixin private FormatOption format;
 
   @ArgGroup(multiplicity = "1")
   private Action action = new Action();
@@ -95,6 +99,9 @@ public final class KeyringCommand extends ApiVerb {
   @Override
   protected void run() {
     String query = "?relay-factor=" + relayFactor + (localOnly ? "&local-only=true" : "");
+    if (action.rotate || action.install != null || action.use != null || action.remove != null) {
+      format.requireText();
+    }
     if (action.rotate) {
       rotate();
     } else if (action.install != null) {
@@ -143,6 +150,10 @@ public final class KeyringCommand extends ApiVerb {
   }
 
   private void list(String query, Function<KeyringJson, Map<String, Integer>> which) {
+    if (format.isJson()) {
+      format.printJson(client().get(PATH + query));
+      return;
+    }
     println("==> Gathering installed encryption keys...");
     for (KeyringJson pool : client().get(PATH + query).list(KeyringJson.class)) {
       println(pool.wan() ? "\nWAN:" : "\n" + pool.datacenter() + " (LAN):");

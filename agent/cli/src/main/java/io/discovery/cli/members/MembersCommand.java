@@ -3,12 +3,15 @@ package io.discovery.cli.members;
 import io.discovery.api.model.AgentJson.MemberJson;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
+import io.discovery.command.FormatOption;
+import io.discovery.command.StatusText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code members}: the members of the cluster. */
@@ -16,6 +19,8 @@ import picocli.CommandLine.Option;
 public final class MembersCommand extends ApiVerb {
   /** Serf's member status by number. */
   private static final List<String> STATUS = List.of("none", "alive", "leaving", "left", "failed");
+
+  @Mixin private FormatOption format;
 
   @Option(names = "-detailed", description = "Prints all tags.")
   private boolean detailed;
@@ -43,12 +48,14 @@ public final class MembersCommand extends ApiVerb {
             .filter(member -> wanted.matcher(statusOf(member)).matches())
             .sorted(Comparator.comparing(MemberJson::name))
             .toList();
+    if (format.isJson()) {
+      format.printJson(members);
+    } else if (!members.isEmpty()) {
+      (detailed ? withTags(members) : standard(members)).print(out());
+    }
     if (members.isEmpty()) {
       setExitStatus(2);
-      return;
     }
-    Columns table = detailed ? withTags(members) : standard(members);
-    table.print(out());
   }
 
   private static Columns standard(List<MemberJson> members) {
@@ -58,7 +65,7 @@ public final class MembersCommand extends ApiVerb {
       table.row(
           member.name(),
           address(member),
-          statusOf(member),
+          StatusText.of(statusOf(member)),
           switch (tags.getOrDefault("role", "")) {
             case "consul" -> "server";
             case "node" -> "client";
@@ -75,7 +82,10 @@ public final class MembersCommand extends ApiVerb {
     Columns table = new Columns("Node", "Address", "Status", "Tags");
     for (MemberJson member : members) {
       table.row(
-          member.name(), address(member), statusOf(member), Columns.pairs(member.tags(), ","));
+          member.name(),
+          address(member),
+          StatusText.of(statusOf(member)),
+          Columns.pairs(member.tags(), ","));
     }
     return table;
   }

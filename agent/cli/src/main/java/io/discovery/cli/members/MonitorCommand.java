@@ -3,7 +3,9 @@ package io.discovery.cli.members;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.FormatOption;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code monitor}: follows the agent's log. */
@@ -14,6 +16,8 @@ import picocli.CommandLine.Option;
       "With -log-level=debug you see debug lines even if the agent's log_level is info."
     })
 public final class MonitorCommand extends ApiVerb {
+
+  @Mixin private FormatOption format;
 
   @Option(
       names = "-log-level",
@@ -28,7 +32,9 @@ public final class MonitorCommand extends ApiVerb {
   protected void run() {
     client()
         .follow(
-            "/v1/agent/monitor?loglevel=" + ApiClient.encode(level) + (json ? "&logjson=true" : ""),
+            "/v1/agent/monitor?loglevel="
+                + ApiClient.encode(level)
+                + (format.isJson() || json ? "&logjson=true" : ""),
             line -> {
               show(line);
               return !out().checkError();

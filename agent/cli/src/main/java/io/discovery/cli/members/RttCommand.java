@@ -4,12 +4,14 @@ import io.discovery.api.model.AgentJson.CoordinateJson;
 import io.discovery.api.model.AgentJson.NodeCoordinateJson;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.FormatOption;
 import io.discovery.gossip.coordinate.CoordinateSpace;
 import io.discovery.gossip.message.Coordinate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code rtt}: estimated round trip time between two nodes. */
@@ -22,6 +24,8 @@ import picocli.CommandLine.Parameters;
     })
 public final class RttCommand extends ApiVerb {
   private static final double NANOS_PER_MILLI = 1e6;
+
+  @Mixin private FormatOption format;
 
   @Parameters(
       arity = "0..*",
@@ -40,6 +44,11 @@ public final class RttCommand extends ApiVerb {
     List<NodeCoordinateJson> known =
         client().get("/v1/coordinate/nodes").list(NodeCoordinateJson.class);
     long nanos = CoordinateSpace.nanosBetween(coordinate(known, first), coordinate(known, second));
+    if (format.isJson()) {
+      record Estimate(String from, String to, double roundTripMillis) {}
+      format.printJson(new Estimate(first, second, nanos / NANOS_PER_MILLI));
+      return;
+    }
     println(
         String.format(
             Locale.ROOT,

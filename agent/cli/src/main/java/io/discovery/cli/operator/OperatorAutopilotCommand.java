@@ -7,6 +7,7 @@ import io.discovery.api.model.OperatorJson.AutopilotStateJson;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
+import io.discovery.command.StatusText;
 import io.discovery.command.VerbGroup;
 import io.discovery.document.Durations;
 import java.util.LinkedHashMap;
@@ -36,8 +37,14 @@ final class OperatorAutopilotCommand extends VerbGroup {
           "Shows the autopilot settings, which tell the leader when to promote or remove a server.")
   static final class GetConfig extends ApiVerb {
 
+    @Mixin private FormatOption format;
+
     @Override
     protected void run() {
+      if (format.isJson()) {
+        format.printJson(client().get(CONFIGURATION));
+        return;
+      }
       AutopilotJson config = client().get(CONFIGURATION).as(AutopilotJson.class);
       println("CleanupDeadServers = " + config.cleanupDeadServers());
       println("LastContactThreshold = " + config.lastContactThreshold());
@@ -58,7 +65,7 @@ final class OperatorAutopilotCommand extends VerbGroup {
         return;
       }
       AutopilotStateJson state = client().get(STATE).as(AutopilotStateJson.class);
-      println("Healthy:                      " + state.healthy());
+      show("Healthy:                      ", health(state.healthy()));
       println("Failure Tolerance:            " + state.failureTolerance());
       println("Optimistic Failure Tolerance: " + state.optimisticFailureTolerance());
       show("Leader:                       " + state.leader());
@@ -75,8 +82,8 @@ final class OperatorAutopilotCommand extends VerbGroup {
       line("Version", server.version());
       line("Status", server.status());
       line("Node Type", server.nodeType());
-      line("Node Status", server.nodeStatus());
-      line("Healthy", server.healthy());
+      line("Node Status", StatusText.of(server.nodeStatus()));
+      line("Healthy", health(server.healthy()));
       line("Last Contact", server.lastContact());
       line("Last Term", server.lastTerm());
       line("Last Index", server.lastIndex());
@@ -88,7 +95,11 @@ final class OperatorAutopilotCommand extends VerbGroup {
     }
 
     private void line(String name, Object value) {
-      show("      %-16s %s".formatted(name + ":", value));
+      show("      %-16s ".formatted(name + ":"), value);
+    }
+
+    private static StatusText health(boolean healthy) {
+      return healthy ? StatusText.good("true") : StatusText.bad("false");
     }
   }
 

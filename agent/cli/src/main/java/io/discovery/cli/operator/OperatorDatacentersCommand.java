@@ -7,10 +7,14 @@ import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
+import io.discovery.command.FormatOption;
+import io.discovery.command.Response;
+import io.discovery.command.StatusText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code operator datacenters}: state of the other datacenters; forgets one. */
@@ -23,6 +27,8 @@ import picocli.CommandLine.Option;
 final class OperatorDatacentersCommand extends ApiVerb {
   private static final String PATH = "/v1/operator/datacenters";
   private static final double MILLIS = 1e3;
+
+  @Mixin private FormatOption format;
 
   @Option(
       names = "-remove",
@@ -37,12 +43,26 @@ final class OperatorDatacentersCommand extends ApiVerb {
     if (remove.isEmpty()) {
       list();
     } else {
+      format.requireText();
       remove();
     }
   }
 
   private void list() {
-    List<DatacenterJson> all = client().get(PATH).list(DatacenterJson.class);
+    Response answer = client().get(PATH);
+    List<DatacenterJson> all = answer.list(DatacenterJson.class);
+    format.print(answer, () -> print(all));
+    failIf(!all.stream().allMatch(DatacenterJson::reachable));
+  }
+
+  private static StatusText state(DatacenterJson of) {
+    if (!of.reachable()) {
+      return StatusText.bad("unreachable");
+    }
+    return of.knownLeader() ? StatusText.good("reachable") : StatusText.warning("no leader");
+  }
+
+  private void print(List<DatacenterJson> all) {
     if (all.isEmpty()) {
       println("No other datacenter is known.");
       return;
@@ -57,7 +77,7 @@ final class OperatorDatacentersCommand extends ApiVerb {
       }
       table.row(
           each.name(),
-          !each.reachable() ? "unreachable" : each.knownLeader() ? "reachable" : "no leader",
+          state(each),
           connected + " of " + each.servers().size(),
           roundTrip == null ? "" : String.format(Locale.ROOT, "%.1fms", roundTrip),
           each.topics(),
@@ -65,7 +85,6 @@ final class OperatorDatacentersCommand extends ApiVerb {
     }
     table.print(out());
     problems.forEach(this::show);
-    failIf(!problems.isEmpty());
   }
 
   private void remove() {

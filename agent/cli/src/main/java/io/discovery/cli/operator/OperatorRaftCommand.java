@@ -5,8 +5,11 @@ import io.discovery.api.model.OperatorJson.RaftServer;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
+import io.discovery.command.FormatOption;
+import io.discovery.command.Response;
 import io.discovery.command.VerbGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code operator raft}: the servers that replicate the log. */
@@ -23,9 +26,15 @@ final class OperatorRaftCommand extends VerbGroup {
   @Command(name = "list-peers", description = "Lists the servers and shows the leader.")
   static final class ListPeers extends ApiVerb {
 
+    @Mixin private FormatOption format;
+
     @Override
     protected void run() {
-      RaftJson raft = client().get("/v1/operator/raft/configuration").as(RaftJson.class);
+      Response answer = client().get("/v1/operator/raft/configuration");
+      format.print(answer, () -> print(answer.as(RaftJson.class)));
+    }
+
+    private void print(RaftJson raft) {
       Columns table = new Columns("Node", "ID", "Address", "State", "Voter", "RaftProtocol");
       for (RaftServer of : raft.servers()) {
         String state = of.leader() ? "leader" : "follower";

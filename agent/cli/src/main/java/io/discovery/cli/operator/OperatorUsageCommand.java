@@ -4,10 +4,12 @@ import io.discovery.api.model.OperatorJson.ServiceUsage;
 import io.discovery.api.model.OperatorJson.UsageJson;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
+import io.discovery.command.FormatOption;
 import io.discovery.command.VerbGroup;
 import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code operator usage}: the size of the catalog. */
@@ -18,6 +20,8 @@ import picocli.CommandLine.Option;
 final class OperatorUsageCommand extends VerbGroup {
   @Command(name = "instances", description = "Counts the services and their instances.")
   static final class Instances extends ApiVerb {
+    @Mixin private FormatOption format;
+
     @Option(names = "-all-datacenters", description = "Counts in all datacenters.")
     private boolean global;
 
@@ -34,15 +38,18 @@ final class OperatorUsageCommand extends VerbGroup {
       }
       UsageJson answer =
           client().get("/v1/operator/usage" + (global ? "?global" : "")).as(UsageJson.class);
-      Map<String, ServiceUsage> usage = new TreeMap<>(answer.usage());
+      format.print(answer, () -> print(new TreeMap<>(answer.usage())));
+      answer.unavailable().forEach((name, why) -> warn(name + " is not counted: " + why));
+      failIf(!answer.unavailable().isEmpty());
+    }
+
+    private void print(Map<String, ServiceUsage> usage) {
       if (!connect) {
         printServices(usage);
       }
       if (!billable) {
         printMesh(usage);
       }
-      answer.unavailable().forEach((name, why) -> warn(name + " is not counted: " + why));
-      failIf(!answer.unavailable().isEmpty());
     }
 
     private void printServices(Map<String, ServiceUsage> usage) {

@@ -7,6 +7,7 @@ import io.discovery.api.model.CatalogJson.NodeServicesJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
+import io.discovery.command.FormatOption;
 import io.discovery.command.Progress;
 import io.discovery.command.VerbGroup;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code catalog}: datacenters, nodes and services. */
@@ -43,9 +45,12 @@ public final class CatalogCommand extends VerbGroup {
   @Command(name = "datacenters", description = "Lists the known datacenters.")
   static final class Datacenters extends ApiVerb {
 
+    @Mixin private FormatOption format;
+
     @Override
     protected void run() {
-      client().get("/v1/catalog/datacenters").list(String.class).forEach(this::println);
+      List<String> names = client().get("/v1/catalog/datacenters").list(String.class);
+      format.print(names, () -> names.forEach(this::println));
     }
   }
 
@@ -53,6 +58,8 @@ public final class CatalogCommand extends VerbGroup {
   static final class Nodes extends ApiVerb {
     /** Number of characters of a node id that are shown without {@code -detailed}. */
     private static final int SHORT_ID = 8;
+
+    @Mixin private FormatOption format;
 
     @Option(
         names = "-service",
@@ -87,6 +94,10 @@ public final class CatalogCommand extends VerbGroup {
       Map<String, NodeJson> nodes = near.isEmpty() ? new TreeMap<>() : new LinkedHashMap<>();
       try (Progress progress = Progress.on(err())) {
         read(progress.counting("Entries read", each -> nodes.putIfAbsent(each.node(), each)));
+      }
+      if (format.isJson()) {
+        format.printJson(nodes.values());
+        return;
       }
       if (nodes.isEmpty()) {
         warn("No nodes match the given query - try expanding your search.");
@@ -144,6 +155,8 @@ public final class CatalogCommand extends VerbGroup {
   @Command(name = "services", description = "Lists the services of the catalog.")
   static final class Services extends ApiVerb {
 
+    @Mixin private FormatOption format;
+
     @Option(names = "-node", paramLabel = "<name>", description = "Only services on this node.")
     private String node = "";
 
@@ -159,6 +172,10 @@ public final class CatalogCommand extends VerbGroup {
     @Override
     protected void run() {
       Map<String, List<String>> services = new TreeMap<>(node.isEmpty() ? all() : onNode());
+      if (format.isJson()) {
+        format.printJson(services);
+        return;
+      }
       if (services.isEmpty()) {
         warn("No services match the given query - try expanding your search.");
         return;

@@ -4,10 +4,14 @@ import io.discovery.api.model.AgentJson.CheckResultJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
+import io.discovery.command.FormatOption;
+import io.discovery.command.Response;
+import io.discovery.command.StatusText;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,6 +23,8 @@ import picocli.CommandLine.Parameters;
       "CHECK is the check id that /v1/agent/checks shows."
     })
 public final class HistoryCommand extends ApiVerb {
+
+  @Mixin private FormatOption format;
 
   @Option(
       names = "-node",
@@ -49,11 +55,16 @@ public final class HistoryCommand extends ApiVerb {
             + ApiClient.encodePath(checks.getFirst())
             + "/history"
             + (node.isEmpty() ? "" : "?node=" + ApiClient.encode(node));
+    Response answer = client().get(path);
+    format.print(answer, () -> print(answer.list(CheckResultJson.class)));
+  }
+
+  private void print(List<CheckResultJson> results) {
     Columns table = new Columns("Time", "Status", "Output");
-    for (CheckResultJson each : client().get(path).list(CheckResultJson.class)) {
+    for (CheckResultJson each : results) {
       String line = each.output().lines().findFirst().orElse("");
       String flapping = each.flapping() ? ", flapping" : "";
-      table.row(each.time(), each.status() + flapping, line);
+      table.row(each.time(), StatusText.of(each.status(), each.status() + flapping), line);
     }
     table.print(out());
   }

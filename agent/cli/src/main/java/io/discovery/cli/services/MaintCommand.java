@@ -3,7 +3,10 @@ package io.discovery.cli.services;
 import io.discovery.api.model.AgentJson.InterventionJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.FormatOption;
+import io.discovery.command.Response;
 import io.discovery.localstate.intervention.Intervention;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,6 +20,8 @@ import picocli.CommandLine.Option;
       "Without -enable or -disable: lists maintenance modes and drained services of this node."
     })
 public final class MaintCommand extends ApiVerb {
+
+  @Mixin private FormatOption format;
 
   @Mixin private InterventionOptions intervention;
 
@@ -52,9 +57,11 @@ public final class MaintCommand extends ApiVerb {
           (service.isEmpty() ? "-node" : "-service") + " requires either -enable or -disable.");
     }
     if (!enable && !disable) {
-      list();
+      Response answer = client().get("/v1/agent/interventions");
+      format.print(answer, () -> print(answer.list(InterventionJson.class)));
       return;
     }
+    format.requireText();
     String wanted = "enable=" + enable + (enable ? intervention.query() : "");
     String now = "maintenance is now " + (enable ? "enabled" : "disabled");
     String done = service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"';
@@ -90,8 +97,8 @@ public final class MaintCommand extends ApiVerb {
   }
 
   /** Prints Consul's list, extended by author and end. */
-  private void list() {
-    for (var each : client().get("/v1/agent/interventions").list(InterventionJson.class)) {
+  private void print(List<InterventionJson> interventions) {
+    for (var each : interventions) {
       if (each.serviceId().isEmpty()) {
         println("Node:");
         line("Name", client().self().config().nodeName());
@@ -111,7 +118,7 @@ public final class MaintCommand extends ApiVerb {
 
   private void line(String name, String value) {
     if (!value.isEmpty()) {
-      println("  %-8s%s".formatted(name + ":", value));
+      show("  %-8s%s".formatted(name + ":", value));
     }
   }
 }

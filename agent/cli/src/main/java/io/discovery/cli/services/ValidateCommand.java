@@ -4,6 +4,7 @@ import io.discovery.agent.AgentSchema;
 import io.discovery.agent.HostChecks;
 import io.discovery.agent.StartChecks;
 import io.discovery.command.ConfigFormatOption;
+import io.discovery.command.FormatOption;
 import io.discovery.command.Verb;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.ConfigFindings;
@@ -34,6 +35,8 @@ import picocli.CommandLine.Parameters;
           + " command-line options. These are reported as warnings; -strict turns them into errors."
     })
 public final class ValidateCommand extends Verb {
+
+  @Mixin private FormatOption output;
 
   @Option(names = "-quiet", description = "Prints only errors, no warnings.")
   private boolean quiet;
@@ -94,7 +97,10 @@ public final class ValidateCommand extends Verb {
       add(definitions);
       add(ConfigReader.inspect(AgentSchema.ALL, paths, format.get()), definitions);
     }
-    report();
+    record Result(
+        boolean valid, List<String> errors, List<String> warnings, int services, int checks) {}
+    output.print(new Result(errors.isEmpty(), errors, warnings, services, checks), this::report);
+    failIf(!errors.isEmpty());
   }
 
   /** A configuration file may contain definitions, too. An unreadable file is reported once. */
@@ -165,7 +171,6 @@ public final class ValidateCommand extends Verb {
 
   private void report() {
     errors.forEach(err()::println);
-    failIf(!errors.isEmpty());
     if (!quiet) {
       warnings.forEach(this::println);
       if (errors.isEmpty()) {

@@ -7,6 +7,9 @@ import io.discovery.catalog.alerts.Risk;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.FormatOption;
+import io.discovery.command.Response;
+import io.discovery.command.StatusText;
 import io.discovery.notify.NotifyCommand;
 import io.discovery.notify.NotifyJson.StatusJson;
 import java.time.Duration;
@@ -14,6 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,6 +31,8 @@ import picocli.CommandLine.Parameters;
 public final class WhyCommand extends ApiVerb {
   private static final String STOPS = "stops";
   private static final Duration INCIDENTS_TIMEOUT = Duration.ofSeconds(2);
+
+  @Mixin private FormatOption format;
 
   @Option(
       names = "-node",
@@ -58,15 +64,21 @@ public final class WhyCommand extends ApiVerb {
   @Override
   protected void run() {
     String path = ApiClient.path("/v1/agent/why/{}?node={}&tag={}", service, node, tag);
-    ExplanationJson explanation = client().get(path).as(ExplanationJson.class);
+    Response answer = client().get(path);
+    ExplanationJson explanation = answer.as(ExplanationJson.class);
     List<Instance> instances = explanation.instances();
     boolean excluded = cause(explanation.steps()) != null;
     long answered = excluded ? 0 : instances.stream().filter(Instance::answered).count();
-    println(
+    failIf(answered == 0);
+    if (format.isJson()) {
+      format.printJson(answer);
+      return;
+    }
+    show(
         (explanation.query().isEmpty() ? explanation.service() : "query " + explanation.query())
-            + (answered == 0
-                ? " is NOT answered."
-                : " is answered: " + answered + " of " + instances.size() + " instances."));
+            + " is ",
+        verdict(answered > 0),
+        answered == 0 ? "." : ": " + answered + " of " + instances.size() + " instances.");
     if (explanation.service().equals(Risk.SERVICE)) {
       println(
           "That is normal: this service exists only while an agent reports a fault in discovery"
@@ -78,7 +90,6 @@ public final class WhyCommand extends ApiVerb {
       incidents(explanation.service(), explanation.datacenter());
     }
     instances.forEach(each -> print(each, all || instances.size() == 1));
-    failIf(answered == 0);
   }
 
   /** Only servers know them, and the explanation must not depend on a server. */
@@ -93,6 +104,10 @@ public final class WhyCommand extends ApiVerb {
     } catch (ApiException e) {
       // No server answers, or it has a version without notifications.
     }
+  }
+
+  private static StatusText verdict(boolean answered) {
+    return answered ? StatusText.good("answered") : StatusText.bad("NOT answered");
   }
 
   private static @Nullable Step cause(List<Step> steps) {
@@ -111,13 +126,14 @@ public final class WhyCommand extends ApiVerb {
   @SuppressWarnings("ReferenceEquality") // the same step, not another one with equal content
   private void print(Instance instance, boolean whole) {
     Step cause = cause(instance.steps());
-    println(
+    show(
         "\n"
             + (instance.id().isEmpty() ? "" : instance.id() + " on ")
             + instance.node()
             + (instance.datacenter().isEmpty() ? "" : " in " + instance.datacenter())
             + (instance.address().isEmpty() ? "" : " (" + instance.address() + ")")
-            + (cause == null ? ": answered" : ": NOT answered"));
+            + ": ",
+        verdict(cause == null));
     if (cause != null) {
       printCause(cause);
     }
@@ -126,7 +142,8 @@ public final class WhyCommand extends ApiVerb {
       if (whole || cause != null || finding.equals("note")) {
         String mark = finding.equals(STOPS) ? "STOP" : finding.equals("fine") ? "ok" : finding;
         String text = step == cause ? "the cause above" : step.text();
-        show("    %-4s  %-12s  %s".formatted(mark, step.link(), text));
+        StatusText status = finding.equals(STOPS) ? StatusText.bad(mark) : StatusText.of(mark);
+        show("    ", status.padded(4), "  %-12s  %s".formatted(step.link(), text));
       }
     }
   }

@@ -5,6 +5,7 @@ import io.discovery.command.AgentProgram;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
+import io.discovery.command.StatusText;
 import io.discovery.doctor.Finding.Status;
 import java.time.Duration;
 import java.time.Instant;
@@ -145,7 +146,8 @@ public final class DoctorCommand extends ApiVerb implements AgentProgram.Receive
   private void print(ReportJson report, Map<Status, Long> counts) {
     println("discovery v" + report.version() + ", " + report.time());
     for (FindingJson each : report.findings()) {
-      show("%-8s %-14s %s".formatted(each.status(), each.probe(), each.text()));
+      show(
+          StatusText.of(each.status()).padded(8), " %-14s %s".formatted(each.probe(), each.text()));
       if (!each.remedy().isEmpty()) {
         show("%-8s %-14s %s".formatted("", "  remedy", each.remedy()));
       }

@@ -4,10 +4,14 @@ import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.Columns;
+import io.discovery.command.FormatOption;
+import io.discovery.command.Response;
+import io.discovery.command.StatusText;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,6 +24,8 @@ import picocli.CommandLine.Parameters;
           + " expected again."
     })
 public final class RetireCommand extends ApiVerb {
+  @Mixin private FormatOption format;
+
   @Option(names = "-list", description = "Lists the absent instances, and changes nothing.")
   private boolean list;
 
@@ -38,7 +44,10 @@ public final class RetireCommand extends ApiVerb {
       throw usageError("Specify either node names or -list.");
     }
     if (list) {
-      print(client().get("/v1/expected/absent").as(AbsenceJson.Listing.class).instances());
+      Response answer = client().get("/v1/expected/absent");
+      format.print(answer, () -> print(answer.as(AbsenceJson.Listing.class).instances()));
+    } else {
+      format.requireText();
     }
     for (String node : nodes) {
       client().put(ApiClient.path("/v1/expected/retire/{}?author={}", node, Arguments.user()));
@@ -55,7 +64,12 @@ public final class RetireCommand extends ApiVerb {
     absent.forEach(
         each ->
             table.row(
-                each.node(), each.service(), each.id(), each.cause(), each.since(), each.until()));
+                each.node(),
+                each.service(),
+                each.id(),
+                StatusText.of(each.cause()),
+                each.since(),
+                each.until()));
     table.print(out());
   }
 }

@@ -4,7 +4,9 @@ import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
+import io.discovery.command.FormatOption;
 import io.discovery.command.Response;
+import io.discovery.command.StatusText;
 import io.discovery.command.VerbGroup;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.git.GitJson.KeyChange;
@@ -13,9 +15,12 @@ import io.discovery.git.GitJson.SourceJson;
 import io.discovery.git.GitJson.SourceProblem;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code git}: the Git sources of the key/value store. */
@@ -87,11 +92,19 @@ public final class GitCommand extends VerbGroup {
         "The exit status is 1 if a source has a problem or edited keys."
       })
   static final class Status extends Subcommand {
+    @Mixin private FormatOption format;
+
     @Override
     protected void run() {
+      List<SourceJson> sources = sources();
+      format.print(sources, () -> print(sources));
+      failIf(sources.stream().anyMatch(each -> each.problem() != null || !each.edited().isEmpty()));
+    }
+
+    private void print(List<SourceJson> sources) {
       Columns table = new Columns("Name", "Prefix", "Commit", "Time", "Keys", "Edited", "State");
       List<String> findings = new ArrayList<>();
-      for (SourceJson each : sources()) {
+      for (SourceJson each : sources) {
 
         table.row(
             each.name(),
@@ -105,16 +118,19 @@ public final class GitCommand extends VerbGroup {
       }
       table.print(out());
       findings.forEach(each -> show("\n" + each));
-      failIf(!findings.isEmpty());
     }
 
-    private static String state(SourceJson source) {
+    private static StatusText state(SourceJson source) {
       SourceProblem problem = source.problem();
       if (problem == null) {
-        return source.commit().isEmpty() ? "not fetched yet" : "up to date";
+        return source.commit().isEmpty()
+            ? StatusText.warning("not fetched yet")
+            : StatusText.good("up to date");
       }
       String kind = problem.kind();
-      return kind.equals("waiting") ? "waits for accept" : "blocked: " + kind;
+      return kind.equals("waiting")
+          ? StatusText.warning("waits for accept")
+          : StatusText.bad("blocked: " + kind);
     }
 
     private static void addFindings(SourceJson source, List<String> findings) {
@@ -203,25 +219,40 @@ public final class GitCommand extends VerbGroup {
       name = "diff",
       description = "Fetches now, and lists the keys that the newest commit would change.")
   static final class Diff extends Subcommand {
+    @Mixin private FormatOption format;
+
     @Parameters(paramLabel = "NAME", description = "The sources. Default: all.")
     private List<String> names = new ArrayList<>();
 
     @Override
     protected void run() {
+      boolean json = format.isJson();
+      Map<String, PlanJson> plans = new LinkedHashMap<>();
       for (String name : namesOrAll(names)) {
         PlanJson plan =
             client().get("/v1/git/diff/" + ApiClient.encodePath(name)).as(PlanJson.class);
-        List<KeyChange> changes = plan.changes();
-        int total = plan.total();
-        show(
-            "%s: commit %s by %s (%s) changes %d keys"
-                .formatted(name, shortId(plan.commit()), plan.author(), plan.subject(), total));
-        Columns table = Columns.plain();
-        changes.forEach(each -> table.row(each.action(), each.key()));
-        table.print(out());
-        if (total > changes.size()) {
-          println("and " + (total - changes.size()) + " more");
+        if (json) {
+          plans.put(name, plan);
+        } else {
+          print(name, plan);
         }
+      }
+      if (json) {
+        format.printJson(plans);
+      }
+    }
+
+    private void print(String name, PlanJson plan) {
+      List<KeyChange> changes = plan.changes();
+      int total = plan.total();
+      show(
+          "%s: commit %s by %s (%s) changes %d keys"
+              .formatted(name, shortId(plan.commit()), plan.author(), plan.subject(), total));
+      Columns table = Columns.plain();
+      changes.forEach(each -> table.row(each.action(), each.key()));
+      table.print(out());
+      if (total > changes.size()) {
+        println("and " + (total - changes.size()) + " more");
       }
     }
   }

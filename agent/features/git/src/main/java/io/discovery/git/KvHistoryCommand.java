@@ -4,6 +4,7 @@ import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
+import io.discovery.command.FormatOption;
 import io.discovery.command.TerminalText;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.git.GitJson.HistoryJson;
@@ -13,6 +14,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,6 +26,8 @@ import picocli.CommandLine.Parameters;
       "To return to an earlier value, revert the commit in Git."
     })
 public final class KvHistoryCommand extends ApiVerb {
+
+  @Mixin private FormatOption format;
 
   @Option(
       names = "-limit",
@@ -46,6 +50,10 @@ public final class KvHistoryCommand extends ApiVerb {
       throw new ApiException(
           "No commit of the Git source %s has set the key %s. At most %d commits are searched."
               .formatted(source, name, KeyHistory.MAX_COMMITS));
+    }
+    if (format.isJson()) {
+      format.printJson(history);
+      return;
     }
     if (history.edited()) {
       println(

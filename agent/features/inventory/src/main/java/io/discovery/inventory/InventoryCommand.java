@@ -3,6 +3,7 @@ package io.discovery.inventory;
 import io.discovery.api.json.Json;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.FormatOption;
 import io.discovery.command.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code inventory}: follows Ansible's protocol for inventory scripts. */
@@ -22,6 +24,8 @@ import picocli.CommandLine.Option;
           + " registered_NAME has all its hosts."
     })
 public final class InventoryCommand extends ApiVerb {
+  @Mixin private FormatOption format;
+
   @Option(
       names = "-service",
       paramLabel = "<name>",
@@ -58,6 +62,7 @@ public final class InventoryCommand extends ApiVerb {
 
   @Override
   protected void run() throws IOException {
+    format.requireKnown();
     StringBuilder target = new StringBuilder(ApiClient.path("/v1/sd/instances?filter={}", filter));
     services.forEach(each -> target.append("&service=").append(ApiClient.encode(each)));
     tags.forEach(each -> target.append("&tag=").append(ApiClient.encode(each)));

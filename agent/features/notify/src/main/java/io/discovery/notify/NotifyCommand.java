@@ -2,7 +2,8 @@ package io.discovery.notify;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
-import io.discovery.command.TerminalText;
+import io.discovery.command.FormatOption;
+import io.discovery.command.StatusText;
 import io.discovery.notify.NotifyJson.Acknowledged;
 import io.discovery.notify.NotifyJson.FailureJson;
 import io.discovery.notify.NotifyJson.IncidentJson;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,6 +31,8 @@ public final class NotifyCommand extends ApiVerb {
   /** Several contacts may each take a minute to fail. */
   private static final Duration TEST_TIMEOUT = Duration.ofMinutes(10);
 
+  @Mixin private FormatOption format;
+
   @Option(
       names = "-test",
       description = "Sends a test message from a server, and prints what the receivers answer.")
@@ -41,6 +45,7 @@ public final class NotifyCommand extends ApiVerb {
 
   @Override
   protected void run() {
+    format.requireKnown();
     if (test) {
       test();
       return;
@@ -49,8 +54,12 @@ public final class NotifyCommand extends ApiVerb {
       throw usageError("Contacts can be specified only with -test.");
     }
     StatusJson status = client().get("/v1/notify/status").as(StatusJson.class);
-    boolean configured = status.configured();
-    if (!configured) {
+    format.print(status, () -> list(status));
+    failIf(!status.configured() || !status.failures().isEmpty());
+  }
+
+  private void list(StatusJson status) {
+    if (!status.configured()) {
       println(
           "Notifications are off on "
               + status.server()
@@ -59,7 +68,6 @@ public final class NotifyCommand extends ApiVerb {
       println("No incident is open.");
     }
     print(status, out());
-    failIf(!configured || !status.failures().isEmpty());
   }
 
   /** Prints the incidents, silences and failed deliveries of a status. */
@@ -117,7 +125,8 @@ public final class NotifyCommand extends ApiVerb {
   }
 
   private static void line(PrintWriter out, String label, String text) {
-    out.println("  " + label + " ".repeat(9 - label.length()) + TerminalText.of(text));
+    StatusText status = label.equals("incident") ? StatusText.bad(label) : StatusText.of(label);
+    out.println(StatusText.join(out, "  ", status.padded(9), text));
   }
 
   private void test() {
@@ -127,13 +136,17 @@ public final class NotifyCommand extends ApiVerb {
             .collect(Collectors.joining("&"));
     TestJson answer =
         client().withReadTimeout(TEST_TIMEOUT).put("/v1/notify/test?" + query).as(TestJson.class);
+    format.print(answer, () -> printResults(answer));
+    failIf(answer.results().stream().anyMatch(each -> !each.failure().isEmpty()));
+  }
+
+  private void printResults(TestJson answer) {
     for (Notifications.TestResult each : answer.results()) {
       each.dialogue().forEach(this::show);
       String from = "delivered from " + answer.server();
       show(
           each.contact()
               + (each.failure().isEmpty() ? ": " + from : ": NOT " + from + ": " + each.failure()));
-      failIf(!each.failure().isEmpty());
     }
   }
 }

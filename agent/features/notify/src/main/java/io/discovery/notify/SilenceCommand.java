@@ -4,10 +4,12 @@ import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
+import io.discovery.command.FormatOption;
 import io.discovery.notify.NotifyJson.SilenceJson;
 import io.discovery.notify.NotifyJson.StatusJson;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code silence}. */
@@ -18,6 +20,8 @@ import picocli.CommandLine.Option;
       "Without options: lists the silences."
     })
 public final class SilenceCommand extends ApiVerb {
+  @Mixin private FormatOption format;
+
   @Option(names = "-service", paramLabel = "<name>", description = "The service, on all machines.")
   private String service = "";
 
@@ -51,6 +55,7 @@ public final class SilenceCommand extends ApiVerb {
       list();
       return;
     }
+    format.requireText();
     if (service.isEmpty() == node.isEmpty()) {
       throw usageError("Specify either -service or -node.");
     }
@@ -90,6 +95,10 @@ public final class SilenceCommand extends ApiVerb {
 
   private void list() {
     List<SilenceJson> all = client().get("/v1/notify/status").as(StatusJson.class).silences();
+    format.print(all, () -> print(all));
+  }
+
+  private void print(List<SilenceJson> all) {
     if (all.isEmpty()) {
       println("Nothing is silenced.");
     }

@@ -7,6 +7,7 @@ import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
 import io.discovery.command.FormatOption;
 import io.discovery.command.Response;
+import io.discovery.command.StatusText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -79,7 +80,7 @@ public final class ReservationsCommand extends ApiVerb {
             each.service(),
             each.node(),
             each.id(),
-            each.verdict().name().toLowerCase(Locale.ROOT),
+            StatusText.of(each.verdict().name().toLowerCase(Locale.ROOT)),
             each.reason());
       }
       table.print(out());

@@ -1,6 +1,5 @@
 package io.discovery.rolling;
 
-import io.discovery.api.json.Json;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.rolling.Turn;
@@ -10,13 +9,13 @@ import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.FormatOption;
 import io.discovery.command.Response;
+import io.discovery.command.StatusText;
 import io.discovery.document.Durations;
 import io.discovery.rolling.RollingJson.AllowanceJson;
 import io.discovery.rolling.RollingJson.PauseJson;
 import io.discovery.rolling.RollingJson.RolloutJson;
 import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.RollingJson.TurnJson;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +74,7 @@ final class RollingControl {
     private @Nullable Duration longest;
 
     @Override
-    protected void run() throws IOException {
+    protected void run() {
       RolloutWait rollouts = new RolloutWait(client(), service, this::progress);
       StatusJson status = rollouts.read();
       rollouts.requireService(status);
@@ -90,8 +89,7 @@ final class RollingControl {
         }
       }
       if (format.isJson()) {
-        Json.print(status, out());
-        println("");
+        format.printJson(status);
       } else {
         print(status);
       }
@@ -133,13 +131,12 @@ final class RollingControl {
 
     private void print(TurnJson turn) {
       show(
-          "  %s: %s %s since %s, by %s%s"
+          "  " + turn.node() + ": " + turn.kind() + " ",
+          turn.state() == Turn.State.HELD
+              ? "in progress"
+              : StatusText.of(turn.state().name().toLowerCase(Locale.ROOT)),
+          " since %s, by %s%s"
               .formatted(
-                  turn.node(),
-                  turn.kind(),
-                  turn.state() == Turn.State.HELD
-                      ? "in progress"
-                      : turn.state().name().toLowerCase(Locale.ROOT),
                   turn.since(),
                   turn.author(),
                   turn.reason().isEmpty() ? "" : " (" + turn.reason() + ")"));

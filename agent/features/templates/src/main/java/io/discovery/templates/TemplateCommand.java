@@ -5,6 +5,8 @@ import io.discovery.command.AgentProgram;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.ConfigFormatOption;
+import io.discovery.command.FormatOption;
+import io.discovery.command.JsonList;
 import io.discovery.command.Response;
 import io.discovery.command.Verb;
 import io.discovery.command.VerbGroup;
@@ -81,6 +83,8 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
 
     @ParentCommand private @Nullable TemplateCommand parent;
 
+    @Mixin private FormatOption output;
+
     @Option(
         names = "-diff",
         description = "Prints a diff against the current file instead of the whole content.")
@@ -97,12 +101,20 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
     @Parameters(paramLabel = "FILE", description = "A file with the key \"templates\".")
     private Path file;
 
+    /** The JSON of a template: its content, or why its file would stay as it is. */
+    record Rendered(String path, @Nullable String content, String problem) {}
+
     @Override
     protected void run() throws IOException, InterruptedException {
+      boolean json = output.isJson();
+      if (json && diff) {
+        throw usageError("-diff and -format=json cannot be combined");
+      }
       List<Template> templates = Objects.requireNonNull(parent).read(file, format);
       if (templates.isEmpty()) {
         throw new ApiException(file + " declares no template.");
       }
+      JsonList list = new JsonList(out());
       Machine machine = Machine.of(client());
       for (Template each : templates) {
         Map<String, Source.Found> found =
@@ -110,11 +122,21 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
         try {
           Rendering rendering = Rendering.of(each, found, machine);
           rendering.omitted().forEach(why -> warn(each.path() + ": " + why));
-          print(each, rendering.text(), templates.size() > 1);
+          if (json) {
+            list.add(new Rendered(each.path(), rendering.text(), ""));
+          } else {
+            print(each, rendering.text(), templates.size() > 1);
+          }
         } catch (Rendering.Stuck e) {
           warn(each.path() + " would stay as it is: " + e.getMessage());
           setExitStatus(detailedExitCode ? STUCK : FAILED);
+          if (json) {
+            list.add(new Rendered(each.path(), null, String.valueOf(e.getMessage())));
+          }
         }
+      }
+      if (json) {
+        list.end();
       }
     }
 

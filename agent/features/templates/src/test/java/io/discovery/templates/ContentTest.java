@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
+import io.discovery.api.json.Json;
 import io.discovery.command.VerbRun;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,6 +96,28 @@ class ContentTest {
 
   private VerbRun render(String source, String content) throws IOException {
     return render("'data': {'s': %s}, 'content': '%s'".formatted(source, content));
+  }
+
+  @Test
+  void jsonHasTheContentOrWhyTheFileStays() throws IOException {
+    Files.writeString(
+        file,
+        """
+        {"templates": [{"path": "/etc/a", "data": {"s": {"prefix": "none/", "min_keys": 0}},
+           "content": "text"},
+          {"path": "/etc/b", "service": "missing", "content": "text"}]}
+        """);
+    VerbRun run =
+        VerbRun.of(
+            new TemplatesFeature(),
+            "template render -format=json " + agent.addressOption(),
+            file.toString());
+    run.fails(1, "/etc/b would stay");
+    var list =
+        Json.readList(
+            run.out().getBytes(StandardCharsets.UTF_8), TemplateCommand.Render.Rendered.class);
+    assertEquals("text", list.getFirst().content(), run::toString);
+    assertEquals("/etc/b would stay as it is: " + list.getLast().problem() + "\n", run.err());
   }
 
   @ParameterizedTest

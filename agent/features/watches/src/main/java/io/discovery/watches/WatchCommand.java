@@ -5,6 +5,7 @@ import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
+import io.discovery.command.FormatOption;
 import io.discovery.command.Handler;
 import io.discovery.command.Progress;
 import io.discovery.command.Response;
@@ -34,6 +35,8 @@ import picocli.CommandLine.Parameters;
       "Without a command, prints the current data and exits."
     })
 public final class WatchCommand extends ApiVerb {
+  @Mixin private FormatOption format;
+
   @Mixin private Handler handler;
 
   @Option(
@@ -88,6 +91,7 @@ public final class WatchCommand extends ApiVerb {
 
   @Override
   protected void run() throws InterruptedException {
+    format.requireKnown();
     WatchQuery query = query();
     if (command.isEmpty()) {
       print(query);

@@ -4,11 +4,10 @@ import io.discovery.api.json.Json;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
+import io.discovery.command.StatusText;
 import io.discovery.notify.core.Phrases;
 import io.discovery.web.OverviewJson.ProblemReport;
 import io.discovery.web.OverviewJson.ReportEntry;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,13 +77,9 @@ public final class StatusCommand extends ApiVerb {
         };
     setExitStatus(status);
     if (json) {
-      println(
-          new String(
-                  Json.write(report, /* pretty= */ true, new ByteArrayOutputStream()),
-                  StandardCharsets.UTF_8)
-              .strip());
+      format.printJson(report);
     } else {
-      show(WORDS.get(status) + ": " + oneLine(report.headline()));
+      show(StatusText.of(WORDS.get(status)), ": " + oneLine(report.headline()));
       print(report);
     }
   }
@@ -149,7 +144,7 @@ public final class StatusCommand extends ApiVerb {
   }
 
   private void line(String label, String text) {
-    show("%-12s %s".formatted(label, oneLine(text)));
+    show(StatusText.of(label).padded(12), " " + oneLine(text));
   }
 
   /** Nagios takes all that follows a vertical bar for performance data. */

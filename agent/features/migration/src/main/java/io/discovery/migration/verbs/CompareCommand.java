@@ -5,8 +5,8 @@ import io.discovery.api.json.Json;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.FormatOption;
 import io.discovery.command.Response;
-import io.discovery.command.TerminalText;
 import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
 import io.discovery.migration.consul.ConsulClient;
@@ -36,6 +36,16 @@ public final class CompareCommand extends ApiVerb {
   private record Self(@Nullable DnsSettings debugConfig) {}
 
   private record DnsSettings(String dnsDomain, String dnsPort) {}
+
+  private record Difference(String question, List<String> details) {}
+
+  private record Result(
+      int compared,
+      List<Difference> differences,
+      List<String> truncated,
+      List<String> refusedNames) {}
+
+  @Mixin private FormatOption format;
 
   @Mixin private ConsulAccess access;
 
@@ -69,6 +79,7 @@ public final class CompareCommand extends ApiVerb {
 
   @Override
   protected void run() {
+    format.requireKnown();
     ApiClient ours = ConsulAccess.requireDiscovery(client());
     ConsulClient consul = access.client(with);
     try {
@@ -104,23 +115,37 @@ public final class CompareCommand extends ApiVerb {
     if (!suspects.isEmpty()) {
       LockSupport.parkNanos(SETTLE.toNanos());
     }
-    int differing = 0;
-    for (Comparison.Question each : suspects) {
-      List<String> lines = each.differences().get();
-      if (!lines.isEmpty()) {
-        differing++;
-        show(each.title());
-        lines.forEach(line -> println("  " + TerminalText.of(line)));
-      }
+    List<Difference> differences =
+        suspects.stream()
+            .map(each -> new Difference(each.title(), each.differences().get()))
+            .filter(each -> !each.details().isEmpty())
+            .toList();
+    Result result =
+        new Result(
+            all.size(),
+            differences,
+            List.copyOf(comparison.truncated()),
+            List.copyOf(comparison.refusedNames()));
+    format.print(result, () -> print(result));
+    failIf(!differences.isEmpty());
+  }
+
+  private void print(Result result) {
+    for (Difference each : result.differences()) {
+      show(each.question());
+      each.details().forEach(line -> show("  " + line));
     }
-    comparison
-        .truncated()
-        .forEach(each -> println("The answer for " + each + " is too long to be compared."));
-    for (String name : comparison.refusedNames()) {
+    for (String name : result.truncated()) {
+      println("The answer for " + name + " is too long to be compared.");
+    }
+    for (String name : result.refusedNames()) {
       show("Consul's API cannot look up the service " + name + "; it is not compared.");
     }
-    out().printf("%s%d of %d answers differ.%n", differing == 0 ? "" : "\n", differing, all.size());
-    failIf(differing > 0);
+    int differing = result.differences().size();
+    out()
+        .printf(
+            "%s%d of %d answers differ.%n",
+            differing == 0 ? "" : "\n", differing, result.compared());
   }
 
   private static DnsProbe probe(

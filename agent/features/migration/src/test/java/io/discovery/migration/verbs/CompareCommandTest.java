@@ -61,6 +61,7 @@ class CompareCommandTest {
     theirNames.records.put("consul.service.lan A", List.of("192.0.2.7"));
     // One health list, three types for the service, two tags, two types for each of two nodes.
     assertEquals("0 of 10 answers differ.\n", compare().succeeds());
+    assertTrue(compare("-format=json").succeeds().startsWith("{\n    \"Compared\": 10,"));
   }
 
   /** One run, because each one with a difference waits three seconds. */
