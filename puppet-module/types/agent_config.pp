@@ -183,6 +183,7 @@ type Discovery::Agent_config = Struct[
     Optional['telemetry']                                   => Any,
     Optional['template_helper']                             => Hash[Enum['rendered_dir', 'state_dir', 'socket'], Discovery::Absolute_path],
     Optional['templates']                                   => Array[Hash[String[1], Any]],
+    Optional['timeline']                                    => Hash[Enum['days', 'max_mb'], Discovery::Whole_number],
     Optional['tls']                                         => Hash[String[1], Any],
     Optional['tls_cipher_suites']                           => String,
     Optional['tls_min_version']                             => String,

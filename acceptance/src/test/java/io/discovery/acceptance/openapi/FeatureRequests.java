@@ -157,6 +157,7 @@ record FeatureRequests(CheckedClient api, Path home) {
   }
 
   private void snapshots() throws IOException {
+    api.get("timeline/stored");
     api.expect(200, "PUT", "snapshot", api.send("GET", "snapshot", "").body());
     String list = api.await("snapshot/list", "Verified").body();
     api.await(

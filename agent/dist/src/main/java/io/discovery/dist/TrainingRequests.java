@@ -73,6 +73,7 @@ final class TrainingRequests {
           "/v1/session/list",
           "/v1/session/node/training",
           "/v1/snapshot/list",
+          "/v1/timeline/stored",
           "/v1/git/status",
           "/v1/notify/status",
           "/v1/rolling/status",

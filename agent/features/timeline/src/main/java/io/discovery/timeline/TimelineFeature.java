@@ -1,11 +1,57 @@
 package io.discovery.timeline;
 
+import io.discovery.api.http.Routes;
+import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
+import io.discovery.config.schema.ConfigSection;
+import io.discovery.runtime.Scheduler;
+import io.discovery.timeline.store.ExchangeEndpoint;
+import io.discovery.timeline.store.ServerTimeline;
+import io.discovery.timeline.store.TimelineKeys;
+import java.util.List;
 
 /** The timeline of events, which the servers keep on their disks. */
 public final class TimelineFeature implements Feature {
   @Override
+  public List<ConfigSection> sections() {
+    return List.of(TimelineKeys.SECTION);
+  }
+
+  @Override
   public Running open(Host host) {
-    return _ -> {};
+    if (host.server() != null) {
+      return new OnServer(host);
+    }
+    return routes -> {
+      new ExchangeEndpoint(null).addTo(routes);
+    };
+  }
+
+  private static final class OnServer implements Running {
+    private final ServerTimeline stored;
+
+    OnServer(Host host) {
+      stored = new ServerTimeline(host, Scheduler.SYSTEM);
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+      stored.addTo(routes);
+    }
+
+    @Override
+    public void start(Serving serving) {
+      stored.start(serving);
+    }
+
+    @Override
+    public List<Fault> faults() {
+      return stored.faults();
+    }
+
+    @Override
+    public void close() {
+      stored.close();
+    }
   }
 }

@@ -31,6 +31,7 @@ public enum Risk {
   SNAPSHOTS("automatic snapshots are overdue"),
   STALE("agents answer with old data"),
   THREADS("an agent cannot start threads or programs"),
+  TIMELINE("a server cannot store the timeline"),
   UNITS("a systemd unit of discovery is broken");
 
   /** The service of the checks. */
@@ -88,6 +89,7 @@ public enum Risk {
           PEERS,
           SNAPSHOTS,
           STALE,
+          TIMELINE,
           UNITS ->
           FeatureLevel.FEATURE_RISKS;
       default -> FeatureLevel.RISKS;

@@ -1,0 +1,205 @@
+package io.discovery.timeline.store;
+
+import static io.discovery.timeline.store.StoreFixture.CLUSTER;
+import static io.discovery.timeline.store.StoreFixture.HOUR;
+import static io.discovery.timeline.store.StoreFixture.START;
+import static io.discovery.timeline.store.StoreFixture.instance;
+import static io.discovery.timeline.store.StoreFixture.key;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.runtime.StorageFull;
+import io.discovery.timeline.core.Event;
+import io.discovery.timeline.core.EventKind;
+import io.discovery.timeline.core.Gap;
+import io.discovery.timeline.core.Position;
+import io.discovery.timeline.core.Selection;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TimelineStoreTest {
+  private static final Retention RETENTION = new Retention(24 * HOUR, 1 << 20);
+
+  private final Path home;
+  private final StoreFixture server;
+  private final List<Event> log = new ArrayList<>();
+  private long now = START;
+
+  TimelineStoreTest(@TempDir Path home) {
+    this.home = home;
+    server = new StoreFixture(home.resolve("one"), RETENTION);
+  }
+
+  private Event commit(long pause, Event.Builder event) {
+    now += pause;
+    log.add(event.at(log.size() + 1, 0, now).build());
+    return log.getLast();
+  }
+
+  private Event record(long pause, Event.Builder event) throws IOException {
+    Event added = commit(pause, event);
+    server.append(now, List.of(added));
+    return added;
+  }
+
+  private void flood(int count, IntFunction<Event.Builder> event) throws IOException {
+    for (int done = 0; done < count; done += 500) {
+      for (int i = 0; i < 500; i++) {
+        commit(1, event.apply(log.size()));
+      }
+      server.append(now, log.subList(log.size() - 500, log.size()));
+    }
+  }
+
+  private void assertCounted() throws IOException {
+    assertEquals(log.size(), server.events(now, "").stream().mapToInt(Event::count).sum());
+    assertEquals(List.of(), server.gaps(log.getFirst().millis(), now));
+  }
+
+  @Test
+  void aReplayAddsOnlyWhatIsMissing() throws IOException {
+    record(0, key("a"));
+    commit(10, key("b"));
+    server.restart();
+    server.append(now + HOUR, log);
+    assertEquals(log, server.events(now, ""));
+    assertEquals(List.of(new Gap(0, START)), server.gaps(0, now));
+  }
+
+  @Test
+  void aSelectionIgnoresCase_andStopsWithItsReader() throws IOException {
+    record(0, instance("web", "a", 0));
+    Event run =
+        record(1, Event.of(EventKind.PUPPET_CHANGED).node("a").services(List.of("db", "Web")));
+    record(1, instance("web", "b", 0));
+    record(1, instance("db", "a", 0));
+    List<Event> found = new ArrayList<>();
+    server.store.scan(now, new Selection(0, now, "WEB", "A", true), each -> !found.add(each));
+    assertEquals(List.of(run), found);
+  }
+
+  @Test
+  void aQuietTimeIsNoGap_butOneWithoutALeaderIs() throws IOException {
+    record(0, key("a"));
+    for (int i = 0; i < 10; i++) {
+      now += 30_000;
+      server.store.confirm(now, CLUSTER, 1);
+    }
+    long stopped = commit(1, key("b")).millis();
+    commit(HOUR, Event.of(EventKind.LEADER_ELECTED));
+    server.restart();
+    server.append(now, log);
+    assertEquals(List.of(new Gap(stopped, now)), server.gaps(START, now));
+    assertEquals(List.of(new Gap(now, now + HOUR)), server.gaps(now, now + HOUR));
+  }
+
+  @Test
+  void aFlappingCheckAndBusyKeysStayInOneFile_andKeepTheirLastState() throws IOException {
+    IntFunction<Event.Builder> noise =
+        i ->
+            switch (i % 4) {
+              case 0 -> key("app/jobs/" + i);
+              case 1 -> key("app/counter");
+              default -> instance("web", "flapping", i % 2);
+            };
+    flood(10_000, noise);
+    List<Event> quiet =
+        List.of(record(1, key("app/release")), record(1, instance("web", "quiet", 0)));
+    flood(10_000, noise);
+
+    assertEquals(1, server.files().size());
+    assertTrue(server.events(now, "").containsAll(quiet));
+    assertEquals(new Event.Counts(1, 1, 1), server.events(now, "web").getLast().after());
+    assertCounted();
+  }
+
+  @Test
+  void atTheSizeLimitTheBusiestHourIsSummarised() throws IOException {
+    record(0, instance("web", "a", 0));
+    commit(1, instance("web", "b", 0));
+    commit(2 * HOUR, instance("web", "a", 1));
+    server.append(now, log);
+    List<Event> quiet = new ArrayList<>(log);
+    for (int round = 0; round < 4; round++) {
+      flood(6_000, i -> instance("job" + i, "n" + i, 1).cause(Event.Cause.REGISTRATION));
+      quiet.add(record(1, instance("web", "c", round % 2)));
+      assertTrue(server.bytes() <= RETENTION.maxBytes());
+    }
+    assertCounted();
+    List<Event> found = server.events(now, "web");
+    assertTrue(found.containsAll(quiet));
+    found.removeAll(quiet);
+    assertFalse(found.isEmpty(), "a summary of many services may include this one");
+    assertTrue(found.stream().allMatch(it -> it.after() == null && it.text().isEmpty()));
+  }
+
+  @Test
+  void eventsExpire_butNotBecauseAClockJumps() throws IOException {
+    for (int i = 0; i < 96; i++) {
+      commit(HOUR / 2, key("k"));
+    }
+    server.append(now, log);
+    server.store.maintain(now + 10_000 * HOUR);
+    assertEquals(log.subList(48, 96), server.events(now + 1, ""));
+    assertTrue(server.store.coverage().getFirst().from().millis() >= now - 26 * HOUR);
+  }
+
+  @Test
+  void aNewClusterUsesIndexesAgain_andKeepsTheOldEvents() throws IOException {
+    Event old = record(0, key("old"));
+    now += HOUR;
+    Event next = key("new").at(1, 0, now).build();
+    server.store.append(now, new UUID(0, 0), 0, new Position(1, now), List.of(next));
+    server.restart();
+    assertEquals(List.of(old, next), server.events(now, ""));
+    assertEquals(List.of(new Gap(START, now)), server.gaps(START, now));
+  }
+
+  @Test
+  void aCopyOfPartOfASummaryHasAnUnknownState() throws IOException {
+    flood(5_000, i -> instance("web", "a", i % 2));
+    StoreFixture other = new StoreFixture(home.resolve("two"), RETENTION);
+    other.append(now, log.subList(1_000, 1_001));
+    other.copyFrom(now, server, 10);
+    Event summary = other.events(now, "web").reversed().get(1);
+    assertEquals(log.get(1_000).millis(), summary.millis());
+    assertTrue(summary.count() > 1);
+    assertNull(summary.after());
+  }
+
+  @Test
+  void aReaderFollowsAFileThatIsReplacedMeanwhile() throws IOException {
+    record(0, key("a"));
+    record(HOUR, key("b"));
+    record(1, key("c"));
+    List<Event> found = new ArrayList<>();
+    server.store.scan(
+        now,
+        new Selection(0, now, "", "", false),
+        each -> {
+          assertDoesNotThrow(() -> record(HOUR, key("later")));
+          return found.add(each);
+        });
+    assertEquals(log.subList(0, 3), found);
+  }
+
+  @Test
+  void theLastFreeSpaceIsLeftToRaft() throws IOException {
+    record(0, key("a"));
+    server.free = TimelineStore.RESERVE_BYTES - 1;
+    assertThrows(StorageFull.class, () -> record(5, key("b")));
+    server.free++;
+    record(5, key("c"));
+    assertEquals(List.of(new Gap(START, now)), server.gaps(START, now));
+  }
+}
