@@ -338,7 +338,8 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public Feature.Server server() {
-    return new Feature.Server(leadership, () -> firstReachable, cluster.local()::isStalled);
+    return new Feature.Server(
+        leadership, () -> firstReachable, cluster.local()::isStalled, cluster.applied());
   }
 
   @Override

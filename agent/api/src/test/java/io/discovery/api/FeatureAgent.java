@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
+import io.discovery.backend.AppliedEntries;
 import io.discovery.backend.PublishedState;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.catalog.registry.Node;
@@ -77,7 +78,8 @@ public final class FeatureAgent implements AutoCloseable {
     AgentConfig config = config(schema, hcl);
     Feature.Server server =
         role == Role.SERVER
-            ? new Feature.Server(PublishedState::knownLeader, () -> true, () -> false)
+            ? new Feature.Server(
+                PublishedState::knownLeader, () -> true, () -> false, new AppliedEntries())
             : null;
     CompletableFuture<Opened> opening = new CompletableFuture<>();
     api =

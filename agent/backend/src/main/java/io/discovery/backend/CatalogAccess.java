@@ -1,6 +1,7 @@
 package io.discovery.backend;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Origin;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.acl.Hidden;
 import io.discovery.raft.ReadConsistency;
@@ -65,10 +66,10 @@ public interface CatalogAccess {
   CompletionStage<Applied> submit(Command command);
 
   /**
-   * Like {@link #submit(Command)}, for the holder of a token, which a client agent passes to its
-   * server.
+   * Like {@link #submit(Command)}, for a client. A server stores the origin in the log. A client
+   * agent passes the token to its server, which takes that agent as the origin.
    */
-  default CompletionStage<Applied> submit(Command command, String token) {
+  default CompletionStage<Applied> submit(Command command, String token, Origin origin) {
     return submit(command);
   }
 

@@ -17,6 +17,7 @@ import io.discovery.backend.topics.AnswerSources;
 import io.discovery.backend.topics.TopicFollower;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.Origin;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Registry;
@@ -358,11 +359,11 @@ public final class RemoteCatalog
 
   @Override
   public CompletionStage<Applied> submit(Command command) {
-    return submit(command, "");
+    return submit(command, "", Origin.NONE);
   }
 
   @Override
-  public CompletionStage<Applied> submit(Command command, String token) {
+  public CompletionStage<Applied> submit(Command command, String token, Origin origin) {
     return left
         ? CompletableFuture.failedStage(
             new CommandFailure(

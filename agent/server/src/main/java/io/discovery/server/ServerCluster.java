@@ -1,5 +1,6 @@
 package io.discovery.server;
 
+import io.discovery.backend.AppliedEntries;
 import io.discovery.backend.clientrpc.ClientAuthorization;
 import io.discovery.catalog.StateSizeLimit;
 import io.discovery.raft.bootstrap.BootstrapState;
@@ -8,6 +9,7 @@ import io.discovery.rpc.PeerConnections;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.replica.Applier;
+import io.discovery.server.replica.RecordingApplier;
 import io.discovery.server.replica.ReplicatedCatalog;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Future;
@@ -30,6 +32,7 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   private final PeerConnections connections;
   private final LeaderProxy leader;
   private final ReplicatedCatalog catalog;
+  private final AppliedEntries applied = new AppliedEntries();
   private final ServerPort port;
   private final ConnectedAgents agents;
   private final ContactExchange contacts;
@@ -66,8 +69,9 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     ClusterPeers peers =
         new ClusterPeers(found.self(), directory.path(), connections, policy, settings.timing());
     leader = new LeaderProxy(scheduler, local, settings.address(), peers);
-    catalog =
-        new ReplicatedCatalog(scheduler, leader::address, leader, sizeLimit, Applier.STANDARD);
+    Applier applier =
+        new RecordingApplier(applied, scheduler::millis, () -> catalog().isConfirmed());
+    catalog = new ReplicatedCatalog(scheduler, leader::address, leader, sizeLimit, applier);
     port = new ServerPort(rpc, settings, local, connections);
     agents = new ConnectedAgents(settings, connections, port::server);
     contacts =
@@ -130,6 +134,11 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   /** Returns the catalog. The caller closes it, and with it the log, before this object. */
   public ReplicatedCatalog catalog() {
     return catalog;
+  }
+
+  /** Returns the entries that the catalog has applied. */
+  public AppliedEntries applied() {
+    return applied;
   }
 
   /** Returns this server's membership of its cluster. */

@@ -124,6 +124,7 @@ class NodeCertificateTest {
         new RollingCommands.Accept(new RollingCommands.Decision("web", "", "")),
         new RollingCommands.Allow(new RollingCommands.Decision("", "", ""), 1),
         new RollingCommands.Pause(new RollingCommands.Decision("", "", "")),
+        new Command.Note(Command.Note.ELECTED, OWN, 0),
         new Command.GossipKeysSet(0, GossipKeys.NONE),
         new Command.AutopilotSet(AutopilotSettings.DEFAULT, OptionalLong.empty()),
         transaction(new Operation.Subject.OfNode(OWN), new Command.DeregisterNode(OTHER)),

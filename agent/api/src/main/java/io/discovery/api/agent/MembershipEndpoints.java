@@ -54,7 +54,7 @@ public record MembershipEndpoints(AgentParts agent) implements Endpoints {
     boolean prune = exchange.query().flag("prune");
     CompletionStage<?> left =
         prune ? retireAndPrune(exchange, node) : agent.gossip().forceLeave(node, false);
-    exchange.answerAfter(left);
+    exchange.answerAfter(agent.noted(left, Command.Note.FORCE_LEAVE, node, exchange.origin()));
   }
 
   /** Gossip forgets a member long before its instances expire, so it need not know the name. */
@@ -64,7 +64,7 @@ public record MembershipEndpoints(AgentParts agent) implements Endpoints {
             node, exchange.request().caller().toString(), /* alsoRunning= */ true);
     return agent
         .catalog()
-        .submit(retire, exchange.secret())
+        .submit(retire, exchange.secret(), exchange.origin())
         .thenApply(applied -> applied.result() instanceof Command.Result.Done)
         .toCompletableFuture()
         .orTimeout(RETIRE_SECONDS, TimeUnit.SECONDS)

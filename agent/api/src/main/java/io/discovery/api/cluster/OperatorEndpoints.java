@@ -10,6 +10,7 @@ import io.discovery.api.model.OperatorJson.RaftJson;
 import io.discovery.api.model.OperatorJson.RaftServer;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.ServerView;
+import io.discovery.catalog.Command;
 import java.util.List;
 import java.util.Map;
 
@@ -75,12 +76,22 @@ public record OperatorEndpoints(AgentParts agent) implements Endpoints {
           "%d servers have the address \"%s\"; choose one with ?id="
               .formatted(found.size(), address));
     }
-    exchange.answerAfter(agent.servers().remove(found.getFirst().id()));
+    ServerView.Server server = found.getFirst();
+    exchange.answerAfter(
+        agent.noted(
+            agent.servers().remove(server.id()),
+            Command.Note.REMOVE_PEER,
+            server.node(),
+            exchange.origin()));
   }
 
   private void transfer(HttpExchange exchange) {
     exchange.after(
-        agent.servers().transfer(exchange.query().text("id")),
+        agent.noted(
+            agent.servers().transfer(exchange.query().text("id")),
+            Command.Note.TRANSFER,
+            "",
+            exchange.origin()),
         _ -> exchange.json(Map.of("Success", true)));
   }
 }

@@ -11,6 +11,7 @@ import io.discovery.acl.Visibility;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Origin;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.acl.AclToken;
@@ -354,7 +355,12 @@ public final class HttpExchange {
       requireUnreserved(via.caller(), command, state);
     }
     return audit.submitted(
-        AuditedChange.of(command, state), grant, catalog.submit(command, secret()));
+        AuditedChange.of(command, state), grant, catalog.submit(command, secret(), origin()));
+  }
+
+  /** The client, for the log entries of its commands. */
+  public Origin origin() {
+    return audit.origin(node(), grant);
   }
 
   private void requireUnreserved(Caller writer, Command command, Snapshot state) {

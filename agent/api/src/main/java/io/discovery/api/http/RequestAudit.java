@@ -1,10 +1,13 @@
 package io.discovery.api.http;
 
 import io.discovery.acl.AuditedChange;
+import io.discovery.acl.Caller;
+import io.discovery.acl.Credential;
 import io.discovery.acl.Grant;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.access.AuditEvent;
 import io.discovery.backend.access.AuditLog;
+import io.discovery.catalog.Origin;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -47,6 +50,23 @@ final class RequestAudit {
       List<AuditedChange> change, Grant grant, CompletionStage<CatalogAccess.Applied> result) {
     pending = false;
     return log.add(request.caller(), via(), grant.accessor(), change, result);
+  }
+
+  /**
+   * The same client for a log entry, which does not say which agent has received the request.
+   *
+   * @param node name of this agent's node
+   */
+  Origin origin(String node, Grant grant) {
+    Caller caller = request.caller();
+    Credential.Agent via = request.via();
+    String client = caller.toString();
+    if (caller instanceof Caller.LocalUser) {
+      client += " on " + (via == null ? node : via.node());
+    } else if (via != null && !caller.equals(new Caller.Agent(via.node()))) {
+      client += " via " + via.node();
+    }
+    return new Origin(client, grant.accessor());
   }
 
   private String via() {

@@ -7,6 +7,8 @@ import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.sessions.Renewals;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Origin;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.NodeCoordinate;
 import io.discovery.catalog.registry.NodeEntry;
@@ -144,6 +146,20 @@ public record AgentParts(
       }
     }
     return found;
+  }
+
+  /**
+   * Adds an operator's action to the timeline once it has succeeded, if this agent is a server. The
+   * result does not wait for that, because such actions also repair a cluster without a leader.
+   */
+  public CompletionStage<?> noted(
+      CompletionStage<?> done, String action, String node, Origin origin) {
+    return done.thenRun(
+        () -> {
+          if (backend.serverForwarder() == null) {
+            var _ = catalog().submit(new Command.Note(action, node, 0), "", origin);
+          }
+        });
   }
 
   /** Sends a request without a body to one server, in this agent's name. */

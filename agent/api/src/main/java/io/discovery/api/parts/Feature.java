@@ -2,6 +2,7 @@ package io.discovery.api.parts;
 
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
+import io.discovery.backend.AppliedEntries;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.checks.CheckRunners;
@@ -65,9 +66,13 @@ public interface Feature {
    *
    * @param isFirstReachable whether no server that it can reach has a lower address
    * @param isStalled whether it leads, but commits nothing; for one thread
+   * @param applied for the timeline alone
    */
   record Server(
-      Leadership leadership, BooleanSupplier isFirstReachable, BooleanSupplier isStalled) {}
+      Leadership leadership,
+      BooleanSupplier isFirstReachable,
+      BooleanSupplier isStalled,
+      AppliedEntries applied) {}
 
   /**
    * The listeners of the agent.

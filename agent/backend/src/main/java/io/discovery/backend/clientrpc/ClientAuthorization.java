@@ -17,6 +17,7 @@ import io.discovery.backend.access.ServerIdentities;
 import io.discovery.backend.forwarding.AccessCodec;
 import io.discovery.backend.forwarding.AgentAccess;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Origin;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
@@ -200,7 +201,7 @@ public final class ClientAuthorization {
             "",
             grant.accessor(),
             AuditedChange.of(allowed, state),
-            catalog.submit(allowed));
+            catalog.submit(allowed, "", new Origin("agent " + peer.principal(), "")));
   }
 
   /**

@@ -59,6 +59,7 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case Command.SessionDestroy c ->
           one("session.destroy", c.session(), before.sessions().get(c.session()));
       case Command.GossipKeysSet _ -> one("keyring.rotate", "", Optional.empty());
+      case Command.Note c -> one(c.action(), c.node(), Optional.empty());
       case Command.AutopilotSet _ ->
           one("autopilot.write", "", Optional.ofNullable(before.autopilot()));
       case Command.RestoreEnd _ ->

@@ -54,6 +54,7 @@ public final class CommandRequirements {
     return command instanceof Command.SessionExpire
         || command instanceof Command.DeclarePolicies
         || command instanceof Command.Git
+        || command instanceof Command.Note
         || command instanceof Command.Alert
         || command instanceof Command.Query
         || command instanceof ExternalCommands.Declare
@@ -102,7 +103,7 @@ public final class CommandRequirements {
           write(Resource.OPERATOR, "");
       case Command.External c -> external(c);
       case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
-      case Command.AutopilotSet _, Command.Alert _ -> write(Resource.OPERATOR, "");
+      case Command.AutopilotSet _, Command.Alert _, Command.Note _ -> write(Resource.OPERATOR, "");
       case Command.Transaction c -> c.operations().forEach(this::operation);
       case Command.RestoreBegin _, Command.RestorePart _, Command.RestoreEnd _, Command.Acl _ ->
           write(Resource.ACL, "");

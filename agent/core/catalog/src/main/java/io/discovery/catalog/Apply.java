@@ -78,6 +78,7 @@ public final class Apply {
       case Command.KvRelease c -> Locking.release(at, c);
       case Command.AutopilotSet c -> autopilot(at, c);
       case Command.GossipKeysSet c -> gossipKeys(at, c);
+      case Command.Note _ -> ApplyResult.done(at);
       case Command.Acl c -> AclChange.apply(at, c);
       case Command.Alert c -> AlertState.apply(at, c);
       case Command.Query c -> QueryChange.apply(at, c);

@@ -199,6 +199,19 @@ public sealed interface Command {
   /** Replaces the gossip keys if they still have that version. Only servers may submit it. */
   record GossipKeysSet(long expectedVersion, GossipKeys keys) implements Command {}
 
+  /**
+   * Records something for the timeline that no other command shows. It changes no state. Only
+   * servers may submit it.
+   *
+   * @param termStart for an election, {@link Snapshot#termStart} of that leader; otherwise 0
+   */
+  record Note(String action, String node, long termStart) implements Command {
+    public static final String ELECTED = "leader.elected";
+    public static final String TRANSFER = "leader.transfer";
+    public static final String REMOVE_PEER = "server.remove";
+    public static final String FORCE_LEAVE = "node.force_leave";
+  }
+
   /** Applies several operations as a whole: either all of them take effect, or none. */
   record Transaction(List<Operation> operations) implements Command {
     /**

@@ -15,6 +15,7 @@ import io.discovery.catalog.rolling.RollingCodec;
 import io.discovery.catalog.sessions.SessionCodec;
 import io.discovery.catalog.wire.Entry;
 import io.discovery.catalog.wire.GossipKeysSet;
+import io.discovery.catalog.wire.Note;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.OptionalLong;
@@ -23,12 +24,33 @@ import java.util.OptionalLong;
 public final class CommandCodec {
   private CommandCodec() {}
 
-  /** A command with the time that the leader stamped on it, ms since the epoch. */
-  public record Stamped(long clusterTime, Command command) {}
+  /**
+   * A command with the times that the leader stamped on it, ms since the epoch.
+   *
+   * @param wallTime 0 if the leader had a version up to 0.4.0
+   */
+  public record Stamped(long clusterTime, Command command, long wallTime, Origin origin) {
+    public Stamped(long clusterTime, Command command) {
+      this(clusterTime, command, 0, Origin.NONE);
+    }
+  }
 
   /** Encodes the payload of a log entry. */
   public static byte[] encode(long clusterTime, Command command) {
-    Entry.Builder entry = Entry.newBuilder().setClusterTime(clusterTime);
+    return entry(command).setClusterTime(clusterTime).build().toByteArray();
+  }
+
+  /** Encodes a payload that the leader has yet to stamp. */
+  public static byte[] encode(Command command, Origin origin) {
+    return entry(command)
+        .setClient(origin.client())
+        .setAccessor(origin.accessor())
+        .build()
+        .toByteArray();
+  }
+
+  private static Entry.Builder entry(Command command) {
+    Entry.Builder entry = Entry.newBuilder();
     switch (command) {
       case Command.Register c -> entry.setRegister(RegistryCodec.encode(c));
       case Command.DeregisterNode c ->
@@ -69,6 +91,7 @@ public final class CommandCodec {
           entry.setKvRelease(KvCodec.lock(c.key(), c.value(), c.flags(), c.session()));
       case Command.AutopilotSet c -> entry.setAutopilotSet(AutopilotCodec.encode(c));
       case Command.GossipKeysSet c -> entry.setGossipKeysSet(gossipKeys(c));
+      case Command.Note c -> entry.setNote(note(c));
       case Command.Acl c -> entry.setAcl(AclCodec.encode(c));
       case Command.Alert c -> entry.setAlert(AlertCodec.encode(c));
       case Command.Query c -> entry.setQuery(QueryCodec.encode(c));
@@ -81,20 +104,28 @@ public final class CommandCodec {
       case Command.RestorePart c -> entry.setRestorePart(RestoreCodec.encode(c));
       case Command.RestoreEnd c -> entry.setRestoreEnd(RestoreCodec.encode(c));
     }
-    return entry.build().toByteArray();
+    return entry;
   }
 
   /**
    * Returns the same command with another stamp, which is appended: if a field occurs twice,
    * decoders use the last value (Protocol Buffers encoding, "Last One Wins").
+   *
+   * @param wallTime 0: none
    */
-  public static byte[] stamp(byte[] encoded, long clusterTime) {
+  public static byte[] stamp(byte[] encoded, long clusterTime, long wallTime) {
     int field = Entry.CLUSTER_TIME_FIELD_NUMBER;
-    int length = CodedOutputStream.computeUInt64Size(field, clusterTime);
+    int wall = Entry.WALL_TIME_FIELD_NUMBER;
+    int length =
+        CodedOutputStream.computeUInt64Size(field, clusterTime)
+            + (wallTime == 0 ? 0 : CodedOutputStream.computeUInt64Size(wall, wallTime));
     byte[] stamped = Arrays.copyOf(encoded, encoded.length + length);
     try {
-      CodedOutputStream.newInstance(stamped, encoded.length, length)
-          .writeUInt64(field, clusterTime);
+      CodedOutputStream out = CodedOutputStream.newInstance(stamped, encoded.length, length);
+      out.writeUInt64(field, clusterTime);
+      if (wallTime != 0) {
+        out.writeUInt64(wall, wallTime);
+      }
     } catch (IOException e) {
       throw new IllegalStateException("writing to memory failed", e);
     }
@@ -109,7 +140,11 @@ public final class CommandCodec {
    */
   public static Stamped decode(byte[] payload) {
     Entry entry = parse(payload);
-    return new Stamped(entry.getClusterTime(), command(entry));
+    return new Stamped(
+        entry.getClusterTime(),
+        command(entry),
+        entry.getWallTime(),
+        new Origin(entry.getClient(), entry.getAccessor()));
   }
 
   /**
@@ -178,6 +213,7 @@ public final class CommandCodec {
       }
       case AUTOPILOT_SET -> autopilot(entry.getAutopilotSet());
       case GOSSIP_KEYS_SET -> gossipKeys(entry.getGossipKeysSet());
+      case NOTE -> note(entry.getNote());
       case ACL -> AclCodec.decode(entry.getAcl());
       case ALERT -> AlertCodec.decode(entry.getAlert());
       case QUERY -> QueryCodec.decode(entry.getQuery());
@@ -202,6 +238,18 @@ public final class CommandCodec {
   private static Command autopilot(io.discovery.catalog.wire.AutopilotSet m) {
     return new Command.AutopilotSet(
         AutopilotCodec.decode(m.getSettings()), cas(m.hasCas(), m.getCas()));
+  }
+
+  private static Note note(Command.Note c) {
+    return Note.newBuilder()
+        .setAction(c.action())
+        .setNode(c.node())
+        .setTermStart(c.termStart())
+        .build();
+  }
+
+  private static Command note(Note m) {
+    return new Command.Note(m.getAction(), m.getNode(), m.getTermStart());
   }
 
   private static OptionalLong cas(boolean present, long value) {

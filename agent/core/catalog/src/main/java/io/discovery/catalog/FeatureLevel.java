@@ -88,6 +88,9 @@ public final class FeatureLevel {
    */
   public static final int UNKNOWN_HEALTH = 13;
 
+  /** The first level with {@link Command.Note}. */
+  public static final int NOTES = 13;
+
   private FeatureLevel() {}
 
   /** The lowest level at which the command may be proposed. */
@@ -114,6 +117,7 @@ public final class FeatureLevel {
       case Command.Transaction c -> since(c.operations());
       case Command.Acl c -> AclChange.since(c);
       case Command.GossipKeysSet _ -> ACCESS_CONTROL;
+      case Command.Note _ -> NOTES;
       case Command.Git _ -> GIT;
       case Command.Alert c -> AlertCommands.since(c);
       case Command.Query _ -> QUERIES;

@@ -28,7 +28,7 @@ class CodecTest {
   void aLaterStampReplacesTheEncodedOne() {
     Command command = History.random(new Random(1));
     for (long time : new long[] {0, 127, 128, 1_800_000_000_000L, Long.MAX_VALUE}) {
-      byte[] stamped = CommandCodec.stamp(CommandCodec.encode(5, command), time);
+      byte[] stamped = CommandCodec.stamp(CommandCodec.encode(5, command), time, 0);
       assertEquals(new CommandCodec.Stamped(time, command), CommandCodec.decode(stamped));
     }
   }

@@ -4,6 +4,7 @@ import io.discovery.api.http.HttpProblem;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Origin;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster UUID of this cluster, or empty. Sessions of another cluster end, because their
  *     holders do not exist here
  */
-record LocalRestoreTarget(CatalogAccess catalog, String token, String cluster)
+record LocalRestoreTarget(CatalogAccess catalog, String token, Origin origin, String cluster)
     implements RestoreTarget {
   /** Attempts for one step; each of them waits some seconds for a leader. */
   private static final int ATTEMPTS = 5;
@@ -24,7 +25,7 @@ record LocalRestoreTarget(CatalogAccess catalog, String token, String cluster)
   public void begin(String id) {
     // Without a leader, the client learns of it at once.
     Command begin = new Command.RestoreBegin(id);
-    var _ = index(CommandFailure.await(catalog.submit(begin, token)), null);
+    var _ = index(CommandFailure.await(catalog.submit(begin, token, origin)), null);
   }
 
   @Override
@@ -50,7 +51,7 @@ record LocalRestoreTarget(CatalogAccess catalog, String token, String cluster)
   @Override
   public void cancel(String id) {
     // No restore has this digest.
-    var _ = catalog.submit(new Command.RestoreEnd(id, 0, ""), token);
+    var _ = catalog.submit(new Command.RestoreEnd(id, 0, ""), token, origin);
   }
 
   private long submit(Command command) {
@@ -58,7 +59,7 @@ record LocalRestoreTarget(CatalogAccess catalog, String token, String cluster)
     for (int attempt = 1; ; attempt++) {
       CatalogAccess.Applied applied;
       try {
-        applied = CommandFailure.await(catalog.submit(command, token));
+        applied = CommandFailure.await(catalog.submit(command, token, origin));
       } catch (CommandFailure e) {
         if (e.kind() == CommandFailure.Kind.INDETERMINATE) {
           unknown = e;

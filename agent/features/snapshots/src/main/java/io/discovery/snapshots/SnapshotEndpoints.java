@@ -166,7 +166,7 @@ final class SnapshotEndpoints implements Endpoints {
   }
 
   private RestoreTarget target(HttpExchange exchange) {
-    return new LocalRestoreTarget(catalog, exchange.secret(), servers.cluster());
+    return new LocalRestoreTarget(catalog, exchange.secret(), exchange.origin(), servers.cluster());
   }
 
   private long receive(Upload upload, RestoreTarget target) {

@@ -10,6 +10,7 @@ import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.Origin;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateStream;
@@ -99,7 +100,7 @@ class RestoreThroughTheLogTest {
       long before = catalog.published().snapshot().index();
       at =
           SnapshotRestore.run(
-              new LocalRestoreTarget(catalog, "", ""),
+              new LocalRestoreTarget(catalog, "", Origin.NONE, ""),
               () -> new ByteArrayInputStream(archive.toByteArray()));
       assertTrue(at > before);
       assertTrue(Arrays.equals(saved, value(catalog, "key-3")));
@@ -149,7 +150,7 @@ class RestoreThroughTheLogTest {
                   getClass().getClassLoader(), new Class<?>[] {CatalogAccess.class}, losesAnswers);
       var _ =
           SnapshotRestore.run(
-              new LocalRestoreTarget(unreliable, "", ""),
+              new LocalRestoreTarget(unreliable, "", Origin.NONE, ""),
               () -> new ByteArrayInputStream(archive.toByteArray()));
       assertEquals(keys, catalog.published().snapshot().kv().entries().size());
       assertEquals(4, parts.size());

@@ -10,6 +10,11 @@ public interface Applier {
   /** Computes every entry. */
   Applier STANDARD = new Applier() {};
 
+  /** Returns the wall-clock time for an entry that is proposed now; 0 if nothing will read it. */
+  default long wallTime() {
+    return 0;
+  }
+
   /** Applies an entry with a command. */
   default ApplyResult command(Snapshot before, long index, byte[] payload) {
     CommandCodec.Stamped stamped = CommandCodec.decode(payload);

@@ -9,6 +9,7 @@ import io.discovery.catalog.ClusterClock;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.Origin;
 import io.discovery.catalog.RefusedCommand;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
@@ -46,6 +47,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
 
   private final TopicWatches watches = new TopicWatches();
   private final Scheduler scheduler;
+  private final Applier applier;
   private final ApplyWaiters applyWaiters;
   private final LongAdder confirmations = new LongAdder();
   private final LeaderRetry retry;
@@ -94,6 +96,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
       Applier applier) {
     stateMachine = new CatalogStateMachine(applier, this::publish);
     this.scheduler = scheduler;
+    this.applier = applier;
     applyWaiters = new ApplyWaiters(scheduler);
     retry = new LeaderRetry(scheduler);
     this.leaderAddress = leaderAddress;
@@ -159,6 +162,11 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
             || (isAlone(log) && !log.isAnnouncing()));
   }
 
+  /** Returns whether a leader has confirmed the published state since the start. */
+  public boolean isConfirmed() {
+    return confirmed;
+  }
+
   @Override
   public boolean hasCaughtUp() {
     return confirmed || isCurrent(ReadConsistency.LEASE);
@@ -220,11 +228,16 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
 
   @Override
   public CompletionStage<Applied> submit(Command command) {
+    return submit(command, "", Origin.NONE);
+  }
+
+  @Override
+  public CompletionStage<Applied> submit(Command command, String token, Origin origin) {
     CommandFailure failure = unsupported(command);
     if (failure != null) {
       return CompletableFuture.failedStage(failure);
     }
-    byte[] unstamped = CommandCodec.encode(0, command);
+    byte[] unstamped = CommandCodec.encode(command, origin);
     return retry.run(timeout -> submit(command, unstamped, timeout));
   }
 
@@ -319,7 +332,8 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
       Consensus<Command.Result> log, byte[] unstamped) {
     ClusterClock now = clock;
     long stamp = (now == null ? initialClock() : now).stamp(scheduler.nanos());
-    return log.propose(CommandCodec.stamp(unstamped, stamp)).thenCompose(RaftOutcomes::outcome);
+    byte[] payload = CommandCodec.stamp(unstamped, stamp, applier.wallTime());
+    return log.propose(payload).thenCompose(RaftOutcomes::outcome);
   }
 
   /**

@@ -124,8 +124,8 @@ public enum ShellBug {
   STAMPED_BY_THE_WALL_CLOCK(
       Kind.REGISTERS,
       "server/replica/ReplicatedCatalog",
-      "CommandCodec.stamp(unstamped, stamp)",
-      "CommandCodec.stamp(unstamped, BUG ? scheduler.millis() : stamp)"),
+      "CommandCodec.stamp(unstamped, stamp,",
+      "CommandCodec.stamp(unstamped, BUG ? scheduler.millis() : stamp,"),
 
   /** A sole voter with learners answers reads although the tail of its log was cut. */
   SOLE_VOTER_READS_FROM_A_CUT_LOG(

@@ -40,10 +40,10 @@ public final class InstanceSelection {
    * @param onlyPassing whether an instance with the status warning counts as unhealthy
    */
   public static InstanceSelection of(List<Instance> all, boolean onlyPassing) {
-    CheckStatus worstHealthy = onlyPassing ? CheckStatus.PASSING : CheckStatus.WARNING;
+    CheckStatus worstHealthy = worstHealthy(onlyPassing);
     int threshold = 0;
     for (Instance instance : all) {
-      threshold = Math.max(threshold, threshold(instance.service().value()));
+      threshold = Math.max(threshold, thresholdOf(instance.service().value()));
     }
     int healthy = 0;
     int counted = 0;
@@ -58,8 +58,17 @@ public final class InstanceSelection {
     return new InstanceSelection(worstHealthy, threshold, healthy, counted);
   }
 
+  /** The same from numbers that the caller keeps up to date; see their accessors. */
+  public static InstanceSelection of(int threshold, int healthy, int counted, boolean onlyPassing) {
+    return new InstanceSelection(worstHealthy(onlyPassing), threshold, healthy, counted);
+  }
+
+  private static CheckStatus worstHealthy(boolean onlyPassing) {
+    return onlyPassing ? CheckStatus.PASSING : CheckStatus.WARNING;
+  }
+
   /** The threshold of one instance, percent; the highest of all instances applies. */
-  private static int threshold(Service service) {
+  public static int thresholdOf(Service service) {
     @Nullable String text = service.meta().get(THRESHOLD);
     if (text == null) {
       return 0;
@@ -78,22 +87,19 @@ public final class InstanceSelection {
   /** Whether an operator or the agent keeps the instance out of service for now. */
   public static boolean isOutOfService(Instance instance) {
     for (Versioned<Check> versioned : instance.checks()) {
-      Check check = versioned.value();
-      switch (check.type()) {
-        case Check.MAINTENANCE, Check.ANNOUNCEMENT -> {
-          if (check.status() == CheckStatus.CRITICAL) {
-            return true;
-          }
-        }
-        case Check.WEIGHT -> {
-          if (drains(check, instance.service().value())) {
-            return true;
-          }
-        }
-        default -> {}
+      if (takesOutOfService(versioned.value(), instance.service().value())) {
+        return true;
       }
     }
     return false;
+  }
+
+  /** Whether this check of the service is the reason for that. */
+  public static boolean takesOutOfService(Check check, Service service) {
+    return switch (check.type()) {
+      case Check.MAINTENANCE, Check.ANNOUNCEMENT -> check.status() == CheckStatus.CRITICAL;
+      default -> drains(check, service);
+    };
   }
 
   /** Whether the check of this service represents the weight 0, set by an operator. */

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param check id of the check that has caused it
  * @param text the output of a check, a reason, or a summary
  * @param actor who has made the change; empty if discovery itself has, or if that is unknown
+ * @param token description of the actor's ACL token
  * @param version Puppet's configuration version, or a commit of Git
- * @param details resources of Puppet, or the machines of an incident
+ * @param details resources of Puppet, the machines of an incident, or the object of an action
  * @param durationMillis how long before the event its Puppet run or its incident began, or 0
  * @param before the instances of the service before the entry; only for events of instances
  * @param after the same after the whole entry
@@ -36,6 +37,7 @@ public record Event(
     String check,
     String text,
     String actor,
+    String token,
     String version,
     List<String> details,
     long durationMillis,
@@ -84,6 +86,11 @@ public record Event(
     return services.size() == 1 ? services.getFirst() : "";
   }
 
+  /** The actor for people, with the name of its token. */
+  public String by() {
+    return token.isEmpty() ? actor : actor + " (" + token + ")";
+  }
+
   /** Begins an event without any content. */
   public static Builder of(EventKind kind) {
     return new Builder(kind);
@@ -100,6 +107,7 @@ public record Event(
         .check(check)
         .text(text)
         .actor(actor)
+        .token(token)
         .version(version)
         .details(details)
         .durationMillis(durationMillis)
@@ -120,6 +128,7 @@ public record Event(
     private String check = "";
     private String text = "";
     private String actor = "";
+    private String token = "";
     private String version = "";
     private List<String> details = List.of();
     private long durationMillis;
@@ -179,6 +188,11 @@ public record Event(
       return this;
     }
 
+    public Builder token(String token) {
+      this.token = token;
+      return this;
+    }
+
     public Builder version(String version) {
       this.version = version;
       return this;
@@ -219,6 +233,7 @@ public record Event(
           check,
           text,
           actor,
+          token,
           version,
           details,
           durationMillis,

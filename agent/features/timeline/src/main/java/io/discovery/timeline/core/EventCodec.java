@@ -36,6 +36,7 @@ public final class EventCodec {
       out.writeStringNoTag(event.check());
       out.writeStringNoTag(event.text());
       out.writeStringNoTag(event.actor());
+      out.writeStringNoTag(event.token());
       out.writeStringNoTag(event.version());
       write(event.details(), out);
       out.writeUInt64NoTag(event.durationMillis());
@@ -90,6 +91,7 @@ public final class EventCodec {
         .check(in.readString())
         .text(in.readString())
         .actor(in.readString())
+        .token(in.readString())
         .version(in.readString())
         .details(texts(in))
         .durationMillis(in.readUInt64())

@@ -2,7 +2,9 @@ package io.discovery.timeline.core;
 
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
+import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.registry.Check;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +14,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventVisibility {
   private final Permissions reader;
+  private final Level ofKeys;
   private final boolean allNodes;
   private final boolean registry;
+  private final boolean acls;
 
-  public EventVisibility(Permissions reader) {
+  /**
+   * @param keyList see {@code acl.enable_key_list_policy}: events list keys, too
+   */
+  public EventVisibility(Permissions reader, boolean keyList) {
     this.reader = reader;
-    allNodes = reads(Resource.NODE, "");
+    ofKeys = keyList ? Level.LIST : Level.READ;
+    allNodes = reader.allows(Requirement.readAll(Resource.NODE));
     registry = reader.readsRegistry();
+    acls = reader.allows(Requirement.read(Resource.ACL, ""));
+  }
+
+  /** For a reader that may list the keys which it may read. */
+  public EventVisibility(Permissions reader) {
+    this(reader, /* keyList= */ false);
   }
 
   /** Whether the reader may know the counts of a service, which include every machine. */
@@ -41,34 +55,70 @@ public final class EventVisibility {
     if (!allNodes) {
       shown.counts(null, null);
     }
-    if (event.kind().group() == EventKind.Group.PUPPET && !showsDiagnostics(event.node())) {
-      shown.details(List.of());
+    if (!acls) {
+      shown.token("");
+    }
+    if (!readsDiagnostics(event)) {
+      switch (event.kind().group()) {
+        case PUPPET, TURN -> shown.version("").details(List.of());
+        case INSTANCE, CHECK, MACHINE, OPERATOR -> shown.actor("").token("");
+        // Every reader of a key may ask who has written it.
+        case KEY, INCIDENT, LEADER -> {}
+      }
     }
     return shown.build();
   }
 
   private boolean shows(Event event) {
     return switch (event.kind().group()) {
-      case INSTANCE, CHECK -> reads(Resource.NODE, event.node()) && readsServices(event);
-      case MACHINE, PUPPET -> reads(Resource.NODE, event.node());
-      case TURN, INCIDENT, OPERATOR -> registry;
-      case LEADER -> reads(Resource.NODE, event.node());
-      case KEY -> reads(Resource.KEY, event.subject());
+      case INSTANCE -> readsInstance(event);
+      case CHECK ->
+          event.subject().isEmpty() && event.services().isEmpty() && !event.check().isEmpty()
+              ? reads(Resource.NODE, event.node())
+              : readsInstance(event);
+      case MACHINE, PUPPET, LEADER -> reads(Resource.NODE, event.node());
+      case TURN, INCIDENT -> registry;
+      case OPERATOR -> showsAction(event);
+      case KEY -> allows(Resource.KEY, event.subject(), ofKeys);
     };
   }
 
-  private boolean readsServices(Event event) {
-    boolean ofMachine = event.subject().isEmpty() && !event.node().isEmpty();
-    return ofMachine || reads(Resource.SERVICE, event.service());
+  private boolean showsAction(Event event) {
+    OperatorAction action = OperatorAction.of(event.subject());
+    if (action == null) {
+      return reader.allows(Requirement.write(Resource.ACL, ""));
+    }
+    return switch (action.scope()) {
+      case INSTANCE ->
+          event.check().equals(Check.NODE_MAINTENANCE)
+              ? reads(Resource.NODE, event.node())
+              : readsInstance(event);
+      case REGISTRY -> registry;
+      case SERVERS -> reader.allows(Requirement.read(Resource.OPERATOR, ""));
+      case DIAGNOSTICS -> readsDiagnostics(event);
+      case ACLS -> acls;
+      case QUERIES -> reads(Resource.QUERY, "");
+      case KEYS -> reads(Resource.KEY, "");
+    };
   }
 
-  private boolean showsDiagnostics(String node) {
-    return registry && reader.allows(new Requirement.Diagnostics(node));
+  private boolean readsDiagnostics(Event event) {
+    return registry && reader.allows(new Requirement.Diagnostics(event.node()));
   }
 
-  /** A summary without a name stands for any objects of that kind. */
+  private boolean readsInstance(Event event) {
+    return reads(Resource.NODE, event.node()) && reads(Resource.SERVICE, event.service());
+  }
+
   private boolean reads(Resource resource, String name) {
+    return allows(resource, name, Level.READ);
+  }
+
+  /** An event without a name, such as a summary, may be about any objects of that kind. */
+  private boolean allows(Resource resource, String name, Level level) {
     return reader.allows(
-        name.isEmpty() ? Requirement.readAll(resource) : Requirement.read(resource, name));
+        name.isEmpty()
+            ? new Requirement.Prefix(resource, "", level)
+            : new Requirement.Named(resource, name, level));
   }
 }

@@ -1,0 +1,62 @@
+package io.discovery.timeline.core.derive;
+
+import io.discovery.catalog.AppliedEntry;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
+import io.discovery.timeline.core.Event;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Derives the events of one entry after another. They depend only on that entry, so any entries may
+ * be left out. Belongs to one thread.
+ */
+public final class Derivation {
+  private final boolean onlyPassing;
+
+  /** By folded name of the service; valid for the state at {@link #index}. */
+  private final Map<String, Tally> tallies = new HashMap<>();
+
+  private long index;
+
+  /**
+   * @param onlyPassing whether DNS omits instances that warn
+   */
+  public Derivation(boolean onlyPassing) {
+    this.onlyPassing = onlyPassing;
+  }
+
+  /** The events of an entry, causes before their effects. */
+  @SuppressWarnings(
+      "ReferenceEquality") // parts of the state are the same objects until they change
+  public List<Event> of(AppliedEntry entry) {
+    Snapshot before = entry.before();
+    Snapshot after = entry.after();
+    if (before.index() != index) {
+      tallies.clear();
+    }
+    EntryEvents events = new EntryEvents(entry);
+    Command command = entry.command();
+    if (command != null && entry.result() instanceof Command.Result.Done) {
+      CommandEvents.add(command, events);
+    }
+    if (before.rolling() != after.rolling()) {
+      TurnEvents.add(events);
+    }
+    if (before.registry() != after.registry() || before.expected() != after.expected()) {
+      List<NodeDiff> nodes = NodeDiff.of(entry);
+      nodes.forEach(node -> NodeEvents.addCauses(node, events));
+      new InstanceEvents(events, tallies, onlyPassing).add(nodes);
+      NodeEvents.addOtherResults(nodes, events);
+    }
+    if (before.alerts() != after.alerts()) {
+      IncidentEvents.add(events);
+    }
+    if (before.kv() != after.kv()) {
+      KeyEvents.add(events);
+    }
+    index = after.index();
+    return events.all();
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * Derives events from applied log entries. Most come from a comparison of the states before and
+ * after an entry, so that it does not matter which command has made a change. Deterministic. Begin
+ * with {@link io.discovery.timeline.core.derive.Derivation}.
+ */
+@NullMarked
+package io.discovery.timeline.core.derive;
+
+import org.jspecify.annotations.NullMarked;

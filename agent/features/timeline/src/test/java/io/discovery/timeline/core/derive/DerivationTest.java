@@ -1,0 +1,176 @@
+package io.discovery.timeline.core.derive;
+
+import static io.discovery.catalog.registry.CheckStatus.CRITICAL;
+import static io.discovery.timeline.core.derive.TestLog.check;
+import static io.discovery.timeline.core.derive.TestLog.put;
+import static io.discovery.timeline.core.derive.TestLog.register;
+import static io.discovery.timeline.core.derive.TestLog.service;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.discovery.catalog.AlertCommands;
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.GitCommands;
+import io.discovery.catalog.Operation;
+import io.discovery.catalog.Origin;
+import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.git.GitKey;
+import io.discovery.catalog.git.GitRevision;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.sessions.Session;
+import io.discovery.timeline.core.Event;
+import io.discovery.timeline.core.EventKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class DerivationTest {
+  private static final Service WEB = service("w", "web", 1, 0);
+  private final TestLog log = new TestLog(false);
+
+  @Test
+  void onlyAWriteThatChangesAKeyIsAnEvent() {
+    assertEquals(
+        List.of(
+            Event.of(EventKind.KEY_WRITTEN)
+                .at(1, 0, TestLog.NOW)
+                .subject("a/1")
+                .actor(TestLog.ROOT.client())
+                .build()),
+        log.apply(put("a/1", "x")));
+    log.expect(put("a/1", "x"));
+    log.expect(new Command.KvDelete("a/1", OptionalLong.of(99)));
+    log.expect(
+        new Command.Transaction(
+            List.of(
+                new Operation(
+                    new Operation.Subject.Key("a/2"),
+                    new Operation.Expected.Anything(),
+                    put("a/2", "x")))),
+        "key.written a/2");
+    log.expect(new Command.KvDeleteTree("a/"), "key.deleted a/1", "key.deleted a/2");
+  }
+
+  @Test
+  void aTokenIsNamedAsItWasAtTheTime() {
+    String accessor = "1a2b3c4d-0000-0000-0000-000000000000";
+    log.expect(Command.initialManagement(accessor, "secret", 0), "operator.action acl.write");
+    log.expect(Command.initialManagement(accessor, "secret", 0));
+    log.origin = new Origin("certificate ci", accessor);
+    assertEquals(
+        "certificate ci with token 1a2b3c4d (Initial Management Token)",
+        log.apply(put("a", "x")).getFirst().by());
+  }
+
+  @Test
+  void aLockEndsWithItsSession() {
+    log.apply(register("n1", WEB));
+    log.expect(
+        new Command.SessionCreate(
+            new Session(
+                "s",
+                "",
+                "n1",
+                List.of(),
+                List.of(),
+                List.of(),
+                Duration.ZERO,
+                Session.Behavior.RELEASE,
+                "",
+                Duration.ZERO)));
+    log.expect(new Command.KvAcquire("lock", new byte[1], 0, "s"), "key.locked lock");
+    log.expect(new Command.SessionDestroy("s"), "key.unlocked lock its session has ended");
+  }
+
+  @Test
+  void aLargeCommitNamesItsAuthorAndItsFirstKeys() {
+    log.expect(
+        new GitCommands.Stage(
+            "site",
+            0,
+            0,
+            IntStream.range(0, KeyEvents.MAX_KEYS + 5)
+                .mapToObj(i -> new GitKey("k" + i, new byte[1]))
+                .toList()));
+    List<Event> events =
+        log.apply(
+            new GitCommands.Publish(
+                "site", 0, 1, 0, new GitRevision("3c4d", "Alice", 0, "Use hunter2", "", ""), true));
+    Event.Builder ofGit =
+        Event.of(EventKind.KEY_WRITTEN).actor("Alice").version("3c4d").text("from Git");
+    assertEquals(ofGit.at(2, 0, TestLog.NOW).subject("k0").build(), events.getFirst());
+    assertEquals(
+        ofGit.at(2, KeyEvents.MAX_KEYS, TestLog.NOW).subject("").repeated(5, TestLog.NOW).build(),
+        events.getLast());
+  }
+
+  @Test
+  void longTextsAreCutAndLongNamesLeftOut() {
+    log.expect(put("k".repeat(EntryEvents.MAX_NAME + 1), "x"), "key.written");
+    Event event =
+        log.apply(register("n1", WEB, check("c", "w", CRITICAL, "x".repeat(4000)))).getLast();
+    assertEquals("x".repeat(EntryEvents.MAX_TEXT) + "…", event.text());
+  }
+
+  @Test
+  void eachStepOfATurnIsOneEvent() {
+    log.apply(register("n1", WEB));
+    log.apply(register("n2", WEB));
+    log.expect(turn("n2", "a", Turn.State.WAITING), "turn.started n2 web new");
+    log.expect(turn("n2", "a", Turn.State.HELD));
+    log.expect(turn("n1", "b", Turn.State.PENDING), "turn.waiting n1 web new");
+    log.expect(turn("n1", "c", Turn.State.WAITING));
+    log.expect(turn("n2", "a", Turn.State.DONE), "turn.done n2 web new", "turn.started n1 web new");
+    log.expect(turn("n1", "c", Turn.State.FAILED), "turn.failed n1 web down");
+    List<Event> released =
+        log.expect(
+            new RollingCommands.Release("n1", new RollingCommands.Decision("", "bob", "fixed")),
+            "operator.action n1 web rolling.release fixed",
+            "turn.ended n1 web new");
+    assertEquals("bob, as local user root on n1", released.getFirst().actor());
+  }
+
+  private Command turn(String node, String id, Turn.State state) {
+    return new RollingCommands.Declare(
+        node,
+        log.state.rolling().of(node).version(),
+        List.of(new Turn.Request(id, List.of("w"), false, state, "puppet", "new", 1000, "down")));
+  }
+
+  @Test
+  void anIncidentIsOpenedAcknowledgedAndClosed() {
+    Command acknowledge =
+        new AlertCommands.Acknowledge("web", new Incident.Acknowledgement("bob", "known", 0));
+    log.expect(acknowledge);
+    Incident incident =
+        new Incident(
+            "i",
+            Incident.Kind.SERVICE,
+            List.of("n1\tw"),
+            List.of("web"),
+            List.of(),
+            TestLog.NOW - 5,
+            new Incident.LastMessage("down", true, 0, 1),
+            null);
+    log.expect(
+        new AlertCommands.Decide(0, List.of(incident), List.of(), List.of()),
+        "incident.opened n1 web i down");
+    log.expect(acknowledge, "operator.action web incident.acknowledge known");
+    log.expect(
+        new AlertCommands.Decide(log.state.alerts().version(), List.of(), List.of("i"), List.of()),
+        "incident.closed n1 web i down");
+  }
+
+  @Test
+  void theNoteOfAnElectionCountsOnlyInItsTerm() {
+    log.state = Apply.skip(log.state, 7);
+    log.expect(new Command.Note(Command.Note.ELECTED, "s1", 7), "leader.elected s1");
+    log.expect(new Command.Note(Command.Note.ELECTED, "s2", 3));
+    log.expect(
+        new Command.Note(Command.Note.REMOVE_PEER, "s2", 0), "operator.action s2 server.remove");
+  }
+}

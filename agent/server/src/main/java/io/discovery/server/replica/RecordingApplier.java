@@ -1,0 +1,52 @@
+package io.discovery.server.replica;
+
+import io.discovery.backend.AppliedEntries;
+import io.discovery.catalog.AppliedEntry;
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.ApplyResult;
+import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.Snapshot;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Applies entries, and hands them to the timeline. Leaders up to 0.4.0 stamp no wall-clock time, so
+ * their entries get that of this server, unless it replays them.
+ *
+ * @param clock ms since the epoch
+ * @param hasCaughtUp whether this server has applied all entries from before its start
+ */
+public record RecordingApplier(
+    AppliedEntries entries, LongSupplier clock, BooleanSupplier hasCaughtUp) implements Applier {
+  @Override
+  public long wallTime() {
+    return clock.getAsLong();
+  }
+
+  @Override
+  public ApplyResult command(Snapshot before, long index, byte[] payload) {
+    CommandCodec.Stamped stamped = CommandCodec.decode(payload);
+    ApplyResult applied = Apply.apply(before, index, stamped.clusterTime(), stamped.command());
+    long time =
+        stamped.wallTime() == 0 && hasCaughtUp.getAsBoolean() ? wallTime() : stamped.wallTime();
+    entries.add(
+        new AppliedEntry(before, stamped.command(), stamped.origin(), time, applied),
+        payload.length);
+    return applied;
+  }
+
+  @Override
+  public Snapshot termStart(Snapshot before, long index) {
+    return recorded(before, STANDARD.termStart(before, index));
+  }
+
+  @Override
+  public Snapshot configuration(Snapshot before, long index, int featureLevel) {
+    return recorded(before, STANDARD.configuration(before, index, featureLevel));
+  }
+
+  private Snapshot recorded(Snapshot before, Snapshot after) {
+    entries.add(AppliedEntry.ofRaft(before, after), 0);
+    return after;
+  }
+}
