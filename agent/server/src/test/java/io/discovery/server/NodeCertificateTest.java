@@ -12,6 +12,7 @@ import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.ExternalCommands;
+import io.discovery.catalog.FleetCommands;
 import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.GossipKeys;
 import io.discovery.catalog.Operation;
@@ -23,6 +24,7 @@ import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.acl.CertificateSelector;
+import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Mirrored;
@@ -117,6 +119,8 @@ class NodeCertificateTest {
         new RollingCommands.Release(OTHER, new RollingCommands.Decision("", "", "")),
         new RollingCommands.Stop(OTHER),
         new ExpectedCommands.Declare(OTHER, List.of(), false),
+        new FleetCommands.ReportPuppet(OTHER, new PuppetStatus(null, null, 1), List.of(), 1),
+        new FleetCommands.ReportLookups(OTHER, List.of(), false, 1),
         new ExpectedCommands.Leave(OTHER),
         new ExpectedCommands.Retire(OTHER, ""),
         new ExpectedCommands.EndMaintenance(1),

@@ -79,6 +79,7 @@ public record AuditedChange(String action, String object, long oldIndex) {
           one("check.delete", c.node() + "/" + c.checkId(), Optional.empty());
       case ExternalCommands.Assign _, ExternalCommands.Report _ -> List.of();
       case Command.Expected c -> expected(c);
+      case Command.Fleet _ -> List.of();
       case GitCommands.Reset c -> one("git.reset", c.source(), Optional.empty());
       case GitCommands.Forget c -> one("git.forget", c.source(), Optional.empty());
       case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->

@@ -95,6 +95,7 @@ public final class CommandRequirements {
           RollingCommands.Allow _,
           RollingCommands.Accept _ ->
           write(Resource.OPERATOR, "");
+      case Command.Fleet c -> write(Resource.NODE, c.node());
       case ExpectedCommands.Declare c -> write(Resource.NODE, c.node());
       case ExpectedCommands.Leave c -> write(Resource.NODE, c.node());
       case ExpectedCommands.Retire _,

@@ -20,6 +20,7 @@ import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.ExternalCommands;
+import io.discovery.catalog.FleetCommands;
 import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.GossipKeys;
 import io.discovery.catalog.Operation;
@@ -30,6 +31,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.registry.NodeCoordinate;
 import io.discovery.catalog.registry.Service;
 import java.util.List;
@@ -114,6 +116,10 @@ class CommandRequirementsTest {
         needs(new RollingCommands.Release("n", DECISION), WRITE_NODE),
         needs(new RollingCommands.Stop("n"), WRITE_NODE),
         needs(new ExpectedCommands.Declare("n", List.of(), false), WRITE_NODE),
+        needs(
+            new FleetCommands.ReportPuppet("n", new PuppetStatus(null, null, 1), List.of(), 1),
+            WRITE_NODE),
+        needs(new FleetCommands.ReportLookups("n", List.of(), false, 1), WRITE_NODE),
         needs(new ExpectedCommands.Leave("n"), WRITE_NODE),
         needs(new ExpectedCommands.Retire("n", ""), OPERATOR),
         needs(new ExpectedCommands.EndMaintenance(1), OPERATOR),

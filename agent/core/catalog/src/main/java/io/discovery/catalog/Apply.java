@@ -5,6 +5,7 @@ import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.expected.ExpectedChange;
 import io.discovery.catalog.external.ExternalChange;
 import io.discovery.catalog.external.ExternalEntries;
+import io.discovery.catalog.fleet.FleetChange;
 import io.discovery.catalog.git.GitChange;
 import io.discovery.catalog.kv.KvChange;
 import io.discovery.catalog.queries.QueryChange;
@@ -85,6 +86,7 @@ public final class Apply {
       case Command.Rolling c -> RollingChange.apply(at, c);
       case Command.External c -> ExternalChange.apply(at, c);
       case Command.Expected c -> ExpectedChange.apply(at, c);
+      case Command.Fleet c -> FleetChange.apply(at, c);
       case Command.Git c -> GitChange.apply(at, c);
       case Command.Transaction c ->
           TransactionApplier.apply(at, c, (state, each) -> execute(state, index, time, each));

@@ -280,6 +280,12 @@ public sealed interface Command {
           ExpectedCommands.EndMaintenance,
           ExpectedCommands.Expire {}
 
+  /** A report of an agent about its own machine. */
+  sealed interface Fleet extends Command
+      permits FleetCommands.ReportPuppet, FleetCommands.ReportLookups {
+    String node();
+  }
+
   /** A change of {@link AclState}. No such command contains a secret. */
   sealed interface Acl extends Command {}
 

@@ -7,6 +7,7 @@ import io.discovery.catalog.acl.AclCodec;
 import io.discovery.catalog.alerts.AlertCodec;
 import io.discovery.catalog.expected.ExpectedCodec;
 import io.discovery.catalog.external.ExternalCodec;
+import io.discovery.catalog.fleet.FleetCodec;
 import io.discovery.catalog.git.GitCodec;
 import io.discovery.catalog.kv.KvCodec;
 import io.discovery.catalog.queries.QueryCodec;
@@ -98,6 +99,7 @@ public final class CommandCodec {
       case Command.External c -> entry.setExternal(ExternalCodec.encode(c));
       case Command.Rolling c -> entry.setRolling(RollingCodec.encode(c));
       case Command.Expected c -> entry.setExpected(ExpectedCodec.encode(c));
+      case Command.Fleet c -> entry.setFleet(FleetCodec.encode(c));
       case Command.Git c -> entry.setGit(GitCodec.encode(c));
       case Command.Transaction c -> entry.setTransaction(TransactionCodec.encode(c));
       case Command.RestoreBegin c -> entry.setRestoreBegin(RestoreCodec.encode(c));
@@ -220,6 +222,7 @@ public final class CommandCodec {
       case EXTERNAL -> ExternalCodec.decode(entry.getExternal());
       case ROLLING -> RollingCodec.decode(entry.getRolling());
       case EXPECTED -> ExpectedCodec.decode(entry.getExpected());
+      case FLEET -> FleetCodec.decode(entry.getFleet());
       case GIT -> GitCodec.decode(entry.getGit());
       case TRANSACTION -> TransactionCodec.decode(entry.getTransaction());
       case RESTORE_BEGIN -> RestoreCodec.decode(entry.getRestoreBegin());

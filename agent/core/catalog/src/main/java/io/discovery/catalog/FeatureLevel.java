@@ -77,6 +77,9 @@ public final class FeatureLevel {
   /** The first level with the record of expected instances. */
   public static final int EXPECTED = 13;
 
+  /** The first level at which agents report Puppet's runs and lookups. */
+  public static final int FLEET = 13;
+
   /** The first level with silences, and with acknowledgements that end. */
   public static final int SILENCES = 13;
 
@@ -126,6 +129,7 @@ public final class FeatureLevel {
       case Command.Rolling _ -> ROLLING;
       case Command.External _ -> EXTERNAL;
       case Command.Expected _ -> EXPECTED;
+      case Command.Fleet _ -> FLEET;
     };
   }
 

@@ -4,6 +4,7 @@ import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.fleet.FleetState;
 import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.queries.QueryState;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param rolling turns and pauses of rolling restarts; a restore leaves them as they are
  * @param external services on machines without an agent, and who checks them
  * @param expected which instances should be registered; the same object until that changes
+ * @param fleet Puppet's runs and the lookups of each machine; a restore leaves them as they are
  * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
  *     level; see {@link #isUpgraded}
  * @param restoring a restore in progress; readers do not see it
@@ -57,6 +59,7 @@ public record Snapshot(
     RollingState rolling,
     ExternalState external,
     ExpectedState expected,
+    FleetState fleet,
     boolean upgraded,
     @Nullable PendingRestore restoring) {
   /** The state before the first entry. */
@@ -79,6 +82,7 @@ public record Snapshot(
           RollingState.EMPTY,
           ExternalState.EMPTY,
           ExpectedState.EMPTY,
+          FleetState.EMPTY,
           false,
           null);
 
@@ -161,6 +165,12 @@ public record Snapshot(
   public Snapshot with(ExpectedState another) {
     Copy next = new Copy(this);
     next.expected = another;
+    return next.finish();
+  }
+
+  public Snapshot with(FleetState another) {
+    Copy next = new Copy(this);
+    next.fleet = another;
     return next.finish();
   }
 
@@ -247,6 +257,7 @@ public record Snapshot(
     RollingState rolling;
     ExternalState external;
     ExpectedState expected;
+    FleetState fleet;
     boolean upgraded;
     @Nullable PendingRestore restoring;
 
@@ -268,6 +279,7 @@ public record Snapshot(
       rolling = of.rolling;
       external = of.external;
       expected = of.expected;
+      fleet = of.fleet;
       upgraded = of.upgraded;
       restoring = of.restoring;
     }
@@ -291,6 +303,7 @@ public record Snapshot(
           rolling,
           external,
           expected,
+          fleet,
           upgraded,
           restoring);
     }

@@ -10,6 +10,8 @@ import io.discovery.catalog.expected.ExpectedCodec;
 import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.external.ExternalCodec;
 import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.fleet.FleetCodec;
+import io.discovery.catalog.fleet.FleetState;
 import io.discovery.catalog.git.GitCodec;
 import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.kv.KvCodec;
@@ -53,6 +55,7 @@ public final class SnapshotCodec {
     parts.add(RollingCodec.records(snapshot.rolling()));
     parts.add(ExternalCodec.records(snapshot.external()));
     parts.addAll(ExpectedCodec.records(snapshot.expected()));
+    parts.add(FleetCodec.records(snapshot.fleet()));
     GitCodec.records(snapshot.git()).forEach(parts::add);
     parts.add(RestoreCodec.records(snapshot));
     return new RecordIterator(parts);
@@ -107,7 +110,7 @@ public final class SnapshotCodec {
     records += AclCodec.recordCount(s.acl()) + GitCodec.recordCount(s.git());
     records += AlertCodec.recordCount(s.alerts()) + s.queries().byId().size();
     records += RollingCodec.recordCount(s.rolling()) + ExternalCodec.recordCount(s.external());
-    records += ExpectedCodec.recordCount(s.expected());
+    records += ExpectedCodec.recordCount(s.expected()) + s.fleet().machines().size();
     PendingRestore restoring = s.restoring();
     // A restore in progress has a record of its own, and its state has a header.
     return restoring == null ? records : records + 2 + afterHeader(restoring.partial());
@@ -138,6 +141,7 @@ public final class SnapshotCodec {
     private RollingState rolling = RollingState.EMPTY;
     private ExternalState external = ExternalState.EMPTY;
     private ExpectedState expected = ExpectedState.EMPTY;
+    private FleetState fleet = FleetState.EMPTY;
     private KvStore present = KvStore.EMPTY;
     private final boolean mayRestore;
     private RestoreCodec.@Nullable Decoder restoring;
@@ -175,6 +179,7 @@ public final class SnapshotCodec {
       rolling = stopped.partial().rolling();
       external = stopped.partial().external();
       expected = stopped.partial().expected();
+      fleet = stopped.partial().fleet();
     }
 
     /**
@@ -201,6 +206,7 @@ public final class SnapshotCodec {
         case ROLLING -> rolling = RollingCodec.plus(rolling, record.getRolling());
         case EXTERNAL -> external = ExternalCodec.plus(external, record.getExternal());
         case EXPECTED -> expected = ExpectedCodec.plus(expected, record.getExpected());
+        case FLEET -> fleet = FleetCodec.plus(fleet, record.getFleet());
         case NODE -> registry.node(record);
         case SERVICE -> registry.service(record);
         case CHECK -> registry.check(record);
@@ -308,6 +314,7 @@ public final class SnapshotCodec {
           rolling.withFloor(h.getRollingFloor()),
           external.at(h.getExternalIndex()),
           expected.at(h.getExpectedIndex()),
+          fleet,
           h.getUpgraded(),
           restoring == null ? null : restoring.finish());
     }

@@ -136,6 +136,8 @@ public record StateSizeLimit(long bytes, long heapBytes) {
       case Command.Alert _ -> false;
       // Prepared queries, turns, external services and absences have limits of their own.
       case Command.Query _, Command.Rolling _, Command.External _, Command.Expected _ -> false;
+      // FleetChange limits the reports.
+      case Command.Fleet _ -> false;
       case Command.Transaction c ->
           c.operations().stream()
               .map(Operation::change)

@@ -4,6 +4,7 @@ import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.fleet.FleetState;
 import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.queries.QueryState;
@@ -201,6 +202,7 @@ public final class TopicView {
         RollingState.EMPTY,
         ExternalState.EMPTY,
         ExpectedState.EMPTY,
+        FleetState.EMPTY,
         of.upgraded(),
         null);
   }

@@ -53,6 +53,7 @@ final class Trace {
           Command.DeregisterNode _,
           Command.Rolling _,
           Command.Expected _,
+          Command.Fleet _,
           Command.External _ ->
           command.toString();
       default -> command.getClass().getSimpleName();

@@ -158,6 +158,7 @@ enum LockBug implements BugSeams {
             now.rolling(),
             now.external(),
             now.expected(),
+            now.fleet(),
             now.upgraded(),
             now.restoring());
     return new ApplyResult(next, applied.result(), applied.changed());

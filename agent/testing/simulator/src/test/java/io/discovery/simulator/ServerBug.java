@@ -91,6 +91,7 @@ enum ServerBug implements BugSeams {
               applied.next().rolling(),
               applied.next().external(),
               applied.next().expected(),
+              applied.next().fleet(),
               applied.next().upgraded(),
               null);
       return new ApplyResult(next, applied.result(), applied.changed());
@@ -126,6 +127,7 @@ enum ServerBug implements BugSeams {
               applied.next().rolling(),
               applied.next().external(),
               applied.next().expected(),
+              applied.next().fleet(),
               applied.next().upgraded(),
               pending);
       return new ApplyResult(next, applied.result(), applied.changed());

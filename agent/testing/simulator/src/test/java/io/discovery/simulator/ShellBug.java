@@ -226,6 +226,7 @@ public enum ShellBug {
         state.rolling(),
         state.external(),
         state.expected(),
+        state.fleet(),
         state.upgraded(),
         state.restoring());
   }
