@@ -29,9 +29,11 @@ public final class TimelineFeature implements Feature {
 
   private static final class OnServer implements Running {
     private final ServerTimeline stored;
+    private final Recording recording;
 
     OnServer(Host host) {
       stored = new ServerTimeline(host, Scheduler.SYSTEM);
+      recording = new Recording(Scheduler.SYSTEM, host, stored::append);
     }
 
     @Override
@@ -42,6 +44,7 @@ public final class TimelineFeature implements Feature {
     @Override
     public void start(Serving serving) {
       stored.start(serving);
+      recording.start();
     }
 
     @Override
@@ -51,6 +54,7 @@ public final class TimelineFeature implements Feature {
 
     @Override
     public void close() {
+      recording.close();
       stored.close();
     }
   }

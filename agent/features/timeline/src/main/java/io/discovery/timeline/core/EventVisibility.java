@@ -18,21 +18,25 @@ public final class EventVisibility {
   private final boolean allNodes;
   private final boolean registry;
   private final boolean acls;
+  private final boolean diagnostics;
 
   /**
    * @param keyList see {@code acl.enable_key_list_policy}: events list keys, too
+   * @param asked node of the agent that the reader has asked. A reader of its log may also ask it
+   *     for the Puppet runs of other machines
    */
-  public EventVisibility(Permissions reader, boolean keyList) {
+  public EventVisibility(Permissions reader, boolean keyList, String asked) {
     this.reader = reader;
     ofKeys = keyList ? Level.LIST : Level.READ;
     allNodes = reader.allows(Requirement.readAll(Resource.NODE));
     registry = reader.readsRegistry();
+    diagnostics = reader.allows(new Requirement.Diagnostics(asked));
     acls = reader.allows(Requirement.read(Resource.ACL, ""));
   }
 
-  /** For a reader that may list the keys which it may read. */
-  public EventVisibility(Permissions reader) {
-    this(reader, /* keyList= */ false);
+  /** For a reader that has asked no particular agent. */
+  public EventVisibility(Permissions reader, boolean keyList) {
+    this(reader, keyList, "");
   }
 
   /** Whether the reader may know the counts of a service, which include every machine. */
@@ -103,7 +107,7 @@ public final class EventVisibility {
   }
 
   private boolean readsDiagnostics(Event event) {
-    return registry && reader.allows(new Requirement.Diagnostics(event.node()));
+    return registry && (diagnostics || reader.allows(new Requirement.Diagnostics(event.node())));
   }
 
   private boolean readsInstance(Event event) {

@@ -28,7 +28,7 @@ class EventVisibilityTest {
           false);
 
   private static @Nullable Event seen(Permissions reader, Event.Builder event) {
-    return new EventVisibility(reader).of(event.build());
+    return new EventVisibility(reader, false).of(event.build());
   }
 
   private static Stream<Event.Builder> allKinds() {
@@ -60,7 +60,7 @@ class EventVisibilityTest {
     Event.Builder event = Event.of(EventKind.INSTANCE_LEFT).node("n1").service("web").text("down");
     assertEquals(event.build(), seen(TEAM, event.counts(COUNTS, COUNTS)));
     assertEquals(event.build(), seen(Permissions.BuiltIn.PUBLIC, event));
-    assertFalse(new EventVisibility(TEAM).showsCounts("web"));
+    assertFalse(new EventVisibility(TEAM, false).showsCounts("web"));
   }
 
   @Test
@@ -78,6 +78,8 @@ class EventVisibilityTest {
         run.build(),
         seen(Permissions.BuiltIn.PUBLIC, run.version("3c4d").details(List.of("User[bob]"))));
     assertEquals(run.build(), seen(Permissions.BuiltIn.READ_ONLY, run));
+    Permissions rootOfN2 = Permissions.BuiltIn.MEMBER.or(new Permissions.OwnNode("n2"));
+    assertEquals(run.build(), new EventVisibility(rootOfN2, false, "n2").of(run.build()));
     Event.Builder pause =
         Event.of(EventKind.OPERATOR_ACTION).subject(OperatorAction.ROLLING_PAUSE.label());
     assertEquals(

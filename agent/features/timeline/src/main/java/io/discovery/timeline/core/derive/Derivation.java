@@ -3,6 +3,7 @@ package io.discovery.timeline.core.derive;
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.timeline.core.Event;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,12 @@ public final class Derivation {
    */
   public Derivation(boolean onlyPassing) {
     this.onlyPassing = onlyPassing;
+  }
+
+  /** Counts the instances of a service as its events do. */
+  public static Event.Counts counts(Snapshot state, String service, boolean onlyPassing) {
+    return new Tally(state.registry().instances(service), onlyPassing)
+        .counts(Expectations.absent(state, service).size());
   }
 
   /** The events of an entry, causes before their effects. */
