@@ -1,5 +1,6 @@
 package io.discovery.timeline.core.derive;
 
+import io.discovery.catalog.FleetCommands;
 import io.discovery.acl.AuditedChange;
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.AppliedEntry;
@@ -14,7 +15,7 @@ import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.OperatorAction;
 import java.util.List;
 
-/** The events that only the command shows: actions of operators, and elections. */
+/** The events that only the command shows: actions of operators, runs of Puppet, and elections. */
 final class CommandEvents {
   private CommandEvents() {}
 
@@ -25,6 +26,8 @@ final class CommandEvents {
       if (note.termStart() == entry.before().termStart()) {
         events.add(Event.of(EventKind.LEADER_ELECTED).node(note.node()));
       }
+    } else if (command instanceof FleetCommands.ReportPuppet report) {
+ PuppetEvents.add(report, events);
     } else if (mayBeAction(command, entry)) {
       for (AuditedChange change : AuditedChange.of(command, entry.before())) {
         if (OperatorAction.of(change.action()) != null) {
