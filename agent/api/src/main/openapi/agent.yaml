@@ -100,6 +100,7 @@ operations:
     path: string; Id of the check.
     query:
       node: string; The node whose agent answers.
+      changes: boolean; After the last 50 results, adds up to 20 earlier ones that have changed the status.
     200: list<AgentJson.CheckResultJson>; The newest result is first.
     404: text/plain; No such check.
   PUT /v1/agent/check/register:

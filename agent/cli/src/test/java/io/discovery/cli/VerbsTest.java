@@ -96,7 +96,7 @@ class VerbsTest extends FakeAgent {
   @Test
   void historyShowsTheFirstLineOfEachResult() {
     answers.put(
-        "GET /v1/agent/check/service%3Aweb/history",
+        "GET /v1/agent/check/service%3Aweb/history?changes",
         new Recorded(
             200,
             """
@@ -113,8 +113,8 @@ class VerbsTest extends FakeAgent {
         """;
     assertEquals(table, out.toString());
     answers.put(
-        "GET /v1/agent/check/service%3Aweb/history?node=db1",
-        answers.remove("GET /v1/agent/check/service%3Aweb/history"));
+        "GET /v1/agent/check/service%3Aweb/history?changes&node=db1",
+        answers.remove("GET /v1/agent/check/service%3Aweb/history?changes"));
     assertEquals(0, run("history", "service:web", "-node=db1"));
     assertEquals(table + table, out.toString());
   }

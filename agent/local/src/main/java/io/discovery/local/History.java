@@ -5,10 +5,8 @@ import io.discovery.localstate.Output;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +15,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The latest results of checks. Written by the thread of the local state, read by any thread. Equal
- * outputs in a row are stored once.
+ * The latest results of checks, and the earlier ones that changed the status. Written by the thread
+ * of the local state, read by any thread. Equal outputs in a row are stored once.
  */
 final class History {
   /** Results that are kept for one check: eight minutes if it runs every ten seconds. */
   static final int MAX_RESULTS = 50;
+
+  /** Earlier changes of status that are kept for one check: ten failures and their ends. */
+  static final int MAX_CHANGES = 20;
 
   /** How much of an output is kept, characters: its first lines are enough for a list. */
   static final int MAX_OUTPUT = 512;
@@ -33,10 +34,10 @@ final class History {
   /** The first bytes of the file: "dhi", and the version of its format. */
   private static final int MAGIC = 0x64_68_69_02;
 
-  private final Map<String, Deque<LocalAgent.Finding>> byCheck = new ConcurrentHashMap<>();
+  private final Map<String, List<LocalAgent.Finding>> byCheck = new ConcurrentHashMap<>();
 
   /** Results from before the restart of the agent, until the check has a new result. */
-  private volatile Map<String, Deque<LocalAgent.Finding>> before = Map.of();
+  private volatile Map<String, List<LocalAgent.Finding>> before = Map.of();
 
   private volatile long forgetAt;
 
@@ -60,11 +61,10 @@ final class History {
   }
 
   private void add(String checkId, LocalAgent.Finding finding) {
-    Deque<LocalAgent.Finding> all =
-        byCheck.computeIfAbsent(
-            checkId, id -> new ArrayDeque<>(before.getOrDefault(id, new ArrayDeque<>())));
+    List<LocalAgent.Finding> all =
+        byCheck.computeIfAbsent(checkId, id -> new ArrayList<>(before.getOrDefault(id, List.of())));
     synchronized (all) {
-      LocalAgent.Finding last = all.peekLast();
+      LocalAgent.Finding last = all.isEmpty() ? null : all.getLast();
       boolean same = last != null && last.output().equals(finding.output());
       all.add(
           same
@@ -72,8 +72,19 @@ final class History {
                   finding.at(), finding.status(), last.output(), finding.flapping())
               : finding);
       if (all.size() > MAX_RESULTS) {
-        all.remove();
+        trim(all);
       }
+    }
+  }
+
+  /** The result that is no longer among the latest stays only if it has changed the status. */
+  private static void trim(List<LocalAgent.Finding> all) {
+    int aged = all.size() - MAX_RESULTS - 1;
+    CheckStatus previous = aged == 0 ? CheckStatus.PASSING : all.get(aged - 1).status();
+    if (all.get(aged).status() == previous) {
+      all.remove(aged);
+    } else if (aged >= MAX_CHANGES) {
+      all.removeFirst();
     }
   }
 
@@ -83,9 +94,15 @@ final class History {
     return output.substring(0, split ? end - 1 : end);
   }
 
-  /** The results of a check, the newest first. */
+  /** The latest results of a check, the newest first. */
   List<LocalAgent.Finding> of(String checkId) {
-    Deque<LocalAgent.Finding> all = byCheck.getOrDefault(checkId, before.get(checkId));
+    List<LocalAgent.Finding> all = withChanges(checkId);
+    return all.subList(0, Math.min(all.size(), MAX_RESULTS));
+  }
+
+  /** Like {@link #of}, followed by the earlier changes of status. */
+  List<LocalAgent.Finding> withChanges(String checkId) {
+    List<LocalAgent.Finding> all = byCheck.getOrDefault(checkId, before.get(checkId));
     if (all == null) {
       return List.of();
     }
@@ -100,11 +117,11 @@ final class History {
   /** Writes all results, for {@link #read}. */
   void write(DataOutputStream out) throws IOException {
     out.writeInt(MAGIC);
-    Map<String, Deque<LocalAgent.Finding>> all = new HashMap<>(before);
+    Map<String, List<LocalAgent.Finding>> all = new HashMap<>(before);
     all.putAll(byCheck);
     out.writeInt(all.size());
     for (String checkId : all.keySet()) {
-      List<LocalAgent.Finding> found = of(checkId);
+      List<LocalAgent.Finding> found = withChanges(checkId);
       out.writeUTF(checkId);
       out.writeInt(found.size());
       for (LocalAgent.Finding each : found) {
@@ -130,9 +147,9 @@ final class History {
     if (in.readInt() != MAGIC) {
       throw new IOException("this version of discovery does not know the file's format");
     }
-    Map<String, Deque<LocalAgent.Finding>> all = new HashMap<>();
+    Map<String, List<LocalAgent.Finding>> all = new HashMap<>();
     for (int checks = in.readInt(); checks > 0; checks--) {
-      Deque<LocalAgent.Finding> found = new ArrayDeque<>();
+      List<LocalAgent.Finding> found = new ArrayList<>();
       all.put(in.readUTF(), found);
       for (int findings = in.readInt(); findings > 0; findings--) {
         long at = in.readLong();

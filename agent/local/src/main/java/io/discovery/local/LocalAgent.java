@@ -28,6 +28,11 @@ public interface LocalAgent {
   /** The latest results of a check, the newest first; empty before its first run. */
   List<Finding> history(String checkId);
 
+  /** Like {@link #history}, followed by earlier results that have changed the check's status. */
+  default List<Finding> historyWithChanges(String checkId) {
+    return history(checkId);
+  }
+
   /**
    * One result of a check.
    *

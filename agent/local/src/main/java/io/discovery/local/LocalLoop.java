@@ -192,6 +192,11 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   }
 
   @Override
+  public List<Finding> historyWithChanges(String checkId) {
+    return history.withChanges(checkId);
+  }
+
+  @Override
   public void collect(MetricValues metrics) {
     counters.collectMetrics(view(), metrics);
   }

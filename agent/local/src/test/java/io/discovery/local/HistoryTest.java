@@ -39,6 +39,35 @@ class HistoryTest {
     assertEquals(List.of(), history.of("unknown"));
   }
 
+  private void addMany(CheckStatus status, String output) {
+    for (int i = 0; i < 2 * History.MAX_RESULTS; i++) {
+      history.add(List.of(new Output.Finding("disk", status, output + i, false)), Set.of(BOTH), i);
+    }
+  }
+
+  @Test
+  void earlierChangesOfStatusAreKeptUpToALimitAlsoOverARestart(@TempDir Path data) {
+    addMany(CheckStatus.PASSING, "well ");
+    addMany(CheckStatus.CRITICAL, "full ");
+    addMany(CheckStatus.PASSING, "repaired ");
+    new HistoryFile(data, history).write();
+    History next = new History();
+    new HistoryFile(data, next).read();
+    assertEquals(
+        List.of("repaired 0", "full 0"),
+        next.withChanges("disk").stream()
+            .skip(History.MAX_RESULTS)
+            .map(LocalAgent.Finding::output)
+            .toList());
+
+    for (int i = 0; i < History.MAX_CHANGES; i++) {
+      addMany(CheckStatus.CRITICAL, "full ");
+      addMany(CheckStatus.PASSING, "repaired ");
+    }
+    assertEquals(History.MAX_RESULTS + History.MAX_CHANGES, history.withChanges("disk").size());
+    assertEquals(History.MAX_RESULTS, history.of("disk").size());
+  }
+
   @Test
   void equalOutputsInARowAreStoredOnceAndTruncated() {
     add(history, "disk", "x".repeat(511) + "\uD83D\uDE00 and more", 1, BOTH);

@@ -110,8 +110,12 @@ public record AgentCheckEndpoints(AgentParts agent) implements Endpoints {
       throw HttpProblem.notFound(
           "Unknown check \"" + id + "\": /v1/agent/checks lists the checks of this agent");
     }
+    var results =
+        exchange.query().flag("changes")
+            ? agent.local().historyWithChanges(id)
+            : agent.local().history(id);
     exchange.json(
-        agent.local().history(id).stream()
+        results.stream()
             .map(
                 each ->
                     new CheckResultJson(

@@ -19,8 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "history",
     description = {
-      "Lists the last results of a check, the newest first.",
-      "CHECK is the check id that /v1/agent/checks shows."
+      "Lists the last results of a check, the newest first, and its earlier changes of status.",
+      "CHECK is the check id that /v1/agent/checks shows. For the last 30 days, see: discovery"
+          + " timeline"
     })
 public final class HistoryCommand extends ApiVerb {
 
@@ -53,8 +54,8 @@ public final class HistoryCommand extends ApiVerb {
     String path =
         "/v1/agent/check/"
             + ApiClient.encodePath(checks.getFirst())
-            + "/history"
-            + (node.isEmpty() ? "" : "?node=" + ApiClient.encode(node));
+            + "/history?changes"
+            + (node.isEmpty() ? "" : "&node=" + ApiClient.encode(node));
     Response answer = client().get(path);
     format.print(answer, () -> print(answer.list(CheckResultJson.class)));
   }
