@@ -98,6 +98,8 @@ record FeatureRequests(CheckedClient api, Path home) {
     api.await("agent/templates", "pool");
     api.get("template/in-use?of=nodea&id=web");
     api.get("agent/templates/pools?of=nodea&id=web", "reservations?service=web&pp-role=web");
+    api.await("timeline?service=web", "instance");
+    api.get("timeline/availability/web", "timeline/last-change?node=nodea&id=web");
     String sources =
         """
         {"Sources": {"pool": {"Kind": "service", "Name": "web"},

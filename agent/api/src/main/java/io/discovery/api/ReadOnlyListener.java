@@ -52,7 +52,10 @@ public final class ReadOnlyListener {
           "/v1/overview/nodes",
           "/v1/overview/services",
           "/v1/sd/prometheus",
-          "/v1/status/leader");
+          "/v1/status/leader",
+          "/v1/timeline",
+          "/v1/timeline/availability/",
+          "/v1/timeline/last-change");
 
   /** Routes whose answers contain values of keys, or may quote them in an error. */
   public static final Set<String> WITH_VALUES = Set.of(KEYS, "/v1/git/history/", "/v1/git/status");

@@ -3,6 +3,7 @@ package io.discovery.cli.services;
 import io.discovery.api.model.ExplanationJson;
 import io.discovery.api.model.ExplanationJson.Instance;
 import io.discovery.api.model.ExplanationJson.Step;
+import io.discovery.api.model.LastChangeJson;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
@@ -12,8 +13,13 @@ import io.discovery.command.Response;
 import io.discovery.command.StatusText;
 import io.discovery.notify.NotifyCommand;
 import io.discovery.notify.NotifyJson.StatusJson;
+import io.discovery.notify.core.Phrases;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,6 +38,15 @@ public final class WhyCommand extends ApiVerb {
   private static final String STOPS = "stops";
   private static final Duration INCIDENTS_TIMEOUT = Duration.ofSeconds(2);
 
+  /** For each question to the timeline, and for beginning the next one. */
+  private static final Duration CHANGES_TIMEOUT = Duration.ofSeconds(1);
+
+  /** More instances than fit on a screen are summarized. */
+  private static final int MAX_LISTED = 20;
+
+  private static final int MAX_EXAMPLES = 8;
+  private static final int NODES_NAMED = 5;
+
   @Mixin private FormatOption format;
 
   @Option(
@@ -46,7 +61,8 @@ public final class WhyCommand extends ApiVerb {
   @Option(
       names = "-all",
       description =
-          "Shows the full explanation for every instance, including those that DNS returns.")
+          "Shows the full explanation for every instance, including those that DNS returns."
+              + " Without it, more than 20 instances are summarized.")
   private boolean all;
 
   @Parameters(
@@ -89,7 +105,61 @@ public final class WhyCommand extends ApiVerb {
     if (!explanation.service().isEmpty()) {
       incidents(explanation.service(), explanation.datacenter());
     }
-    instances.forEach(each -> print(each, all || instances.size() == 1));
+    if (all || instances.size() <= MAX_LISTED) {
+      Map<Instance, String> changes = changes(instances, explanation.datacenter());
+      instances.forEach(each -> print(each, all || instances.size() == 1, changes));
+    } else {
+      summarize(explanation);
+    }
+  }
+
+  private void summarize(ExplanationJson of) {
+    List<SimilarInstances> groups =
+        SimilarInstances.of(of.instances()).stream().limit(MAX_EXAMPLES).toList();
+    Map<Instance, String> changes =
+        changes(groups.stream().map(SimilarInstances::example).toList(), of.datacenter());
+    Set<Instance> rest = new LinkedHashSet<>(of.instances());
+    for (SimilarInstances group : groups) {
+      print(group.example(), false, changes);
+      if (!group.others().isEmpty()) {
+        show("  similar  " + group.others().size() + " more, on " + nodes(group.others()));
+      }
+      group.all().forEach(rest::remove);
+    }
+    List<Instance> failing = rest.stream().filter(each -> !each.answered()).toList();
+    show(
+        groups.isEmpty() ? "\nInstances: " : "\nOther instances: ",
+        failing.isEmpty() ? "" : failing.size() + " NOT answered (" + nodes(failing) + "), ",
+        rest.size() - failing.size(),
+        cause(of.steps()) == null ? " answered." : " without a cause of their own.",
+        " -node shows those of one machine, -all shows all.");
+  }
+
+  private static String nodes(List<Instance> of) {
+    return Phrases.list(of.stream().map(Instance::node).distinct().toList(), NODES_NAMED);
+  }
+
+  /** The last change before each failure, as far as a server tells it in time. */
+  private Map<Instance, String> changes(List<Instance> instances, String datacenter) {
+    Map<Instance, String> found = new HashMap<>();
+    long begun = System.nanoTime();
+    try {
+      for (Instance each : instances) {
+        if (!each.answered()
+            && !each.id().isEmpty()
+            && System.nanoTime() - begun < CHANGES_TIMEOUT.toNanos()) {
+          String dc = each.datacenter().isEmpty() ? datacenter : each.datacenter();
+          String path =
+              ApiClient.path(
+                  LastChangeJson.PATH + "?node={}&id={}&dc={}", each.node(), each.id(), dc);
+          Response answer = client().withReadTimeout(CHANGES_TIMEOUT).get(path);
+          found.put(each, answer.as(LastChangeJson.class).text());
+        }
+      }
+    } catch (ApiException e) {
+      // No server answers, or it has a version without the timeline.
+    }
+    return found;
   }
 
   /** Only servers know them, and the explanation must not depend on a server. */
@@ -124,7 +194,7 @@ public final class WhyCommand extends ApiVerb {
   }
 
   @SuppressWarnings("ReferenceEquality") // the same step, not another one with equal content
-  private void print(Instance instance, boolean whole) {
+  private void print(Instance instance, boolean whole, Map<Instance, String> changes) {
     Step cause = cause(instance.steps());
     show(
         "\n"
@@ -136,6 +206,10 @@ public final class WhyCommand extends ApiVerb {
         verdict(cause == null));
     if (cause != null) {
       printCause(cause);
+    }
+    String change = changes.getOrDefault(instance, "");
+    if (!change.isEmpty()) {
+      show("  change   " + change);
     }
     for (Step step : instance.steps()) {
       String finding = step.finding();

@@ -5,6 +5,7 @@ import io.discovery.api.json.Json;
 import io.discovery.api.model.AgentJson.ChangedResource;
 import io.discovery.api.model.AgentJson.PuppetRunJson;
 import io.discovery.api.model.ExplanationJson;
+import io.discovery.api.model.LastChangeJson;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
@@ -22,13 +23,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
- * Asks the agents of failing instances for cause, remedy and their last Puppet run. What does not
- * arrive in time is left out: the message must not wait for a machine that is in trouble.
+ * Asks the agents of failing instances for cause, remedy and their last Puppet run, and the
+ * timeline for the last change before each failure. What does not arrive in time is left out: the
+ * message must not wait for a machine that is in trouble.
  */
 final class Findings {
   private static final long TIMEOUT_SECONDS = 3;
+
+  /** All that the timeline can add to the delay of messages, however many there are. */
+  private static final long TIMELINE_TIMEOUT_SECONDS = 1;
+
+  /** Questions to the timeline at a time; it could not answer more within that time. */
+  private static final int MAX_CHANGES = 50;
+
   private static final int RESOURCES_NAMED = 5;
 
   /** These steps keep an instance out of DNS, but are not why a check fails. */
@@ -46,15 +56,41 @@ final class Findings {
     this.self = self;
   }
 
-  /** Returns lines for the items that a message describes. Blocks. */
-  Map<Item, List<String>> of(Notification notification) {
-    Map<Item, CompletableFuture<List<String>>> asked = new HashMap<>();
-    notification.items().stream()
-        .limit(MessageText.MAX_ITEMS)
-        .filter(item -> !item.isAbsentMachine())
-        .forEach(item -> asked.put(item, lines(item)));
+  /** Returns lines for the items that the messages describe. Blocks. */
+  Map<Item, List<String>> of(List<Notification> notifications) {
+    Map<Item, CompletableFuture<Optional<LastChangeJson>>> changes = new HashMap<>();
+    notifications.stream()
+        .flatMap(Findings::described)
+        .limit(MAX_CHANGES)
+        .forEach(item -> changes.computeIfAbsent(item, this::lastChange));
     Map<Item, List<String>> found = new HashMap<>();
-    asked.forEach((item, lines) -> found.put(item, lines.join()));
+    notifications.forEach(each -> found.putAll(ofAgents(each)));
+    found.forEach(
+        (item, lines) ->
+            Optional.ofNullable(changes.get(item))
+                .flatMap(CompletableFuture::join)
+                .filter(change -> !change.text().isEmpty())
+                .ifPresent(change -> lines.add("change  " + change.text())));
+    return found;
+  }
+
+  private static Stream<Item> described(Notification notification) {
+    return notification.items().stream()
+        .limit(MessageText.MAX_ITEMS)
+        .filter(item -> !item.isAbsentMachine());
+  }
+
+  private CompletableFuture<Optional<LastChangeJson>> lastChange(Item item) {
+    String query =
+        "?node=" + PercentEncoding.encode(item.node()) + "&id=" + PercentEncoding.encode(item.id());
+    return ask(LastChangeJson.PATH + query, LastChangeJson.class, TIMELINE_TIMEOUT_SECONDS);
+  }
+
+  private Map<Item, List<String>> ofAgents(Notification notification) {
+    Map<Item, CompletableFuture<List<String>>> asked = new HashMap<>();
+    described(notification).forEach(item -> asked.put(item, lines(item)));
+    Map<Item, List<String>> found = new HashMap<>();
+    asked.forEach((item, lines) -> found.put(item, new ArrayList<>(lines.join())));
     return found;
   }
 
@@ -72,9 +108,10 @@ final class Findings {
             ? CompletableFuture.completedFuture(Optional.empty())
             : ask(
                 "/v1/agent/why/" + PercentEncoding.encode(item.service()) + node,
-                ExplanationJson.class);
+                ExplanationJson.class,
+                TIMEOUT_SECONDS);
     return why.thenCombine(
-        ask("/v1/agent/puppet" + node, PuppetRunJson.class),
+        ask("/v1/agent/puppet" + node, PuppetRunJson.class, TIMEOUT_SECONDS),
         (explanation, run) -> {
           List<String> lines = new ArrayList<>();
           explanation.ifPresent(it -> addCause(it, item, lines));
@@ -131,12 +168,12 @@ final class Findings {
   }
 
   /** Completes with nothing unless there is an answer. */
-  private <T> CompletableFuture<Optional<T>> ask(String target, Class<T> type) {
+  private <T> CompletableFuture<Optional<T>> ask(String target, Class<T> type, long seconds) {
     CompletableFuture<ForwardedResponse> asked =
         api.ask(new ForwardedRequest("GET", target, List.of(), new byte[0], self));
     return asked
         .copy()
-        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .orTimeout(seconds, TimeUnit.SECONDS)
         .handle(
             (answer, _) -> {
               asked.cancel(false);

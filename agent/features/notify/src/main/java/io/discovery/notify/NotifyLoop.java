@@ -328,9 +328,10 @@ final class NotifyLoop {
   }
 
   private void decide(NotifySettings present, long version, Decisions decisions) {
+    var found = findings.of(decisions.notifications());
     List<AlertMessage> messages =
         decisions.notifications().stream()
-            .map(each -> present.text().render(each, server.datacenter(), findings.of(each)))
+            .map(each -> present.text().render(each, server.datacenter(), found))
             .toList();
     List<AlertMessage> before = server.catalog().published().snapshot().alerts().outbox();
     if (submit(

@@ -5,10 +5,14 @@ import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.runtime.Scheduler;
+import io.discovery.timeline.query.EventSource;
+import io.discovery.timeline.query.TimelineCommand;
+import io.discovery.timeline.query.TimelineEndpoints;
 import io.discovery.timeline.store.ExchangeEndpoint;
 import io.discovery.timeline.store.ServerTimeline;
 import io.discovery.timeline.store.TimelineKeys;
 import java.util.List;
+import java.util.Map;
 
 /** The timeline of events, which the servers keep on their disks. */
 public final class TimelineFeature implements Feature {
@@ -18,27 +22,38 @@ public final class TimelineFeature implements Feature {
   }
 
   @Override
+  public Map<String, Class<?>> verbs() {
+    return Map.of("timeline", TimelineCommand.class);
+  }
+
+  @Override
   public Running open(Host host) {
     if (host.server() != null) {
       return new OnServer(host);
     }
     return routes -> {
       new ExchangeEndpoint(null).addTo(routes);
+      new TimelineEndpoints(host.parts(), null, Scheduler.SYSTEM).addTo(routes);
     };
   }
 
   private static final class OnServer implements Running {
     private final ServerTimeline stored;
     private final Recording recording;
+    private final TimelineEndpoints questions;
 
     OnServer(Host host) {
       stored = new ServerTimeline(host, Scheduler.SYSTEM);
       recording = new Recording(Scheduler.SYSTEM, host, stored::append);
+      questions =
+          new TimelineEndpoints(
+              host.parts(), new EventSource(stored::scan, stored::recordedIndex), Scheduler.SYSTEM);
     }
 
     @Override
     public void addTo(Routes routes) {
       stored.addTo(routes);
+      questions.addTo(routes);
     }
 
     @Override

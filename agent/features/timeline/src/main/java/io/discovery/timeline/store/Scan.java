@@ -8,7 +8,6 @@ import io.discovery.timeline.core.Selection;
 import io.discovery.timeline.core.Span;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +46,12 @@ final class Scan {
       if (selection.overlaps(each.extent().earliest(), each.extent().latest())) {
         for (Event event : directed(read(each))) {
           if (event.millis() >= expired && selection.matches(event) && !reader.test(event)) {
-            return joinedGaps();
+            return Gap.joined(gaps);
           }
         }
       }
     }
-    return joinedGaps();
+    return Gap.joined(gaps);
   }
 
   private <T> List<T> directed(List<T> list) {
@@ -95,18 +94,5 @@ final class Scan {
     if (from < selection.toMillis() && to > selection.fromMillis()) {
       gaps.add(new Gap(Math.max(from, selection.fromMillis()), Math.min(to, selection.toMillis())));
     }
-  }
-
-  private List<Gap> joinedGaps() {
-    gaps.sort(Comparator.comparingLong(Gap::fromMillis));
-    List<Gap> joined = new ArrayList<>();
-    for (Gap each : gaps) {
-      if (joined.isEmpty() || joined.getLast().toMillis() < each.fromMillis()) {
-        joined.add(each);
-      } else if (joined.getLast().toMillis() < each.toMillis()) {
-        joined.add(new Gap(joined.removeLast().fromMillis(), each.toMillis()));
-      }
-    }
-    return joined;
   }
 }

@@ -1,0 +1,64 @@
+package io.discovery.timeline.query;
+
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.Query;
+import io.discovery.timeline.core.Event;
+import io.discovery.timeline.core.EventKind;
+import io.discovery.timeline.core.EventKind.Group;
+import io.discovery.timeline.core.Selection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What a question selects besides the time. An empty text selects all.
+ *
+ * @param key the beginning of keys
+ */
+record EventFilter(String service, String node, String key, Set<EventKind> kinds) {
+  static EventFilter of(Query query) {
+    Set<EventKind> kinds = EnumSet.noneOf(EventKind.class);
+    query.all("kind").stream()
+        .flatMap(each -> Stream.of(each.split(",", -1)))
+        .filter(each -> !each.isBlank())
+        .forEach(each -> kinds.addAll(named(each.strip().toLowerCase(Locale.ROOT))));
+    return new EventFilter(query.text("service"), query.text("node"), query.text("key"), kinds);
+  }
+
+  private static List<EventKind> named(String name) {
+    List<EventKind> found =
+        Stream.of(EventKind.values())
+            .filter(each -> each.label().equals(name) || EventText.word(each.group()).equals(name))
+            .toList();
+    if (found.isEmpty()) {
+      throw HttpProblem.bad(
+          "Invalid kind: write one of "
+              + String.join(", ", Stream.of(Group.values()).map(EventText::word).toList())
+              + ", or a kind with an action, such as puppet.failed");
+    }
+    return found;
+  }
+
+  /** What to read, the newest first. Keys belong to no service and no machine. */
+  Selection selection(long from, long to) {
+    return key.isEmpty()
+        ? new Selection(from, to, service, node, true)
+        : new Selection(from, to, "", "", true);
+  }
+
+  /** With a key and a service or machine, the events of both are selected. */
+  boolean selects(Event event) {
+    if (!kinds.isEmpty() && !kinds.contains(event.kind())) {
+      return false;
+    }
+    if (!key.isEmpty() && event.kind().group() == Group.KEY) {
+      // A summary without a name may include the key.
+      return event.subject().startsWith(key) || event.subject().isEmpty();
+    }
+    return service.isEmpty() && node.isEmpty()
+        ? key.isEmpty()
+        : new Selection(0, Long.MAX_VALUE, service, node, true).matches(event);
+  }
+}

@@ -1,0 +1,208 @@
+package io.discovery.timeline.query;
+
+import io.discovery.localstate.explanation.AgeText;
+import io.discovery.timeline.core.Event;
+import io.discovery.timeline.core.Event.Cause;
+import io.discovery.timeline.core.Event.Counts;
+import io.discovery.timeline.core.EventKind;
+import io.discovery.timeline.core.EventKind.Group;
+import io.discovery.timeline.core.OperatorAction;
+import io.discovery.timeline.query.TimelineJson.EventJson;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** Puts events into words, for the command, the page, {@code why} and notifications. */
+final class EventText {
+  private static final int SERVICES_NAMED = 3;
+
+  private EventText() {}
+
+  /**
+   * @param count number of the events for which it stands
+   * @param first time of the first of them
+   */
+  static EventJson json(Event of, int count, long first) {
+    Group group = of.kind().group();
+    return new EventJson(
+        TimelineJson.time(of.millis()),
+        word(group),
+        group == Group.OPERATOR
+            ? of.subject()
+            : of.kind().label().substring(word(group).length() + 1),
+        status(of),
+        summary(of)
+            + (group == Group.PUPPET && of.durationMillis() >= 1_000
+                ? "; began " + age(of.durationMillis()) + " earlier"
+                : ""),
+        details(of),
+        of.node(),
+        of.service(),
+        group == Group.INSTANCE || group == Group.CHECK ? of.subject() : "",
+        of.cause() == Cause.NONE ? "" : word(of.cause()),
+        group == Group.KEY ? of.subject() : "",
+        of.by(),
+        of.version(),
+        count,
+        TimelineJson.time(first));
+  }
+
+  static String summary(Event of) {
+    String node = of.node().isEmpty() ? "several machines" : of.node();
+    String by = prefixed(" by ", of.by());
+    String text = prefixed(": ", of.text().lines().findFirst().orElse(""));
+    String version = of.version().isEmpty() ? "" : " (" + of.version() + ")";
+    String verb = verb(of);
+    return switch (of.kind().group()) {
+      case INSTANCE -> instance(of) + " on " + node + " " + verb + cause(of) + by + counts(of);
+      case CHECK -> "check" + prefixed(" ", of.check()) + " on " + node + " " + verb;
+      case MACHINE, LEADER -> node + " " + verb + prefixed(", removed", by) + text;
+      case PUPPET -> "Puppet on " + node + version + (text.isEmpty() ? " " + verb : text);
+      case TURN ->
+          "turn of "
+              + node
+              + prefixed(" for ", list(of.services(), SERVICES_NAMED))
+              + " "
+              + verb
+              + (of.kind() == EventKind.TURN_STARTED ? by : "")
+              + text;
+      case INCIDENT -> "incident " + verb + text;
+      case OPERATOR -> verb + target(of) + by + text;
+      case KEY ->
+          (of.subject().isEmpty() ? "several keys" : of.subject())
+              + " "
+              + verb
+              + by
+              + text
+              + version;
+    };
+  }
+
+  private static String verb(Event of) {
+    return switch (of.kind()) {
+      case INSTANCE_ENTERED -> "entered DNS";
+      case INSTANCE_LEFT -> "left DNS";
+      case INSTANCE_ADDED -> "added, not yet in DNS";
+      case INSTANCE_REMOVED -> "removed";
+      case INSTANCE_FAILED -> "failed, kept in DNS by protect_threshold";
+      case INSTANCE_RECOVERED -> "recovered";
+      case CHECK_PASSING -> "passes";
+      case CHECK_WARNING -> "warns";
+      case CHECK_CRITICAL -> "is critical";
+      case MACHINE_JOINED -> "joined";
+      case MACHINE_FAILED -> "became unreachable";
+      case MACHINE_RETURNED -> "returned";
+      case MACHINE_LEFT -> "left";
+      case PUPPET_CHANGED -> "changed resources";
+      case PUPPET_FAILED, TURN_FAILED -> "failed";
+      case PUPPET_HELD -> "held changes back";
+      case TURN_WAITING -> "waits";
+      case TURN_STARTED -> "started";
+      case TURN_DONE -> "is done";
+      case TURN_ENDED -> "was released or withdrawn";
+      case INCIDENT_OPENED -> "opened";
+      case INCIDENT_CLOSED -> "closed after " + age(of.durationMillis());
+      case OPERATOR_ACTION -> action(of.subject());
+      case LEADER_ELECTED -> "became the leader";
+      case KEY_WRITTEN -> "written";
+      case KEY_DELETED -> "deleted";
+      case KEY_LOCKED -> "locked";
+      case KEY_UNLOCKED -> "unlocked";
+    };
+  }
+
+  private static String action(String label) {
+    OperatorAction known = OperatorAction.of(label);
+    return known == null ? label : known.phrase();
+  }
+
+  private static String target(Event of) {
+    List<String> objects =
+        of.details().isEmpty() && of.node().isEmpty() ? of.services() : of.details();
+    return prefixed(" for ", list(objects, SERVICES_NAMED))
+        + prefixed(objects.isEmpty() ? " for " : " on ", of.node());
+  }
+
+  private static String instance(Event of) {
+    if (of.subject().isEmpty()) {
+      return "instances" + prefixed(" of ", of.service());
+    }
+    return of.subject().equals(of.service())
+        ? of.subject()
+        : of.service() + " (" + of.subject() + ")";
+  }
+
+  private static String cause(Event of) {
+    boolean ended =
+        of.kind() == EventKind.INSTANCE_ENTERED
+            || of.kind() == EventKind.INSTANCE_RECOVERED
+            || of.kind() == EventKind.INSTANCE_ADDED;
+    return switch (of.cause()) {
+      case NONE -> "";
+      case CHECK -> ": check" + prefixed(" ", of.check()) + (ended ? " recovered" : " failed");
+      case MACHINE -> ended ? ": its machine returned" : ": its machine is down";
+      case MAINTENANCE -> ended ? ": maintenance ended" : ": maintenance";
+      case DRAIN -> ended ? ": drain ended" : ": drained";
+      case TURN -> ended ? ": back from its turn" : ": drained for its turn";
+      case ANNOUNCEMENT -> ended ? ": Puppet's run ended" : ": it waits for Puppet's run to end";
+      case REGISTRATION -> ended ? ": registered" : ": deregistered";
+      case PROTECTION -> ": protect_threshold " + (ended ? "applies" : "no longer applies");
+      case RESTORE -> ": a snapshot was restored";
+    };
+  }
+
+  private static String counts(Event of) {
+    Counts after = of.after();
+    return after == null ? "" : "; " + after.healthy() + " of " + after.total() + " healthy";
+  }
+
+  private static List<String> details(Event of) {
+    return switch (of.kind().group()) {
+      case INSTANCE, CHECK ->
+          of.cause() == Cause.TURN ? List.of() : of.text().strip().lines().toList();
+      case PUPPET, TURN -> of.details();
+      case INCIDENT -> of.node().isEmpty() ? of.details() : List.of();
+      case MACHINE, OPERATOR, LEADER, KEY -> List.of();
+    };
+  }
+
+  private static String status(Event of) {
+    return switch (of.kind()) {
+      case INSTANCE_LEFT ->
+          switch (of.cause()) {
+            case CHECK, MACHINE, PROTECTION -> "critical";
+            case MAINTENANCE, DRAIN, TURN, ANNOUNCEMENT -> "maintenance";
+            case NONE, REGISTRATION, RESTORE -> "info";
+          };
+      case INSTANCE_FAILED,
+          CHECK_CRITICAL,
+          MACHINE_FAILED,
+          PUPPET_FAILED,
+          TURN_FAILED,
+          INCIDENT_OPENED ->
+          "critical";
+      case CHECK_WARNING, PUPPET_HELD -> "warning";
+      case INSTANCE_ENTERED -> of.cause() == Cause.PROTECTION ? "warning" : "passing";
+      case INSTANCE_RECOVERED, CHECK_PASSING, MACHINE_RETURNED, TURN_DONE -> "passing";
+      default -> "info";
+    };
+  }
+
+  private static String prefixed(String prefix, String text) {
+    return text.isEmpty() ? "" : prefix + text;
+  }
+
+  static String list(List<String> names, int most) {
+    return names.size() <= most
+        ? String.join(", ", names)
+        : String.join(", ", names.subList(0, most)) + " and " + (names.size() - most) + " more";
+  }
+
+  static String age(long millis) {
+    return AgeText.text(TimeUnit.MILLISECONDS.toNanos(millis));
+  }
+
+  static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,209 @@
+package io.discovery.timeline.query;
+
+import static io.discovery.timeline.query.RecordedEvents.puppet;
+import static io.discovery.timeline.query.RecordedEvents.web;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.api.FeatureAgent;
+import io.discovery.api.json.Json;
+import io.discovery.api.model.LastChangeJson;
+import io.discovery.api.parts.Feature;
+import io.discovery.command.VerbRun;
+import io.discovery.runtime.Scheduler;
+import io.discovery.timeline.TimelineFeature;
+import io.discovery.timeline.core.Event;
+import io.discovery.timeline.core.Event.Cause;
+import io.discovery.timeline.core.EventKind;
+import io.discovery.timeline.core.Gap;
+import io.discovery.timeline.query.TimelineJson.AvailabilityJson;
+import io.discovery.timeline.query.TimelineJson.EventJson;
+import io.discovery.timeline.query.TimelineJson.PageJson;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The verb and the routes on the real API, with ACLs. */
+class QuestionsTest {
+  private static final String READER =
+      "node_prefix '' { policy = 'read' } service_prefix '' { policy = 'read' }"
+          + " key_prefix '' { policy = 'read' } agent_prefix '' { policy = 'read' }";
+
+  private final RecordedEvents events =
+      new RecordedEvents(Instant.parse("2026-01-05T02:00:00Z").toEpochMilli());
+  private final FeatureAgent agent;
+  private final String reader;
+
+  QuestionsTest(@TempDir Path data) {
+    Feature feature =
+        host -> new TimelineEndpoints(host.parts(), events.source(), Scheduler.SYSTEM)::addTo;
+    agent = FeatureAgent.withAcls(feature, data);
+    reader = agent.token(READER);
+  }
+
+  @AfterEach
+  void stop() {
+    agent.close();
+  }
+
+  private VerbRun run(String token, String words) {
+    return VerbRun.of(
+        new TimelineFeature(),
+        "timeline -since=2026-01-05T02:00Z -until=2026-01-05T08:00Z " + words,
+        agent.addressOption(),
+        "-token=" + token);
+  }
+
+  private <T> T json(String words, Class<T> type) {
+    return Json.read(run(reader, words + " -format=json").succeeds().getBytes(UTF_8), type);
+  }
+
+  private List<String> kinds(String words) {
+    return json(words, PageJson.class).events().stream().map(EventJson::kind).toList();
+  }
+
+  private static String printed(Consumer<TimelinePrinter> print) {
+    StringBuilder text = new StringBuilder();
+    TimelinePrinter.Lines lines =
+        parts -> {
+          Stream.of(parts).forEach(text::append);
+          text.append('\n');
+        };
+    print.accept(new TimelinePrinter(lines, ZoneId.of("Europe/Paris"), false));
+    return text.toString();
+  }
+
+  private void night() {
+    events.add(1, Event.of(EventKind.KEY_WRITTEN).subject("web/limit").actor("al"));
+    events.add(10, web("a", 2, 1).text("refused"));
+    events.add(12, puppet("a", "v2"));
+    events.add(13, Event.of(EventKind.MACHINE_FAILED).node("c").service("db"));
+    events.gaps.add(new Gap(events.at(20), events.at(30)));
+    events.add(40, web("a", 1, 2));
+  }
+
+  @Test
+  void aServiceIsShownWithPuppetsRunsAndTheGapsInLocalTime() {
+    night();
+    assertEquals(
+        """
+        Mon 2026-01-05 (UTC+01:00)
+        03:10:00  instance  web on a left DNS: check http failed; 1 of 2 healthy
+                              refused
+        03:12:00  puppet    Puppet on a (v2) changed resources; began 5m earlier
+                              File[/etc/web]
+        03:30:00  GAP       no record since 03:20:00: the servers were down, had no leader, or could not record
+        03:40:00  instance  web on a entered DNS: check http recovered; 2 of 2 healthy
+        """,
+        printed(it -> it.print(json("web", PageJson.class))));
+    assertEquals(
+        """
+        web was available for 100 % of the known time from 2026-01-05 03:00:00 to 09:00:00.
+          up       5h 50m, of which 20m without some instances
+          down     0s
+          unknown  10m
+
+        healthy ##++??++################################################################
+        Puppet   ^
+                # all   + some   _ none   ? unknown   one column: 5m
+
+        Puppet's changes:
+          2026-01-05 03:07:00  v2  1 run (a)
+        """,
+        printed(it -> it.print(json("web -availability", AvailabilityJson.class))));
+  }
+
+  @Test
+  void optionsSelectEvents() {
+    night();
+    assertEquals(List.of("machine"), kinds("-node=C"));
+    assertEquals(List.of("key"), kinds("-key=web/"));
+    assertEquals(List.of("machine", "key"), kinds("db -key=web/"));
+    assertEquals(List.of("puppet", "instance"), kinds("-kind=puppet,instance.left"));
+    assertTrue(run(reader, "other").succeeds().contains("No such event"));
+    run(reader, "-kind=other").fails(1, "write one of instance, check");
+    run(reader, "-availability").fails(2, "needs a SERVICE");
+    run(reader, "other -availability").fails(1);
+  }
+
+  @Test
+  void aServiceWithoutEventsIsJudgedByTheCatalog() {
+    agent.put(
+        "/v1/catalog/register",
+        "{'Node': 'a', 'Address': '127.0.0.1', 'Service': {'Service': 'Quiet'}}");
+    assertTrue(run(reader, "quiet -availability").succeeds().contains("100 % of the time"));
+  }
+
+  @Test
+  void repetitionsAreFoldedAndPagesOmitNothingWhenAClockStepsBack() {
+    events.add(1, puppet("a", "v2"));
+    for (int i = 0; i < 2_500; i++) {
+      events.add(20 - i / 700, web("a", 1, 2).text("" + i));
+    }
+    assertEquals(
+        List.of(1, 1, 2_498, 1),
+        json("web", PageJson.class).events().stream().map(EventJson::count).toList());
+    List<EventJson> all = json("web -all -limit=5000", PageJson.class).events();
+    assertEquals(2_501, all.size());
+    assertEquals(2_501, Set.copyOf(all).size());
+    assertTrue(run(reader, "web -all").succeeds().contains("Earlier events are left out"));
+  }
+
+  @Test
+  void aReaderGetsOnlyWhatItMayReadAndIsToldOfARefusal() {
+    night();
+    String token = agent.token("node 'a' { policy = 'read' } service 'web' { policy = 'read' }");
+    String shown = run(token, "-all").succeeds();
+    assertTrue(shown.contains("web on a left DNS"), shown);
+    for (String hidden : List.of("web/limit", "unreachable", "healthy", "/etc/web")) {
+      assertFalse(shown.contains(hidden), shown);
+    }
+    for (String refused : List.of("db", "-node=c", "-key=web/limit", "web -availability")) {
+      run(token, refused).fails(1, "403");
+    }
+    HttpResponse<String> anonymous = agent.api.get(LastChangeJson.PATH + "?node=a&id=web");
+    assertEquals(403, anonymous.statusCode());
+  }
+
+  private String lastChange() {
+    String answer = agent.get(LastChangeJson.PATH + "?node=a&id=web");
+    return Json.read(answer.getBytes(UTF_8), LastChangeJson.class).text();
+  }
+
+  @Test
+  void theLastChangeIsTheLastOneThatBeganBeforeAFailureWhichLasts() {
+    events.add(10, puppet("a", "v1"));
+    events.add(30, Event.of(EventKind.PUPPET_FAILED).node("a").text("no catalog"));
+    events.add(40, puppet("b", "other"));
+    events.add(50, web("a", 2, 1));
+    assertEquals(
+        "45m before it left DNS: Puppet on a (v1) changed resources: File[/etc/web]", lastChange());
+    events.add(52, puppet("a", "v2"));
+    events.add(80, puppet("a", "v3"));
+    assertTrue(lastChange().startsWith("3m before it left DNS: Puppet on a (v2)"), lastChange());
+    events.gaps.add(new Gap(events.at(60), events.at(70)));
+    assertTrue(lastChange().endsWith("a gap since then"), lastChange());
+    events.add(90, web("a", 1, 2));
+    assertEquals("", lastChange());
+    events.add(95, web("a", 2, 1).cause(Cause.MAINTENANCE));
+    assertEquals("", lastChange());
+  }
+
+  @Test
+  void anAgentWithoutTheRouteIsReportedAsOld(@TempDir Path data) {
+    try (FeatureAgent old = new FeatureAgent(_ -> _ -> {}, data)) {
+      VerbRun.of(new TimelineFeature(), "timeline", old.addressOption())
+          .fails(1, "older than 0.5.0");
+    }
+  }
+}
