@@ -15,10 +15,19 @@ from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
 from pathlib import Path
 
-from machines import ADDRESSES, POLL_SECONDS, WEBS, Failure, Machines, get, handler, write
+from machines import ADDRESSES, POLL_SECONDS, SERVERS, WEBS, Failure, Machines, get, handler, write
+from puppet import config_version, report_run
 
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 POSTPONED = 75
+QUESTIONS = {
+    "What broke, and what had changed before?": "discovery timeline web -limit 15",
+    "How available was web?": "discovery timeline web -availability -since 10m",
+    "Why did web2 leave the pool?": "discovery timeline -node web2 -kind instance",
+    "Which commit does each machine run?": "discovery fleet -all",
+    "Who wrote the key?": "discovery timeline -key web/release",
+    "Who uses web?": "discovery consumers web",
+}
 
 
 def say(text: str) -> None:
@@ -89,15 +98,27 @@ def rolling(machines: Machines, name: str, options: str) -> str:
     return f"discovery rolling -http-addr={machines.api(name)} -service=web {options} -- webctl deploy {name}"
 
 
+def start_agent(machines: Machines, name: str) -> None:
+    words = ["discovery", "agent", f"-config-file={name}/agent.json", f"-config-dir={name}/conf.d"]
+    show(f"{shlex.join(words)} 2>>{name}/agent.log &")
+    with signals_deferred():
+        machines.start(name, words)
+
+
+def wait_for_runs(machines: Machines) -> None:
+    def reported() -> bool:
+        rows = machines.ask("/v1/fleet/puppet")["Machines"]
+        return {each["Node"] for each in rows if each["LastRunVersion"] == config_version()} >= set(WEBS)
+
+    machines.wait_for(f"the runs of {config_version()}", reported)
+
+
 def cluster(machines: Machines) -> None:
     say("Three servers store the catalog. Three web machines and a load balancer run client agents.")
     key = subprocess.check_output(["discovery", "keygen"], text=True).strip()
     for name in ADDRESSES:
         machines.configure(name, key)
-        words = ["discovery", "agent", f"-config-file={name}/agent.json", f"-config-dir={name}/conf.d"]
-        show(f"{shlex.join(words)} 2>{name}/agent.log &")
-        with signals_deferred():
-            machines.start(name, words)
+        start_agent(machines, name)
     lists = ("/v1/catalog/nodes", "/v1/agent/members")
     machines.wait_for("all members", lambda: all(len(machines.ask(path)) == len(ADDRESSES) for path in lists))
     run("discovery members")
@@ -108,13 +129,15 @@ def cluster(machines: Machines) -> None:
 
 def service(machines: Machines) -> None:
     say("""Each web machine gets a file, as discovery::service writes it in Puppet. It needs no reload.
-        webctl starts and stops a small web server, in place of systemctl.""")
+        webctl starts and stops a small web server, in place of systemctl. Puppet's reports are simulated.""")
     run("echo 1 >version")
+    began = time.time()
     port = machines.ports["web"]
     for name, address in WEBS.items():
         check = {"http": f"http://{address}:{port}/", "interval": "1s", "timeout": "10s"}
         write(f"{name}/web.json", {"service": {"name": "web", "port": port, "check": check}})
         run(f"webctl deploy {name} && cp {name}/web.json {name}/conf.d/")
+        report_run(name, began)
     run("cat web1/conf.d/web.json")
     show_instances(machines, list(WEBS))
 
@@ -133,6 +156,7 @@ def pool(machines: Machines) -> None:
 def failure(machines: Machines) -> None:
     say("The service on web2 stops. Its check fails, and it leaves DNS and the pool.")
     Path("inbox.jsonl").write_text("")
+    wait_for_runs(machines)
     run("webctl stop web2")
     show_instances(machines, ["web1", "web3"])
     show_pool(machines, ["web1", "web3"])
@@ -151,7 +175,8 @@ def notification(machines: Machines) -> None:
 def rolling_restart(machines: Machines) -> None:
     say("""All web machines want a new version at once, as after a commit in Puppet. The servers let one at a time
         drain, change and prove healthy. Meanwhile a client sends requests to the healthy instances.""")
-    run("echo 2 >version")
+    run("echo 2 >version && discovery kv put web/release 2")
+    began = time.time()
     results: Counter[str] = Counter()
     fewest = len(WEBS)
     with ExitStack() as stack:
@@ -174,18 +199,39 @@ def rolling_restart(machines: Machines) -> None:
             time.sleep(POLL_SECONDS)
     if any(turn.returncode for turn in turns):
         raise Failure("a restart has failed; see its output above")
+    for name in ADDRESSES:
+        report_run(name, began, "changed" if name in WEBS else "unchanged")
     say(f"{results['answered']} requests answered, {results['failed']} failed. At least {fewest} instances served.")
 
 
 def bad_release(machines: Machines) -> None:
     say("The next version passes its check, and fails seconds later. web1 keeps the only slot.")
+    wait_for_runs(machines)
     run("echo broken >version")
+    began = time.time()
     run(rolling(machines, "web1", "-grace=1s -timeout=5s"), expected=1)
+    report_run("web1", began)
     say("So the other machines do not get its files. They serve version 2, also after a restart.")
-    run(rolling(machines, "web2", "-wait=2s"), expected=POSTPONED)
+    for name in ("web2", "web3"):
+        began = time.time()
+        run(rolling(machines, name, "-wait=1s"), expected=POSTPONED)
+        report_run(name, began, "held")
     run("grep . web?/version && webctl restart web2")
     run("discovery rolling status")
     show_pool(machines, ["web2", "web3"])
+    wait_for_runs(machines)
+
+
+def look_back(machines: Machines) -> None:
+    say("The servers keep what has happened for 30 days. To show that, all three stop and start again.")
+    machines.wait_for("a consumer", lambda: machines.ask("/v1/fleet/consumers/web")["Consumers"])
+    machines.stop(SERVERS)
+    for name in SERVERS:
+        start_agent(machines, name)
+    machines.wait_for("a leader", lambda: machines.ask("/v1/catalog/nodes?consistent"))
+    for question, command in QUESTIONS.items():
+        say(question)
+        run(command)
 
 
 STEPS = {
@@ -196,6 +242,7 @@ STEPS = {
     "A notification": notification,
     "A rolling restart": rolling_restart,
     "A bad release": bad_release,
+    "A look back": look_back,
 }
 
 

@@ -7,7 +7,7 @@ import shlex
 import socket
 import subprocess
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any
@@ -20,6 +20,8 @@ FIRST_PORTS = {"web": 9000, "server": 9300, "serf_lan": 9400, "http": 9500, "dns
 PORT_ATTEMPTS = 100
 # For one condition, on a busy machine.
 TIMEOUT_SECONDS = 120
+# For one request, so that a lost one does not use up the time of its condition.
+REQUEST_SECONDS = 20
 POLL_SECONDS = 0.1
 STOP_SECONDS = 10
 
@@ -50,7 +52,7 @@ def free_port(first: int) -> int:
 
 def get(address: str, port: int, path: str) -> str:
     """Returns the body of a successful answer, or raises OSError. Uses no proxy."""
-    with closing(http.client.HTTPConnection(address, port, timeout=TIMEOUT_SECONDS)) as connection:
+    with closing(http.client.HTTPConnection(address, port, timeout=REQUEST_SECONDS)) as connection:
         try:
             connection.request("GET", path)
             response = connection.getresponse()
@@ -71,12 +73,17 @@ def handler(script: str) -> list[str]:
     return ["/bin/sh", "-c", f". {shlex.quote(str(Path('env').resolve()))} && {script}"]
 
 
+def log_end(name: str) -> str:
+    return "\n".join([f"The last lines of {name}:", *Path(name, "agent.log").read_text().splitlines()[-10:]])
+
+
 class Machines:
     """Keeps all files below the current directory."""
 
     def __init__(self) -> None:
         self.ports = {name: free_port(first) for name, first in FIRST_PORTS.items()}
         self.agents: dict[str, subprocess.Popen[bytes]] = {}
+        self.last_answer = ""
 
     def api(self, name: str) -> str:
         return f"{ADDRESSES[name]}:{self.ports['http']}"
@@ -104,36 +111,45 @@ class Machines:
         write(f"{name}/agent.json", config)
 
     def start(self, name: str, words: list[str]) -> None:
-        with open(f"{name}/agent.log", "w") as log:
+        with open(f"{name}/agent.log", "a") as log:
             self.agents[name] = subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
-    def close(self) -> None:
-        for agent in self.agents.values():
+    def stop(self, names: Iterable[str]) -> None:
+        agents = [self.agents[name] for name in names]
+        for agent in agents:
             agent.terminate()
-        for agent in self.agents.values():
+        for agent in agents:
             with suppress(subprocess.TimeoutExpired):
                 agent.wait(STOP_SECONDS)
             agent.kill()
             agent.wait()
+
+    def close(self) -> None:
+        self.stop(self.agents)
         for name in WEBS:
             if Path(name).exists():
                 subprocess.run(["webctl", "stop", name], check=False)
 
     def ask(self, path: str) -> Any:
-        return json.loads(get(ADDRESSES["balancer"], self.ports["http"], path))
+        self.last_answer = get(ADDRESSES["balancer"], self.ports["http"], path)
+        return json.loads(self.last_answer)
 
     def healthy(self) -> list[str]:
         return sorted(each["Node"]["Node"] for each in self.ask("/v1/health/service/web?passing"))
 
     def wait_for(self, what: str, condition: Callable[[], object]) -> None:
         deadline = time.monotonic() + TIMEOUT_SECONDS
+        self.last_answer = "none"
         while time.monotonic() < deadline:
             for name, agent in self.agents.items():
                 if agent.poll() is not None:
-                    log = Path(name, "agent.log").read_text().splitlines()
-                    raise Failure("\n".join([f"the agent of {name} has ended; its last lines:", *log[-10:]]))
-            with suppress(OSError):
+                    raise Failure(f"the agent of {name} has ended\n{log_end(name)}")
+            try:
                 if condition():
                     return
+            except OSError as error:
+                self.last_answer = str(error)
             time.sleep(POLL_SECONDS)
+        # The logs are removed with the directory.
+        print(*map(log_end, self.agents), f"The last answer: {self.last_answer}", sep="\n")
         raise Failure(f"waited {TIMEOUT_SECONDS} s for {what}; the machine is too busy, or the cluster was changed")

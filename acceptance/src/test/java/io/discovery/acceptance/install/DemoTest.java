@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +31,7 @@ class DemoTest {
 
   @TempDir private Path home;
   private Shell shell;
+  private int answeredPrompts;
 
   @BeforeEach
   void copyProject() {
@@ -49,13 +52,38 @@ class DemoTest {
     processes().forEach(ProcessHandle::destroyForcibly);
   }
 
+  /** One run for all that needs the whole demonstration, because it takes more than a minute. */
   @Test
-  void withoutATerminalItRunsAllStepsBesideATakenPort() throws IOException {
+  void onATerminalItRunsStepByStepBesideATakenPortAndEndsAtCtrlC() throws IOException {
+    Process demo;
     try (ServerSocket _ = new ServerSocket(9500, 1, InetAddress.ofLiteral("127.0.10.2"))) {
-      assertEndsCleanly(start("./run", "--demo"), 0);
+      demo = start("script", "-qec", "exec ./run --demo", "/dev/null");
+      continueTo(demo, "for a rendered pool");
     }
+    assertListensOnLoopback();
+    assertFalse(output().contains("== 3"), output());
+    String api = shell.run(". tmp/*/env; echo $DISCOVERY_HTTP_ADDR").strip();
+
+    continueTo(demo, "for a look back");
+    whileTheBadCommitIsStopped(api);
+    continueTo(demo, "to stop the cluster");
+    afterTheRestart(api);
+
+    type(demo, CTRL_C);
+    assertEndsCleanly(demo, 130);
+  }
+
+  @Test
+  @Tag("release")
+  void withoutATerminalItRunsAllSteps() throws IOException {
+    assertEndsCleanly(start("./run", "--demo"), 0);
+    assertCount(8, "^== ", output());
+  }
+
+  private void whileTheBadCommitIsStopped(String api) throws IOException {
     String[] steps = output().split("\n== ", -1);
     assertEquals(8, steps.length, output());
+    assertCount(1, "http://" + api + "/ui/", steps[1]);
     assertCount(3, "alive +server", steps[1]);
     assertCount(4, "alive +client", steps[1]);
     assertCount(1, "http://127.0.10.21:95(?!00)../ui/", steps[1]);
@@ -67,21 +95,43 @@ class DemoTest {
     assertPool(steps[4], 1, 3);
     assertCount(1, "Subject: .WARNING. web: 1 of 3 down .web2.", steps[5]);
     assertCount(1, "Subject: .OK. web has recovered", steps[5]);
+    assertCount(1, "change +.* before it left DNS: Puppet on web2 .*1a2b3c4d", steps[4]);
     assertPool(steps[5], 1, 2, 3);
     assertCount(3, "web[123] runs version 2", steps[6]);
     assertCount(1, "^[1-9]\\d* requests answered, 0 failed. At least 2 instances", steps[6]);
     assertCount(1, "^web. runs version broken", steps[7]);
-    assertCount(1, "^Postponed: ", steps[7]);
+    assertCount(2, "^Postponed: ", steps[7]);
     assertPool(steps[7], 2, 3);
   }
 
-  @Test
-  void onATerminalItWaitsListensOnLoopbackAndEndsAtCtrlC() throws IOException {
-    Process demo = start("script", "-qec", "exec ./run --demo", "/dev/null");
-    awaitPrompt(demo, "a service");
-    type(demo, '\n');
-    awaitPrompt(demo, "a rendered pool");
+  /** The questions of a night on call, each with one command. */
+  private void afterTheRestart(String api) throws IOException {
+    assertCount(6, "^\\$ discovery agent -config-file=server", output());
+    assertCount(6, "\\?\n\\$ discovery ", output());
+    assertAnswer(
+        api,
+        "timeline web -since 1h",
+        "puppet +Puppet on web1 .*production 3c4d5e6f.*\n +.*File\\[/srv/web/version]",
+        "turn +.*web1.* failed",
+        "puppet +Puppet on web3 .*production 3c4d5e6f.*wait");
+    assertAnswer(api, "why web", "change +.* before it left DNS: Puppet on web1 .*3c4d5e6f");
+    assertAnswer(
+        api, "timeline web -availability", "web was available for [1-9][\\d.]+ % of the known");
+    assertAnswer(
+        api, "timeline -node web2", "web on web2 left DNS: check service:web.*\n.*refused");
+    assertAnswer(api, "fleet -all", "^web1 .*3c4d5e6f", "^web2 .*2b3c4d5e", "^web3 .*held");
+    assertAnswer(api, "timeline -key web/release", "web/release written by .*balancer");
+    assertAnswer(api, "consumers web", "^balancer ");
+  }
 
+  private void assertAnswer(String api, String command, String... patterns) {
+    Eventually.await(
+        command + " shows " + List.of(patterns),
+        () -> shell.run(". tmp/*/env; discovery " + command + " -http-addr=$1 2>&1 || :", api),
+        text -> Stream.of(patterns).allMatch(each -> count(each, text) > 0));
+  }
+
+  private void assertListensOnLoopback() {
     List<String> pids = processes().stream().map(each -> "pid=" + each.pid() + ",").toList();
     List<String> addresses =
         shell
@@ -94,10 +144,6 @@ class DemoTest {
     assertEquals(3 * 4 + 4 * 3 + 3, addresses.size(), "servers, clients, web: " + addresses);
     addresses.forEach(each -> assertTrue(each.startsWith("127."), each));
     assertCount(7, "alive", shell.run(". tmp/*/env; discovery members"));
-    assertFalse(output().contains("== 3"), output());
-
-    type(demo, CTRL_C);
-    assertEndsCleanly(demo, 130);
   }
 
   @Test
@@ -128,14 +174,26 @@ class DemoTest {
     return builder.redirectErrorStream(true).redirectOutput(home.resolve("out").toFile()).start();
   }
 
+  /** Without the colours and carriage returns of a terminal. */
   private String output() throws IOException {
-    return Files.readString(home.resolve("out"));
+    return Files.readString(home.resolve("out")).replaceAll("\\e\\[\\d*m|\r", "");
   }
 
-  private void awaitPrompt(Process demo, String step) throws IOException {
-    Eventually.await(
-        step, TIMEOUT, this::output, text -> text.contains("Enter for " + step) || !demo.isAlive());
-    assertTrue(demo.isAlive(), output());
+  /** Presses Enter at each prompt before that one. */
+  private void continueTo(Process demo, String prompt) throws IOException {
+    while (true) {
+      Eventually.await(
+          prompt,
+          TIMEOUT,
+          this::output,
+          text -> count("Press Enter .*\\. ", text) > answeredPrompts || !demo.isAlive());
+      assertTrue(demo.isAlive(), output());
+      if (output().contains("Press Enter " + prompt)) {
+        return;
+      }
+      type(demo, '\n');
+      answeredPrompts++;
+    }
   }
 
   private static void type(Process demo, int key) throws IOException {
@@ -172,7 +230,10 @@ class DemoTest {
   }
 
   private static void assertCount(int expected, String pattern, String text) {
-    long found = Pattern.compile(pattern, Pattern.MULTILINE).matcher(text).results().count();
-    assertEquals(expected, found, pattern + " in " + text);
+    assertEquals(expected, count(pattern, text), pattern + " in " + text);
+  }
+
+  private static long count(String pattern, String text) {
+    return Pattern.compile(pattern, Pattern.MULTILINE).matcher(text).results().count();
   }
 }
