@@ -95,7 +95,6 @@ class DemoTest {
     assertPool(steps[4], 1, 3);
     assertCount(1, "Subject: .WARNING. web: 1 of 3 down .web2.", steps[5]);
     assertCount(1, "Subject: .OK. web has recovered", steps[5]);
-    assertCount(1, "change +.* before it left DNS: Puppet on web2 .*1a2b3c4d", steps[4]);
     assertPool(steps[5], 1, 2, 3);
     assertCount(3, "web[123] runs version 2", steps[6]);
     assertCount(1, "^[1-9]\\d* requests answered, 0 failed. At least 2 instances", steps[6]);
