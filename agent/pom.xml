@@ -44,6 +44,7 @@
     <module>features/templates</module>
     <module>features/inventory</module>
     <module>features/reservations</module>
+    <module>features/fleet</module>
     <module>features/expected</module>
     <module>features/timeline</module>
     <module>features/external</module>

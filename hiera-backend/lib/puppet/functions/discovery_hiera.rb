@@ -122,7 +122,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     # Levels with different tokens may get different answers.
     id = [path, options['token'], options['token_file']]
     unless requests[:answers].key?(id)
-      request(requests, id, token_header(options), options) unless known_problem(requests, id, options)
+      request(requests, id, token_header(options).merge(user_agent(scope)), options) unless known_problem(requests, id, options)
       return fallback(requests, what, id, options, context) unless requests[:answers].key?(id)
 
       context.explain { "Requested #{what} from the agent at #{agent(options)}" }
@@ -135,6 +135,12 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   def known_problem(requests, id, options)
     own = requests[:outages][nil]
     requests[:problems][id] || requests[:outages][options['datacenter']] || (own unless own&.key?('status'))
+  end
+
+  # The agent lists the machine of the catalog as the consumer of a service. A plan has no such machine.
+  def user_agent(scope)
+    certname = scope.compiler.node.name if scope.compiler.respond_to?(:node)
+    { 'User-Agent' => "discovery-puppet/#{escape(certname.to_s)}" }
   end
 
   # Returns the header with the token of the options, if there is one. No message contains the token.

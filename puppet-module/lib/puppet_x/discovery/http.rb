@@ -113,10 +113,12 @@ module PuppetX
       end
 
       # @param tls [Tls, nil] nil for plain HTTP
-      def initialize(address, port, token: nil, tls: nil)
+      # @param certname [String, nil] the machine that the agent lists as the consumer of a service
+      def initialize(address, port, token: nil, tls: nil, certname: nil)
         @address = address.delete('[]')
         @port = port
         @headers = { 'Accept-Encoding' => 'identity', 'X-Consul-Token' => token }.compact
+        @headers['User-Agent'] = "discovery-puppet/#{Http.escape(certname)}" if certname
         @tls = tls
       end
 

@@ -87,6 +87,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
 
   def endpoints(scope, name, options = {})
     settings = validated(options)
+    settings['client'] = client(settings, certname(scope))
     begin
       found = instances(JSON.parse(ask(scope, name, settings)))
     rescue JSON::ParserError
@@ -126,14 +127,18 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     end
 
     # The timeout covers a restart of the agent on a saturated host, and an election.
-    settings = { 'passing' => !given['include_absent'], 'on_error' => given.key?('default') ? 'default' : 'fail',
-                 'timeout' => 30, 'address' => '127.0.0.1', 'port' => given['tls'] ? 8501 : 8500 }.merge(given)
-    settings.merge('client' => client(settings))
+    { 'passing' => !given['include_absent'], 'on_error' => given.key?('default') ? 'default' : 'fail',
+      'timeout' => 30, 'address' => '127.0.0.1', 'port' => given['tls'] ? 8501 : 8500 }.merge(given)
   end
 
-  def client(settings)
+  # A deferred call and a plan have no node; they ask for the machine on which they run.
+  def certname(scope)
+    scope.compiler.respond_to?(:node) ? scope.compiler.node.name.to_s : ''
+  end
+
+  def client(settings, certname)
     token = library::Http.token(settings, "the option 'token'")
-    library::Http.new(settings['address'], settings['port'], token: token, tls: certificates(settings))
+    library::Http.new(settings['address'], settings['port'], token: token, tls: certificates(settings), certname: certname)
   rescue ArgumentError => e
     raise ArgumentError, "discovery::endpoints: #{e.message}"
   end

@@ -27,6 +27,14 @@ class RunOutcomeTest {
   /** Returns the lines of the section {@code report} of the copied summary. */
   private List<String> outcome(PuppetVersion version, String manifest, String... options)
       throws IOException, InterruptedException {
+    String output = runAndCopy(version, manifest, options);
+    String summary = Files.readString(home.resolve("copy/last_run_summary.yaml"));
+    assertTrue(summary.contains("  failed: 0\n") && summary.contains("  failure: 0\n"), output);
+    return summary.lines().dropWhile(line -> !line.equals("report:")).map(String::strip).toList();
+  }
+
+  private String runAndCopy(PuppetVersion version, String manifest, String... options)
+      throws IOException, InterruptedException {
     OfflineAgent agent = new OfflineAgent(version, home);
     agent.cache(manifest);
     String output = agent.run(options);
@@ -40,9 +48,26 @@ class RunOutcomeTest {
                 "DISCOVERY_GROUP",
                     Files.readAttributes(home, PosixFileAttributes.class).group().getName()));
     assertEquals(0, script.start().waitFor());
-    String summary = Files.readString(home.resolve("copy/last_run_summary.yaml"));
-    assertTrue(summary.contains("  failed: 0\n") && summary.contains("  failure: 0\n"), output);
-    return summary.lines().dropWhile(line -> !line.equals("report:")).map(String::strip).toList();
+    return output;
+  }
+
+  @OnEachPuppet
+  void changedFailedAndHeldResourcesAreListedWithoutSecrets(PuppetVersion version)
+      throws Exception {
+    String manifest =
+        """
+        class web {
+          notify { "secret\\n    failed: true": }
+          exec { '/bin/false secret': }
+          file { '/nonexistent/a': content => 'secret', noop => true }
+        }
+        include web
+        """;
+    String output = runAndCopy(version, manifest, REQUESTED);
+    assertEquals(
+        List.of("Notify[...]\tWeb", "Exec[...]\tWeb\tfailed", "File[/nonexistent/a]\tWeb\theld"),
+        Files.readAllLines(home.resolve("copy/changed_resources")),
+        output);
   }
 
   @OnEachPuppet
@@ -71,6 +96,7 @@ class RunOutcomeTest {
   @Test
   void aRunWithNoopUsesTheCachedCatalogToo() throws Exception {
     List<String> outcome = outcome(PuppetVersion.PUPPET_8, NOTIFY, "--noop");
+    assertTrue(outcome.contains("noop: true"), outcome::toString);
     assertTrue(outcome.contains("cached_catalog_status: on_failure"), outcome::toString);
   }
 

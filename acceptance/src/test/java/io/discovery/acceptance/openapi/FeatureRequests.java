@@ -106,6 +106,9 @@ record FeatureRequests(CheckedClient api, Path home) {
                      "color": {"Kind": "key", "Name": "app/color"}}}
         """;
     api.get("template/data?request=" + URLEncoder.encode(sources, StandardCharsets.UTF_8));
+    api.await("fleet/puppet", "\"LastRun\"");
+    api.get("health/service/web");
+    api.await("fleet/consumers/web", "\"Via\"");
     api.get("sd/prometheus?service=web&tag=blue", "sd/instances");
   }
 

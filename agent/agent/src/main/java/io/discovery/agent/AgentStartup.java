@@ -9,6 +9,7 @@ import io.discovery.agent.risks.AgentFaults;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
+import io.discovery.backend.RecentLookups;
 import io.discovery.catalog.registry.Node;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
@@ -67,6 +68,7 @@ final class AgentStartup implements AutoCloseable {
   private final ProcessExit exit;
   private final ShutdownStack parts = new ShutdownStack();
   private final MetricsCollector metrics = new MetricsCollector();
+  private final RecentLookups lookups = new RecentLookups();
   private final Features features = new Features();
   private final UdpSockets dnsSockets = new UdpSockets();
   private final PidFile pid;
@@ -341,7 +343,8 @@ final class AgentStartup implements AutoCloseable {
             () -> definitions.definitions().quarantined(),
             self::hasLeft),
         control,
-        metrics);
+        metrics,
+        lookups);
   }
 
   private Settings settings(Node node, AgentBackend backend) {
@@ -358,7 +361,7 @@ final class AgentStartup implements AutoCloseable {
   private Feature.Serving listen(
       Vertx vertx, DnsHost host, HttpApi api, ListenerTls tls, Gossip members) throws IOException {
     ClientListeners.http(api, config, tls.https());
-    DnsServer dns = ClientListeners.dns(vertx, dnsSockets, host, config, members, metrics);
+    DnsServer dns = ClientListeners.dns(vertx, dnsSockets, host, config, members, metrics, lookups);
     if (dns != null) {
       parts.started(dns::close);
       metrics.add(dns);

@@ -10,6 +10,7 @@ import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.catalog.fleet.LookupSink;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
@@ -245,7 +246,8 @@ final class ClientListeners {
       DnsHost host,
       AgentConfig config,
       Gossip members,
-      MetricsCollector metrics)
+      MetricsCollector metrics,
+      LookupSink lookups)
       throws IOException {
     if (config.get(DnsKeys.PORT) < 0) {
       return null;
@@ -267,6 +269,7 @@ final class ClientListeners {
             new NodeDistances(config.nodeName(), members::coordinates),
             stored);
     answers.reportTo(backend.access(), config.get(ServerKeys.SERVICE));
+    answers.noteLookupsIn(lookups);
     DnsServer server =
         new DnsServer(
             vertx,

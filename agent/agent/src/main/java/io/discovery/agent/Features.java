@@ -5,6 +5,7 @@ import io.discovery.config.schema.FollowedValues;
 import io.discovery.doctor.DoctorFeature;
 import io.discovery.expected.ExpectedFeature;
 import io.discovery.external.ExternalFeature;
+import io.discovery.fleet.FleetFeature;
 import io.discovery.git.GitFeature;
 import io.discovery.inventory.InventoryFeature;
 import io.discovery.migration.MigrationFeature;
@@ -40,6 +41,7 @@ public final class Features {
           new DoctorFeature(),
           new ExpectedFeature(),
           new ExternalFeature(),
+          new FleetFeature(),
           new GitFeature(),
           new InventoryFeature(),
           new MigrationFeature(),

@@ -5,6 +5,7 @@ import io.discovery.api.http.Authentication;
 import io.discovery.api.http.BodyProblems;
 import io.discovery.api.http.BrowserGuard;
 import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpLookups;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.NearSort;
 import io.discovery.api.http.PercentEncoding;
@@ -100,7 +101,9 @@ final class Dispatcher {
                   && !restrictions.blocks(request)
                   && authentication.authenticateAtOnce(bare)
                   && reads.serveCached(bare, () -> route(request, bare));
-          if (!served) {
+          if (served) {
+            HttpLookups.noteInstances(bare, "", agent.lookups());
+          } else {
             route(request, bare);
           }
         });
@@ -178,6 +181,7 @@ final class Dispatcher {
           "request refused: this request cannot be forwarded to another node; send it directly to"
               + " the agent of that node");
     }
+    HttpLookups.noteInstances(exchange, "", agent.lookups());
     if (forwarding.mustForward(row, exchange)) {
       forwarding.serve(row, exchange);
       return;

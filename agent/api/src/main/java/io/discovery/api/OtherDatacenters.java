@@ -7,6 +7,7 @@ import io.discovery.api.catalog.CatalogListEndpoints;
 import io.discovery.api.catalog.HealthEndpoints;
 import io.discovery.api.http.Authentication;
 import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpLookups;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Query;
 import io.discovery.api.http.ReadOptions;
@@ -108,6 +109,7 @@ final class OtherDatacenters {
           row,
           exchange,
           () -> {
+            HttpLookups.noteInstances(exchange, datacenter, of.lookups());
             exchange.useFilterOf(row);
             copy.reads().serve(exchange, reading.of(exchange));
           });
@@ -147,6 +149,7 @@ final class OtherDatacenters {
   }
 
   private void forward(Route row, HttpExchange exchange, String datacenter) {
+    HttpLookups.noteInstances(exchange, datacenter, of.lookups());
     String secret = Authentication.clientSecret(exchange);
     if (!(of.datacenters() instanceof ConnectedDatacenters server)) {
       forwarding.serve(row, exchange, forwarding.servers(), exchange.request().caller(), secret);

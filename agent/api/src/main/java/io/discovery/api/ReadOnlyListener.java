@@ -42,6 +42,8 @@ public final class ReadOnlyListener {
           "/v1/catalog/node/",
           "/v1/coordinate/nodes",
           "/v1/expected/absent",
+          "/v1/fleet/consumers/",
+          "/v1/fleet/puppet",
           "/v1/health/node/",
           "/v1/health/service/",
           "/v1/notify/status",

@@ -156,7 +156,8 @@ public final class FeatureAgent implements AutoCloseable {
         local,
         of.explainer(),
         of.lifecycle(),
-        of.metrics());
+        of.metrics(),
+        of.lookups());
   }
 
   /** Waits for a result of another thread. */

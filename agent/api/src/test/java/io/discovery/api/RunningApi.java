@@ -6,6 +6,7 @@ import io.discovery.api.parts.Feature;
 import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
+import io.discovery.backend.RecentLookups;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.access.AccessMode;
@@ -268,7 +269,8 @@ public final class RunningApi implements AutoCloseable {
             "consul",
             _ -> false),
         lifecycle,
-        new MetricsCollector());
+        new MetricsCollector(),
+        new RecentLookups());
   }
 
   @Override

@@ -28,11 +28,13 @@ import org.yaml.snakeyaml.reader.StreamReader;
  * adds them to its copy of the summary, as the section {@code report}.
  *
  * @param lastRun when the run ended, seconds since the epoch
+ * @param seconds how long it took, rounded up; 0 if that is unknown
  * @param resources how many the catalog had; 0: there was no catalog
  * @param report null if the run wrote none, or if the summary is Puppet's own file
  */
 record RunSummary(
     long lastRun,
+    long seconds,
     long resources,
     long failed,
     long failedToRestart,
@@ -40,6 +42,7 @@ record RunSummary(
     long failedEvents,
     long noopEvents,
     String configVersion,
+    String environment,
     @Nullable Report report) {
   /** Deepest nesting that is read. A summary has two levels; later versions may have more. */
   private static final int MAX_DEPTH = 8;
@@ -53,6 +56,7 @@ record RunSummary(
    * @param failed whether its {@code status} is {@code failed}
    * @param aborted whether Puppet stopped before the end of the catalog
    * @param held whether guarded changes wait for the machine's turn
+   * @param noop whether the whole run was in noop mode
    * @param cachedCatalogStatus {@code not_used}, {@code explicitly_requested} or {@code on_failure}
    */
   record Report(
@@ -60,6 +64,7 @@ record RunSummary(
       boolean aborted,
       boolean postrunFailed,
       boolean held,
+      boolean noop,
       String cachedCatalogStatus) {}
 
   /** The text is not a summary. The message is for users and quotes nothing of the text. */
@@ -112,14 +117,31 @@ record RunSummary(
       boolean complete = sections.contains("resources") && sections.contains("events");
       return new RunSummary(
           lastRun,
+          seconds(),
           complete ? count("resources.total") : 0,
           count("resources.failed"),
           count("resources.failed_to_restart"),
           count("resources.changed"),
           count("events.failure"),
           count("events.noop"),
-          scalars.getOrDefault("version.config", ""),
+          version(),
+          scalars.getOrDefault("application.converged_environment", ""),
           sections.contains("report") ? report() : null);
+    }
+
+    private String version() {
+      String source = scalars.get("version.config_yaml");
+      String decoded = source == null ? null : ConfigVersion.decode(source);
+      return (decoded == null ? scalars.getOrDefault("version.config", "") : decoded).strip();
+    }
+
+    private long seconds() {
+      try {
+        return Math.max(
+            0, (int) Math.ceil(Double.parseDouble(scalars.getOrDefault("time.total", "0"))));
+      } catch (NumberFormatException e) {
+        return 0;
+      }
     }
 
     private Report report() {
@@ -128,6 +150,7 @@ record RunSummary(
           "false".equals(scalars.get("report.transaction_completed")),
           "failed".equals(scalars.get("report.postrun_command")),
           "postponed".equals(scalars.get("report.turn")),
+          "true".equals(scalars.get("report.noop")),
           scalars.getOrDefault("report.cached_catalog_status", "not_used"));
     }
 

@@ -1,5 +1,6 @@
 package io.discovery.command;
 
+import io.discovery.api.http.HttpLookups;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
@@ -169,6 +170,7 @@ public record Connection(
 
   Map<String, String> headers(String method) {
     Map<String, String> headers = new HashMap<>();
+    headers.put("User-Agent", HttpLookups.COMMAND);
     if (!url.user().isEmpty()) {
       byte[] plain = url.user().getBytes(StandardCharsets.UTF_8);
       headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(plain));

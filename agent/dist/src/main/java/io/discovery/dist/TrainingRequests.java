@@ -81,6 +81,8 @@ final class TrainingRequests {
           "/v1/timeline/last-change?node=training&id=web",
           "/v1/rolling/status",
           "/v1/expected/absent",
+          "/v1/fleet/consumers/web",
+          "/v1/fleet/puppet",
           "/v1/agent/rolling",
           "/v1/agent/rolling/connect?of=training&id=web",
           "/v1/agent/templates",

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -184,13 +186,18 @@ class PuppetStateTest {
         "---\ntime:\n  last_run: 1\nreport:\n  transaction_completed: true\n", published(SUMMARY));
   }
 
-  @Test
-  void anUnusualCatalogVersionIsReplacedByAPlaceholder() throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"production 3c4d5e6", "Zoë", "a\n    b", "|-\n    a\n\n    b", "'it''s", "*a"})
+  void anUnusualCatalogVersionIsCopiedInHexadecimal(String yaml) throws Exception {
+    String source = "  config: " + yaml;
     Files.writeString(
         debian.resolve(SUMMARY),
-        "---\nversion:\n  config: |-\n    a\n    b\ntime:\n  last_run: 1\n");
+        "---\nversion:\n" + source + "\n  puppet: 8.10.0\ntime:\n  last_run: 1\n");
     runScript();
-    assertTrue(published(SUMMARY).contains("  config: \"(not shown)\"\n"), published(SUMMARY));
+    String digits = HexFormat.of().formatHex(source.getBytes(StandardCharsets.UTF_8));
+    assertTrue(published(SUMMARY).contains("  config_yaml: " + digits + "\n"), published(SUMMARY));
+    assertFalse(published(SUMMARY).contains(source), published(SUMMARY));
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.fleet.LookupSink;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.registry.Registry;
@@ -59,6 +60,7 @@ public final class AgentDnsCatalog implements DnsCatalog {
   private final Supplier<Distances> distances;
   private final @Nullable StoredAnswers stored;
   private final Map<Topic, View> views = new ConcurrentHashMap<>();
+  private volatile LookupSink lookups = LookupSink.NONE;
   private volatile @Nullable Reports reports;
 
   /**
@@ -262,6 +264,16 @@ public final class AgentDnsCatalog implements DnsCatalog {
   @Override
   public boolean knowsDatacenters() {
     return others.areKnown();
+  }
+
+  /** Notes the services that DNS is asked for. */
+  public void noteLookupsIn(LookupSink sink) {
+    lookups = sink;
+  }
+
+  @Override
+  public LookupSink lookups() {
+    return lookups;
   }
 
   @Override

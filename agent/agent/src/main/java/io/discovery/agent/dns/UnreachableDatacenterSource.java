@@ -2,6 +2,7 @@ package io.discovery.agent.dns;
 
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.fleet.LookupSink;
 import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.Distances;
@@ -31,6 +32,11 @@ record UnreachableDatacenterSource(RegistrySource source, List<KnownDatacenter> 
   @Override
   public @Nullable QueryState queries(Topic topic) {
     return source.queries(topic);
+  }
+
+  @Override
+  public LookupSink lookups() {
+    return source.lookups();
   }
 
   @Override

@@ -9,10 +9,13 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.model.AgentJson.ChangedResource;
 import io.discovery.api.model.AgentJson.PuppetRunJson;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.checks.LastPuppetRun;
+import io.discovery.catalog.fleet.PuppetRun;
+import io.discovery.catalog.fleet.ResourceChange;
+import io.discovery.checks.PuppetFiles;
 import io.discovery.runtime.Threads;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/agent/puppet}: the last Puppet run of this machine, or of the one in {@code node}. */
@@ -33,26 +36,36 @@ public record PuppetRunEndpoint(AgentParts agent) implements Endpoints {
     Path stateDirectory = agent.settings().puppetState();
     exchange.after(
         CompletableFuture.supplyAsync(
-            () -> Optional.ofNullable(LastPuppetRun.in(stateDirectory)),
-            Threads.forFiles("puppet-run")),
+            () -> PuppetFiles.read(stateDirectory), Threads.forFiles("puppet-run")),
         found -> {
-          LastPuppetRun run =
-              found.orElseThrow(
-                  () ->
-                      HttpProblem.notFound(
-                          "no Puppet run is known: "
-                              + stateDirectory
-                              + " has no readable run summary"));
+          PuppetRun run = found.run();
+          if (run == null) {
+            throw HttpProblem.notFound(
+                "no Puppet run is known: " + stateDirectory + " has no readable run summary");
+          }
           exchange.json(
               new PuppetRunJson(
                   run.ended(),
-                  run.configVersion(),
+                  run.version(),
                   run.changed(),
                   run.failed(),
-                  String.join(", ", run.failures()),
-                  run.resources().stream()
-                      .map(each -> new ChangedResource(each.name(), each.path()))
-                      .toList()));
+                  run.failure(),
+                  resources(found, ResourceChange.Effect.CHANGED),
+                  resources(found, ResourceChange.Effect.FAILED),
+                  resources(found, ResourceChange.Effect.HELD),
+                  run.environment(),
+                  run.pending(),
+                  run.held(),
+                  run.outcome() == PuppetRun.Outcome.NOOP,
+                  found.disabled() != null,
+                  Objects.requireNonNullElse(found.disabled(), "")));
         });
+  }
+
+  private static List<ChangedResource> resources(PuppetFiles of, ResourceChange.Effect effect) {
+    return of.resources().stream()
+        .filter(each -> each.effect() == effect)
+        .map(each -> new ChangedResource(each.name(), each.path()))
+        .toList();
   }
 }

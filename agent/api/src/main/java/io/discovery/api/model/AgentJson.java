@@ -114,9 +114,17 @@ public interface AgentJson {
       long changed,
       long failed,
       String failure,
-      List<ChangedResource> changedResources) {}
+      List<ChangedResource> changedResources,
+      List<ChangedResource> failedResources,
+      List<ChangedResource> heldResources,
+      String environment,
+      long pending,
+      boolean held,
+      boolean noop,
+      boolean disabled,
+      String disabledReason) {}
 
-  /** A resource that a Puppet run has changed. */
+  /** A resource that a Puppet run has changed, failed or held. */
   record ChangedResource(String resource, String path) {}
 
   /** A user event. */

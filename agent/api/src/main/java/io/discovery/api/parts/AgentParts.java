@@ -2,6 +2,7 @@ package io.discovery.api.parts;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
+import io.discovery.backend.RecentLookups;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
@@ -37,7 +38,8 @@ public record AgentParts(
     LocalAgent local,
     ServiceExplainer explainer,
     Lifecycle lifecycle,
-    MetricsCollector metrics) {
+    MetricsCollector metrics,
+    RecentLookups lookups) {
   /**
    * The keys of the configuration that the API needs.
    *

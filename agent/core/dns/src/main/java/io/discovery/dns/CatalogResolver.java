@@ -2,6 +2,7 @@ package io.discovery.dns;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.wire.RecordData;
@@ -61,6 +62,9 @@ final class CatalogResolver {
       }
     }
     Topic topic = topic(asked, lookup);
+    if (topic != null && asked instanceof QueryName.Service named) {
+      lookup.asksFor(named.service(), named.datacenter(), ServiceLookup.Via.DNS);
+    }
     Registry registry = topic == null ? lookup.ofAny(zoneTopic) : lookup.of(topic);
     Question question = new Question(name, type, registry, lookup, chain);
     return switch (asked) {

@@ -219,6 +219,7 @@ public final class DnsResponder {
     if (isForeign(answer)) {
       return FOREIGN;
     }
+    answer.noteServices(source.lookups());
     answer.writeTo(message, answer.serial(), seed);
     boolean lacksAddresses = answer.hasExternalTargets() && !message.truncated;
     // A client cannot retry with a longer message than a stream's, and resolvers reject truncated

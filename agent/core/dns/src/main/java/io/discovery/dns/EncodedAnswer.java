@@ -2,6 +2,8 @@ package io.discovery.dns;
 
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.fleet.LookupSink;
+import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.wire.RecordData;
 import io.discovery.dns.wire.ResourceRecord;
@@ -69,6 +71,11 @@ final class EncodedAnswer {
 
   private final boolean readsClient;
 
+  private final List<ServiceLookup> services;
+
+  /** The {@link LookupSink#round} in which the services were noted last. */
+  private int notedIn = -1;
+
   /** Per choice: its target if the recursors must resolve it; null if there is no such choice. */
   private @Nullable WireName @Nullable [] externalTargets;
 
@@ -94,6 +101,7 @@ final class EncodedAnswer {
     datacenters = lookup.datacentersRead();
     conditions = lookup.conditions();
     readsClient = lookup.readsClient();
+    services = lookup.services();
     rankEnds = rankEnds(all);
     validFor = parts.getFirst().registry();
     serial = parts.getFirst().serial();
@@ -208,6 +216,17 @@ final class EncodedAnswer {
       serial = ZoneAnswers.serial(now);
     }
     return true;
+  }
+
+  /** Notes the services of this answer. Within a round, that costs only one comparison. */
+  void noteServices(LookupSink sink) {
+    int round = sink.round();
+    if (round != notedIn) {
+      notedIn = round;
+      for (int i = 0; i < services.size(); i++) {
+        sink.note(services.get(i));
+      }
+    }
   }
 
   /** The serial of the registry for which the answer is valid. */

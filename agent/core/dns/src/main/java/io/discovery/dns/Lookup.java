@@ -3,6 +3,7 @@ package io.discovery.dns;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.wire.WireName;
@@ -38,6 +39,7 @@ final class Lookup {
   private final List<Part> parts = new ArrayList<>();
   private final @Nullable InetAddress client;
   private final List<Predicate<RegistrySource>> conditions = new ArrayList<>();
+  private final List<ServiceLookup> services = new ArrayList<>();
   private @Nullable Topic missing;
   private boolean dispensable;
   private boolean readsClient;
@@ -140,6 +142,15 @@ final class Lookup {
   /** The answers for the names that were followed with this remaining length of the chain. */
   Map<WireName, Answer> followed(int chain) {
     return followed.computeIfAbsent(chain, _ -> new HashMap<>());
+  }
+
+  /** Notes that the question is for a service, by its name, an alias or a prepared query. */
+  void asksFor(String service, String datacenter, ServiceLookup.Via via) {
+    services.add(new ServiceLookup(service, datacenter, via, ""));
+  }
+
+  List<ServiceLookup> services() {
+    return List.copyOf(services);
   }
 
   /** What must hold besides the {@link #parts} for the answer to stay valid. */

@@ -4,6 +4,7 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Instance;
@@ -49,6 +50,7 @@ final class QueryAnswers {
    */
   Answer answer(Question question, QueryName.Query name, PreparedQuery query) {
     QuerySelection selection = query.selection();
+    question.lookup().asksFor(selection.service(), home(name), ServiceLookup.Via.QUERY);
     List<Found> found = new ArrayList<>();
     List<Instance> atHome = selection.instances(question.registry());
     if (!atHome.isEmpty()) {
@@ -92,6 +94,7 @@ final class QueryAnswers {
         Registry registry = lookup.ofDispensable(in(each.name(), service));
         List<Instance> instances = selection.instances(registry);
         if (!instances.isEmpty()) {
+          lookup.asksFor(selection.service(), each.name(), ServiceLookup.Via.QUERY);
           found.add(new Found(each.name(), instances));
           if (!selection.merge()) {
             return;

@@ -2,6 +2,7 @@ package io.discovery.dns;
 
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.fleet.LookupSink;
 import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.registry.Registry;
 import java.util.List;
@@ -38,6 +39,11 @@ public interface RegistrySource {
    */
   default @Nullable QueryState queries(Topic topic) {
     return QueryState.EMPTY;
+  }
+
+  /** Takes the services that are asked for. */
+  default LookupSink lookups() {
+    return LookupSink.NONE;
   }
 
   /** The distances between nodes. Returns the same object until they change. */

@@ -8,6 +8,8 @@ import io.discovery.catalog.QueryCommands;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.fleet.LookupSink;
+import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.queries.QueryState;
@@ -16,6 +18,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Registry;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,12 +51,29 @@ class QueryAnswersTest {
   private long seed;
 
   /** Has the fetched topics, each as of its last change. */
-  private final class Source implements RegistrySource {
+  private final class Source implements RegistrySource, LookupSink {
+    final List<String> noted = new ArrayList<>();
+    int round;
     final Set<Topic> fetched = new HashSet<>();
     final Map<List<Object>, Snapshot> views = new HashMap<>();
     List<KnownDatacenter> known = known(true);
     Distances distances = Distances.NONE;
     boolean knows = true;
+
+    @Override
+    public LookupSink lookups() {
+      return this;
+    }
+
+    @Override
+    public void note(ServiceLookup lookup) {
+      noted.add(lookup.service() + "/" + lookup.datacenter() + "/" + lookup.via());
+    }
+
+    @Override
+    public int round() {
+      return round;
+    }
 
     @Override
     public boolean knowsDatacenters() {
@@ -148,6 +168,20 @@ class QueryAnswersTest {
   /** The data of the answer's records, in their order. */
   private List<String> records(String name, int type) {
     return ask(name, type).getSection(Section.ANSWER).stream().map(Record::rdataToString).toList();
+  }
+
+  @Test
+  void theServicesOfACachedAnswerAreNotedOnceInARound() {
+    create("web", 1, true, "");
+    for (source.round = 0; source.round < 2; source.round++) {
+      source.noted.clear();
+      for (String name :
+          List.of(NAME, "v2.DB.service.tokyo.consul.", "a.node.consul.", "example.org.")) {
+        ask(name, Type.A);
+        ask(name, Type.A);
+      }
+      assertEquals(List.of("web/home/QUERY", "web/paris/QUERY", "db/tokyo/DNS"), source.noted);
+    }
   }
 
   @Test

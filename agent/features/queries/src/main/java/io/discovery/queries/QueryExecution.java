@@ -2,11 +2,13 @@ package io.discovery.queries;
 
 import io.discovery.acl.Emptied;
 import io.discovery.acl.Permissions;
+import io.discovery.acl.Requirement;
 import io.discovery.acl.Visibility;
 import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.EmptyAnswers;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpLookups;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.NearSort;
 import io.discovery.api.http.Permission;
@@ -24,6 +26,7 @@ import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.queries.QueryState;
@@ -128,7 +131,11 @@ record QueryExecution(AgentParts agent) implements Endpoints {
                         run.query().selection(),
                         new QueryFailover.Found(agent.datacenter(), local),
                         select);
-                result.collect(() -> answer(run, result));
+                result.collect(
+                    () -> {
+                      noteLookups(run, permissions, result);
+                      answer(run, result);
+                    });
               });
         });
   }
@@ -270,6 +277,18 @@ record QueryExecution(AgentParts agent) implements Endpoints {
               .map(each -> each.node().value().name())
               .orElse(near);
     };
+  }
+
+  private void noteLookups(Run run, Permissions permissions, QueryFailover result) {
+    String service = run.query().selection().service();
+    if (permissions.allows(Requirement.read(Resource.SERVICE, service))) {
+      HttpLookups.noteQuery(run.exchange(), service, agent.datacenter(), agent.lookups());
+      for (QueryFailover.Found each : result.found()) {
+        if (!each.instances().isEmpty()) {
+          HttpLookups.noteQuery(run.exchange(), service, each.datacenter(), agent.lookups());
+        }
+      }
+    }
   }
 
   private void answer(Run run, QueryFailover result) {

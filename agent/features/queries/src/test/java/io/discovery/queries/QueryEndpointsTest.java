@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.RunningApi;
+import io.discovery.backend.RecentLookups;
 import io.discovery.backend.access.AccessConfig;
+import io.discovery.catalog.fleet.ServiceLookup;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +29,7 @@ class QueryEndpointsTest {
   private static final String ID = "44444444-4444-4444-8444-444444444444";
   private static final String ONE = "query/" + ID;
 
+  private final CompletableFuture<RecentLookups> lookups = new CompletableFuture<>();
   private final RunningApi api =
       new RunningApi(
           new AccessConfig(
@@ -37,7 +42,10 @@ class QueryEndpointsTest {
               AccessConfig.MAX_STALE,
               new AccessConfig.Acl(true, false, false, false, "", Map.of()),
               null),
-          (parts, _) -> List.of(QueriesFeature.routes(parts)));
+          (parts, _) -> {
+            lookups.complete(parts.lookups());
+            return List.of(QueriesFeature.routes(parts));
+          });
 
   @BeforeEach
   void twoTokensAndAService() {
@@ -82,6 +90,17 @@ class QueryEndpointsTest {
 
   private boolean finds(String token, String name) {
     return expect(200, get(token, "query/" + name + "/execute")).contains("10.0.0.9");
+  }
+
+  @Test
+  void aPermittedExecutionIsALookupOfTheService() {
+    expect(200, send(ADMIN, "POST", "query", query("q", "")));
+    List<ServiceLookup> noted = new ArrayList<>();
+    for (String token : List.of(NOBODY, READER)) {
+      assertEquals(token.equals(READER), finds(token, "q"));
+      lookups.join().collect(noted::add);
+    }
+    assertEquals(List.of(new ServiceLookup("db", "home", ServiceLookup.Via.QUERY, "")), noted);
   }
 
   @Test

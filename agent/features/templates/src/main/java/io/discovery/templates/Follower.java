@@ -1,12 +1,14 @@
 package io.discovery.templates;
 
 import io.discovery.api.json.Json;
+import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.os.FileFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,6 +51,7 @@ final class Follower {
   /** The services that its sources have without naming them. */
   private List<String> selected = List.of();
 
+  private Set<ServiceLookup> lookups = Set.of();
   private long silentSince = NEVER;
   private boolean confirmed;
 
@@ -94,6 +97,7 @@ final class Follower {
       return;
     }
     remote.keepOnly(feeds.keySet());
+    lookups = lookupsOf(found);
     problem = "";
     omitted = List.copyOf(reading.warnings);
     selected =
@@ -119,6 +123,33 @@ final class Follower {
     } catch (Rendering.Stuck e) {
       problem = String.valueOf(e.getMessage());
     }
+  }
+
+  private Set<ServiceLookup> lookupsOf(Map<String, Source.Found> found) {
+    Set<ServiceLookup> all = new HashSet<>();
+    template
+        .sources()
+        .forEach(
+            (name, source) -> {
+              String home = source.datacenter().replace(Source.ALL_DATACENTERS, "");
+              if (source.kind() == Source.Kind.SERVICE) {
+                all.add(new ServiceLookup(source.name(), home, ServiceLookup.Via.TEMPLATE, ""));
+              }
+              for (Source.Member each : Objects.requireNonNull(found.get(name)).members()) {
+                if (source.kind().hasInstances()) {
+                  String datacenter = each.datacenter().isEmpty() ? home : each.datacenter();
+                  all.add(
+                      new ServiceLookup(
+                          each.service(), datacenter, ServiceLookup.Via.TEMPLATE, ""));
+                }
+              }
+            });
+    return all;
+  }
+
+  /** The services that the newest content depends on. */
+  Set<ServiceLookup> lookups() {
+    return lookups;
   }
 
   /** One pass over the sources, which opens the queries that they need now. */

@@ -92,6 +92,7 @@ final class TemplateLoop {
     boolean changed = follow(declared);
     Machine machine = Machine.of(agent, names.receive(now));
     followers.values().forEach(each -> each.receive(now, machine));
+    followers.values().forEach(each -> each.lookups().forEach(agent.lookups()::note));
     followNames(now);
     changed |= offer(now);
     if (changed) {

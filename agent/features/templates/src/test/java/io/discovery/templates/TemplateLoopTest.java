@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +98,16 @@ class TemplateLoopTest extends LoopFixture {
     instances("web", "a", "b");
     pass(10);
     assertEquals(Optional.of("a;b;"), content(web));
+  }
+
+  @Test
+  void aTemplateKeepsUsingItsServiceWhileNothingChanges() throws IOException {
+    aGoodFile();
+    agent.parts().lookups().collect(_ -> {});
+    pass(120);
+    Set<String> used = new HashSet<>();
+    agent.parts().lookups().collect(each -> used.add(each.service() + " " + each.via()));
+    assertEquals(Set.of("web TEMPLATE"), used);
   }
 
   @Test

@@ -5,7 +5,7 @@ package io.discovery.catalog.fleet;
  *
  * @param version the configuration version of its catalog; empty without a catalog
  * @param changed number of changed resources
- * @param failed number of resources that failed, or failed to restart
+ * @param failed number of failed resources
  * @param pending number of changes that were held, or skipped by noop
  * @param held whether guarded changes wait for a turn, which is also possible in a failed run
  * @param failure why it failed, as a phrase; empty if it did not

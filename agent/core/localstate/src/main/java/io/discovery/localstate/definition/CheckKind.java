@@ -104,7 +104,10 @@ public sealed interface CheckKind {
    * @param stateDirectory absolute path of the directory with Puppet's state files; empty for the
    *     directory in the agent's configuration
    */
-  record Puppet(Duration maxAge, String stateDirectory) implements CheckKind {}
+  record Puppet(Duration maxAge, String stateDirectory) implements CheckKind {
+    /** Twice the default interval of Puppet runs, which is half an hour. */
+    public static final Duration DEFAULT_MAX_AGE = Duration.ofHours(1);
+  }
 
   /**
    * Looks up the agent's own name with the machine's resolver; critical if that fails. Each

@@ -8,9 +8,6 @@ import java.util.List;
 
 /** The keys of a check of the last Puppet run: {@code "puppet": {"max_age": "1h"}}. */
 final class PuppetKeys {
-  /** Twice the default interval of Puppet runs, which is half an hour. */
-  private static final Duration DEFAULT_MAX_AGE = Duration.ofHours(1);
-
   private static final DefinitionKey MAX_AGE =
       DefinitionKey.of("max_age", new ValueForm.Time(true))
           .byDefault("1h")
@@ -36,7 +33,7 @@ final class PuppetKeys {
 
   private static CheckKind read(Fields check, DefinitionPermissions trust) {
     Fields fields = check.childOrEmpty(PUPPET.name());
-    Duration maxAge = fields.duration(MAX_AGE.name(), DEFAULT_MAX_AGE);
+    Duration maxAge = fields.duration(MAX_AGE.name(), CheckKind.Puppet.DEFAULT_MAX_AGE);
     if (maxAge.isZero()) {
       MAX_AGE.refuse(fields, "must be greater than zero", "write \"max_age\": \"1h\"");
     }

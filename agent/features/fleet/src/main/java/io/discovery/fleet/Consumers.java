@@ -1,0 +1,144 @@
+package io.discovery.fleet;
+
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Versioned;
+import io.discovery.catalog.fleet.LastLookup;
+import io.discovery.catalog.fleet.LookupHistory;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.fleet.FleetJson.ServiceConsumer;
+import io.discovery.fleet.FleetJson.ServiceConsumers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Lists the machines that have asked the agents of this datacenter for a service. */
+final class Consumers {
+  /** Machines that a note names. */
+  private static final int NAMED = 3;
+
+  private final Snapshot state;
+  private final String datacenter;
+  private final Predicate<String> shows;
+
+  /**
+   * @param shows whether the reader may see the node of that name
+   */
+  Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
+    this.state = state;
+    this.datacenter = datacenter;
+    this.shows = shows;
+  }
+
+  /**
+   * Lists the consumers of a service.
+   *
+   * @param home the datacenter of the service; empty for this one
+   * @param now seconds since the epoch
+   */
+  ServiceConsumers of(String service, String home, long now) {
+    String folded = FoldedNames.fold(service);
+    List<ServiceConsumer> found = new ArrayList<>();
+    state
+        .fleet()
+        .machines()
+        .forEach(
+            (node, record) -> {
+              for (LastLookup each : record.lookups().all()) {
+                if (each.lookup().service().equals(folded)
+                    && each.lookup().datacenter().equalsIgnoreCase(home)) {
+                  ServiceConsumer consumer = consumer(name(node), each);
+                  if (shows.test(consumer.node())) {
+                    found.add(consumer);
+                  }
+                }
+              }
+            });
+    long first =
+        state.fleet().machines().values().stream()
+            .mapToLong(each -> each.lookups().since())
+            .filter(since -> since > 0)
+            .min()
+            .orElse(0);
+    long since = first == 0 ? 0 : Math.max(first, now - LookupHistory.KEPT.toSeconds());
+    return new ServiceConsumers(service, FleetJson.time(since), merged(found), notes(since));
+  }
+
+  private ServiceConsumer consumer(String agent, LastLookup of) {
+    String[] client = of.lookup().client().split("/", 2);
+    boolean remote = client.length > 1;
+    String node = remote ? client[0] : client[0].isEmpty() ? agent : name(client[0]);
+    return new ServiceConsumer(
+        node,
+        remote ? client[1] : datacenter,
+        FleetJson.time(of.time()),
+        List.of(of.lookup().via().name().toLowerCase(Locale.ROOT)),
+        node.equals(agent) || !shows.test(agent) ? "" : agent);
+  }
+
+  /** The name of the node with this folded name or address; the same text if there is none. */
+  private String name(String machine) {
+    NodeEntry entry = state.registry().findNode(machine);
+    Versioned<Node> node = entry == null ? state.registry().nodeAt(machine) : entry.node();
+    return node == null ? machine : node.value().name();
+  }
+
+  /** One element for each machine, the latest first. */
+  static List<ServiceConsumer> merged(List<ServiceConsumer> all) {
+    Map<String, ServiceConsumer> machines = new LinkedHashMap<>();
+    all.stream()
+        .sorted(Comparator.comparing(ServiceConsumer::last).reversed())
+        .forEachOrdered(
+            each ->
+                machines.merge(
+                    FoldedNames.fold(each.node() + "/" + each.datacenter()),
+                    each,
+                    Consumers::both));
+    return List.copyOf(machines.values());
+  }
+
+  private static ServiceConsumer both(ServiceConsumer later, ServiceConsumer earlier) {
+    List<String> via =
+        Stream.concat(later.via().stream(), earlier.via().stream()).distinct().sorted().toList();
+    return new ServiceConsumer(
+        later.node(), later.datacenter(), later.last(), via, later.through());
+  }
+
+  private List<String> notes(long since) {
+    if (state.featureLevel() < FeatureLevel.FLEET) {
+      return List.of("Nothing is recorded until all servers run 0.5.0 or newer.");
+    }
+    long dayLater = since + Duration.ofDays(1).toSeconds();
+    return Stream.of(
+            note(
+                "Not seen: lookups on %s. Agents report them from 0.5.0 on.",
+                it -> it.since() == 0),
+            note("The record is at least a day shorter on %s.", it -> it.since() > dayLater),
+            note(
+                "Some lookups on %s were dropped, because there were too many.",
+                it -> it.dropped() > 0))
+        .filter(note -> !note.isEmpty())
+        .toList();
+  }
+
+  /** The text with the machines that it applies to; empty if there are none. */
+  private String note(String text, Predicate<LookupHistory> applies) {
+    List<String> nodes =
+        state.registry().nodes().values().stream()
+            .filter(each -> VersionsEndpoint.hasAgent(state, each))
+            .map(each -> each.node().value().name())
+            .filter(name -> applies.test(state.fleet().of(name).lookups()) && shows.test(name))
+            .toList();
+    String named = String.join(", ", nodes.subList(0, Math.min(NAMED, nodes.size())));
+    String more = nodes.size() > NAMED ? " and " + (nodes.size() - NAMED) + " more" : "";
+    return nodes.isEmpty() ? "" : text.replace("%s", named + more);
+  }
+}

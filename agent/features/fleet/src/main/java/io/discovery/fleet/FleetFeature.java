@@ -1,0 +1,68 @@
+package io.discovery.fleet;
+
+import io.discovery.api.http.Routes;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Feature;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Configuration versions and consumers, in an agent. */
+public final class FleetFeature implements Feature {
+  @Override
+  public Map<String, Class<?>> verbs() {
+    return Map.of("fleet", FleetCommand.class, "consumers", ConsumersCommand.class);
+  }
+
+  @Override
+  public Running open(Host host) {
+    return new OnAgent(host.parts(), Scheduler.SYSTEM);
+  }
+
+  private static final class OnAgent implements Running {
+    private final AgentParts agent;
+    private final Scheduler scheduler;
+    private final CompletableFuture<RequestForwarder> api = new CompletableFuture<>();
+    private final Reporter reporter;
+    private final Loop loop;
+
+    OnAgent(AgentParts agent, Scheduler scheduler) {
+      this.agent = agent;
+      this.scheduler = scheduler;
+      reporter = new Reporter(agent, agent.settings().puppetState(), agent.catalog()::submit);
+      loop = scheduler.loop("fleet", () -> reporter.step(scheduler.nanos(), scheduler.millis()));
+    }
+
+    @Override
+    public void addTo(Routes routes) {
+      new VersionsEndpoint(agent, scheduler).addTo(routes);
+      new ConsumersEndpoint(agent, api, scheduler).addTo(routes);
+    }
+
+    @Override
+    public void start(Serving serving) {
+      api.complete(serving.api());
+      loop.wakeWithin(Reporter.INTERVAL);
+    }
+
+    @Override
+    public CompletionStage<?> stopping() {
+      CompletionStage<?> sent = reporter.finish();
+      loop.wake();
+      return sent;
+    }
+
+    @Override
+    public CompletionStage<?> leaving() {
+      return stopping();
+    }
+
+    @Override
+    public void close() {
+      loop.close();
+    }
+  }
+}

@@ -1,0 +1,185 @@
+package io.discovery.fleet;
+
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.fleet.MachineRecord;
+import io.discovery.catalog.fleet.PuppetRun;
+import io.discovery.catalog.fleet.PuppetStatus;
+import io.discovery.document.Durations;
+import io.discovery.fleet.FleetJson.MachineVersion;
+import io.discovery.fleet.FleetJson.VersionGroup;
+import io.discovery.fleet.FleetJson.Versions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists machines by the configuration version that they run. Used once. */
+final class MachineVersions {
+  static final String OK = "ok";
+  static final String UNKNOWN = "unknown";
+  private static final String FAILED = "failed";
+  private static final String DEFAULT_VERSION = "(no config_version)";
+  private static final String HIDDEN = "(hidden)";
+
+  private record Group(String version, String environment) {}
+
+  private final Snapshot state;
+  private final long now;
+  private final Predicate<String> showsDetails;
+
+  /** The versions that differ only in their Puppet server. */
+  private final Map<String, Set<String>> byCommit = new HashMap<>();
+
+  /**
+   * @param now seconds since the epoch
+   * @param showsDetails whether the reader may see the texts that a machine has reported
+   */
+  MachineVersions(Snapshot state, long now, Predicate<String> showsDetails) {
+    this.state = state;
+    this.now = now;
+    this.showsDetails = showsDetails;
+  }
+
+  Versions of(List<String> nodes) {
+    nodes.stream()
+        .map(state.fleet()::of)
+        .flatMap(
+            each ->
+                Stream.concat(Stream.ofNullable(each.applied()), Stream.ofNullable(each.lastRun())))
+        .forEach(
+            run -> byCommit.computeIfAbsent(commit(run), _ -> new HashSet<>()).add(run.version()));
+    List<MachineVersion> machines = nodes.stream().map(this::machine).toList();
+    Map<Group, Map<String, Integer>> states = new LinkedHashMap<>();
+    for (MachineVersion each : machines) {
+      states
+          .computeIfAbsent(new Group(each.version(), each.environment()), _ -> new TreeMap<>())
+          .merge(each.state(), 1, Integer::sum);
+    }
+    List<VersionGroup> groups = new ArrayList<>();
+    states.forEach(
+        (group, counts) ->
+            groups.add(
+                new VersionGroup(
+                    group.version(),
+                    group.environment(),
+                    counts.values().stream().mapToInt(Integer::intValue).sum(),
+                    counts)));
+    groups.sort(Comparator.comparingInt(VersionGroup::machines).reversed());
+    return new Versions(groups, machines, notes(groups));
+  }
+
+  private List<String> notes(List<VersionGroup> groups) {
+    List<String> notes = new ArrayList<>();
+    if (state.featureLevel() < FeatureLevel.FLEET) {
+      notes.add("Puppet's runs are recorded once all servers run 0.5.0 or newer.");
+    }
+    if (groups.stream().anyMatch(each -> each.version().equals(DEFAULT_VERSION))) {
+      notes.add("To see commits, set config_version in the environment.conf of your Puppet code.");
+    }
+    if (groups.stream().anyMatch(each -> each.version().equals(HIDDEN))) {
+      notes.add(
+          "To see hidden versions, ask on an agent's machine, or with the permission agent:read.");
+    }
+    return notes;
+  }
+
+  /** The script of Puppet's control repository prints {@code SERVER-ENVIRONMENT-COMMIT}. */
+  private static String commit(PuppetRun run) {
+    String version = run.version();
+    int at = version.lastIndexOf("-" + run.environment() + "-");
+    boolean fits =
+        at > 0
+            && !version.contains(" ")
+            && version
+                .substring(at + run.environment().length() + 2)
+                .chars()
+                .allMatch(HexFormat::isHexDigit);
+    return fits ? version.substring(at + 1) : version;
+  }
+
+  private String version(@Nullable PuppetRun run, boolean shown) {
+    if (run == null || run.version().isEmpty()) {
+      return "";
+    }
+    if (!shown) {
+      return HIDDEN;
+    }
+    if (run.hasDefaultVersion()) {
+      return DEFAULT_VERSION;
+    }
+    return byCommit.getOrDefault(commit(run), Set.of()).size() > 1 ? commit(run) : run.version();
+  }
+
+  private MachineVersion machine(String node) {
+    MachineRecord record = state.fleet().of(node);
+    boolean shown = showsDetails.test(node);
+    PuppetRun run = record.lastRun();
+    PuppetRun applied = record.applied();
+    Map<String, String> flags = flags(record, shown);
+    String first = flags.isEmpty() ? OK : flags.keySet().iterator().next();
+    return new MachineVersion(
+        node,
+        version(applied, shown),
+        applied == null || !shown ? "" : applied.environment(),
+        version(run, shown),
+        run == null ? "" : FleetJson.time(run.ended()),
+        first,
+        List.copyOf(flags.keySet()),
+        switch (first) {
+          case OK -> "passing";
+          case FAILED -> "critical";
+          case UNKNOWN -> UNKNOWN;
+          default -> "warning";
+        },
+        run == null ? 0 : run.changed(),
+        run == null ? 0 : run.failed(),
+        run == null ? 0 : run.pending(),
+        String.join("; ", flags.values()));
+  }
+
+  /** The flags of a machine, the worst first, each with its explanation. */
+  private Map<String, String> flags(MachineRecord record, boolean shown) {
+    Map<String, String> flags = new LinkedHashMap<>();
+    PuppetStatus status = record.puppet();
+    PuppetRun run = record.lastRun();
+    if (run != null && run.isFailure()) {
+      flags.put(FAILED, run.failure());
+    }
+    if (run != null && run.held()) {
+      String of = shown && !run.hasDefaultVersion() ? " of " + version(run, shown) : "";
+      flags.put("held", "the guarded changes" + of + " wait for a turn");
+    }
+    String disabled = status == null ? null : status.disabled();
+    if (disabled != null) {
+      flags.put(
+          "disabled", "Puppet is disabled" + (shown && !disabled.isEmpty() ? ": " + disabled : ""));
+    }
+    if (status == null || run == null) {
+      flags.put(
+          UNKNOWN,
+          status == null && record.lookups().since() == 0
+              ? "its agent has not reported; it may be older than 0.5.0"
+              : "its agent has seen no Puppet run");
+      return flags;
+    }
+    long limit = Math.clamp(status.overdueSeconds(), 0, Durations.LONGEST.toSeconds());
+    if (now - run.ended() > limit) {
+      flags.put("overdue", "no run for more than " + Durations.format(Duration.ofSeconds(limit)));
+    }
+    if (run.outcome() == PuppetRun.Outcome.NOOP) {
+      flags.put("noop", "changes that noop has skipped: " + run.pending());
+    }
+    return flags;
+  }
+}

@@ -1,0 +1,106 @@
+package io.discovery.fleet;
+
+import io.discovery.catalog.FleetCommands;
+import io.discovery.catalog.fleet.PuppetStatus;
+import io.discovery.catalog.fleet.ResourceChange;
+import io.discovery.checks.PuppetFiles;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.definition.CheckKind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The states of Puppet that the servers lack. Belongs to the {@link Reporter}. */
+final class RunReports {
+  /** Eight hours without servers, at Puppet's default interval. */
+  private static final int MAX_WAITING = 16;
+
+  /** Steps for which a summary waits for its report, which "puppet apply" saves without a lock. */
+  private static final int STEPS_FOR_REPORT = 2;
+
+  private record Waiting(PuppetStatus status, List<ResourceChange> resources) {}
+
+  private final String node;
+  private final Path directory;
+  private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private long fingerprint;
+  private @Nullable PuppetFiles files;
+  private int stepsToWait;
+  private @Nullable Waiting newest;
+
+  RunReports(String node, Path directory) {
+    this.node = node;
+    this.directory = directory;
+  }
+
+  /** Reads the files if they have changed. */
+  void read(Collection<CheckDefinition> checks) {
+    long now = PuppetFiles.fingerprint(directory);
+    if (now != fingerprint) {
+      fingerprint = now;
+      files = PuppetFiles.read(directory);
+      stepsToWait = files.hasReport() ? 0 : STEPS_FOR_REPORT;
+    }
+    if (stepsToWait > 0) {
+      stepsToWait--;
+    } else if (files != null) {
+      PuppetStatus status =
+          new PuppetStatus(files.run(), files.disabled(), maxAge(checks).toSeconds());
+      if (newest == null || !newest.status().equals(status)) {
+        newest = new Waiting(status, sample(files.resources()));
+        waiting.add(newest);
+      }
+      if (waiting.size() > MAX_WAITING) {
+        waiting.removeFirst();
+      }
+    }
+  }
+
+  /** The machine is overdue when its check of Puppet says so. */
+  private static Duration maxAge(Collection<CheckDefinition> checks) {
+    for (CheckDefinition each : checks) {
+      if (each.kind() instanceof CheckKind.Puppet puppet) {
+        return puppet.maxAge();
+      }
+    }
+    return CheckKind.Puppet.DEFAULT_MAX_AGE;
+  }
+
+  /** As many as fit into a report, taken from each effect in turn. */
+  private static List<ResourceChange> sample(List<ResourceChange> all) {
+    List<List<ResourceChange>> effects =
+        Stream.of(ResourceChange.Effect.values())
+            .map(effect -> all.stream().filter(each -> each.effect() == effect).toList())
+            .toList();
+    return IntStream.range(0, all.size())
+        .boxed()
+        .flatMap(i -> effects.stream().filter(of -> i < of.size()).map(of -> of.get(i)))
+        .limit(FleetCommands.ReportPuppet.MAX_RESOURCES)
+        .toList();
+  }
+
+  /** The oldest report that waits; null if there is none. */
+  FleetCommands.@Nullable ReportPuppet due(long seconds) {
+    Waiting first = waiting.peekFirst();
+    return first == null
+        ? null
+        : new FleetCommands.ReportPuppet(node, first.status(), first.resources(), seconds);
+  }
+
+  void accepted(FleetCommands.ReportPuppet report) {
+    waiting.removeFirstOccurrence(new Waiting(report.status(), report.resources()));
+  }
+
+  /** Reports the newest state again. */
+  void repeat() {
+    if (waiting.isEmpty() && newest != null) {
+      waiting.add(newest);
+    }
+  }
+}
