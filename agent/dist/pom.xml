@@ -10,6 +10,11 @@
   <artifactId>discovery-dist</artifactId>
   <name>discovery: runtime image and distribution</name>
 
+  <properties>
+    <!-- Plain ./run and ./test do not wait for the training. -->
+    <start.caches>true</start.caches>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
@@ -151,6 +156,7 @@
                 <argument>${project.build.directory}/git-jars</argument>
                 <argument>${project.basedir}/src/main/sh/discovery</argument>
                 <argument>${project.basedir}/../..</argument>
+                <argument>${start.caches}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -4,6 +4,8 @@
 # The least time between two lines of progress, and the longest time without one.
 PROGRESS_MIN_SECONDS=5
 PROGRESS_MAX_SECONDS=20
+# Whether the distribution needs its start caches, whose training is half of a build.
+START_CACHES=true
 
 # Runs Maven with warnings, errors and test results as the only output, and writes its progress to the
 # descriptor PROGRESS_FD. Independent modules are built in parallel, with 1.5 threads for each core,
@@ -21,7 +23,7 @@ maven() {
     # If Maven runs on the same JDK as the code, it compiles within its own process, and its plugins
     # use the right java command.
     JAVA_HOME=$JAVA25_HOME PATH=$JAVA25_HOME/bin:$PATH \
-        MAVEN_OPTS="$short $libraries ${MAVEN_OPTS:-} $levels" mvn -B -T 1.5C "$@" 2>&1 |
+        MAVEN_OPTS="$short $libraries ${MAVEN_OPTS:-} $levels" mvn -B -T 1.5C "-Dstart.caches=$START_CACHES" "$@" 2>&1 |
         show_progress $PROGRESS_MIN_SECONDS $PROGRESS_MAX_SECONDS
     return "${PIPESTATUS[0]}"
 }

@@ -117,12 +117,14 @@ need_build_tools() { # [why [command:]package...]
 # as well, because their time changes when a file is deleted. Other directories change with each
 # build.
 up_to_date() {
-    [ -x "$DISTRIBUTION/bin/discovery" ] && [ -e "$BUILT" ] &&
+    [ -x "$DISTRIBUTION/bin/discovery" ] && [ -e "$BUILT" ] && has_wanted_caches &&
         [ -z "$(find pom.xml LICENSE agent \
             \( -name target -o -path '*/src/test' -o -path '*/src/main/deb' -o -path '*/src/main/helper' \) -prune -o \
             \( -type f -o -path '*/src/*' \) -newer "$BUILT" -print -quit)" ] &&
         [ -z "$(changed_page)" ]
 }
+
+has_wanted_caches() { [ "$START_CACHES" = false ] || [ -e "$DISTRIBUTION/lib/verbs.aot" ]; }
 
 # Prints a file or directory of the manual that is newer than the distribution. A copy of the project
 # without the pages can still run its distribution.

@@ -16,7 +16,8 @@ import picocli.CommandLine;
  * Builds the distribution, unless it is up to date.
  *
  * <p>Arguments: the working directory, the directory with the jars of the runtime image, that with
- * the jars for Git, the launcher, the root directory of the project.
+ * the jars for Git, the launcher, the root directory of the project, and whether the start caches
+ * are needed.
  */
 public final class Assemble {
   private final Path work;
@@ -41,16 +42,17 @@ public final class Assemble {
    * @throws IOException if a file cannot be created
    */
   public static void main(String... args) throws IOException {
-    if (args.length != 5) {
-      throw new IllegalArgumentException("usage: Assemble WORK JARS GIT_JARS LAUNCHER PROJECT");
+    if (args.length != 6) {
+      throw new IllegalArgumentException(
+          "usage: Assemble WORK JARS GIT_JARS LAUNCHER PROJECT CACHES");
     }
     List<Path> jars = Folders.files(Path.of(args[1]), ".jar");
     List<Path> gitJars = Folders.files(Path.of(args[2]), ".jar");
     new Assemble(Path.of(args[0]), jars, gitJars, Path.of(args[3]), Path.of(args[4]).normalize())
-        .assemble();
+        .assemble(Boolean.parseBoolean(args[5]));
   }
 
-  private void assemble() throws IOException {
+  private void assemble(boolean needsCaches) throws IOException {
     Path finished = work.resolve("discovery");
     Path stamp = work.resolve("discovery.fingerprint");
     List<Path> ownClasses = Folders.files(ownClasses(), ".class");
@@ -62,7 +64,8 @@ public final class Assemble {
             .files(gitJars)
             .files(List.of(launcher, licence, overviewPage()))
             .toString();
-    if (Files.isDirectory(finished) && Folders.holds(stamp, fingerprint)) {
+    boolean complete = needsCaches ? Training.isDone(finished) : Files.isDirectory(finished);
+    if (complete && Folders.holds(stamp, fingerprint)) {
       // A changed page does not repeat the training.
       writeManual(finished);
       // Its time shows when the distribution was last found to be up to date.
@@ -76,7 +79,9 @@ public final class Assemble {
     Path next = work.resolve("discovery-next");
     Folders.delete(next);
     layOut(next);
-    Training.train(next, work.resolve("training"));
+    if (needsCaches) {
+      Training.train(next, work.resolve("training"));
+    }
     replace(finished, next);
     Files.writeString(stamp, fingerprint);
   }

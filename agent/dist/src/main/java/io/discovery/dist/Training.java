@@ -19,7 +19,14 @@ final class Training {
   private static final String NO_PROFILES =
       " -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining";
 
+  private static final String VERBS_CACHE = "verbs.aot";
+
   private Training() {}
+
+  /** Returns whether the distribution in {@code home} has the cache that is created last. */
+  static boolean isDone(Path home) {
+    return Files.exists(home.resolve("lib").resolve(VERBS_CACHE));
+  }
 
   /**
    * Trains the distribution in {@code home}.
@@ -34,7 +41,7 @@ final class Training {
     }
     require(caches.resolve(TrainedAgent.SERVER_CACHE), work);
     require(caches.resolve(TrainedAgent.CLIENT_CACHE), work);
-    Path commandCache = caches.resolve("verbs.aot");
+    Path commandCache = caches.resolve(VERBS_CACHE);
     try (var agent = new TrainedAgent(home, work.resolve("verbs"), null)) {
       agent.awaitLeader();
       agent
