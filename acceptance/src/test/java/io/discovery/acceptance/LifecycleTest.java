@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,9 +24,19 @@ class LifecycleTest {
   @ValueSource(strings = {"INT", "TERM"})
   void oneSignalToTheProcessStopsTheAgent(String signal) {
     try (Agent agent = Agent.server("stop")) {
+      var _ = stop(agent, signal);
+      assertFalse(agent.logged().contains("Exception"), agent.logged());
+    }
+  }
+
+  /** A measurement, which needs an idle machine. */
+  @ParameterizedTest
+  @Tag("long")
+  @ValueSource(strings = {"INT", "TERM"})
+  void anAgentStopsSoon(String signal) {
+    try (Agent agent = Agent.server("stop")) {
       Duration took = stop(agent, signal);
       assertTrue(took.compareTo(SOON) < 0, "took " + took);
-      assertFalse(agent.logged().contains("Exception"), agent.logged());
     }
   }
 
@@ -52,7 +63,7 @@ class LifecycleTest {
       Eventually.awaitTrue(
           "the agent answers", () -> new Http(port).get("/v1/status/leader").status() == 200);
       Command.of("kill", "-INT", "" + agent.pid()).run().requireSuccess();
-      assertTrue(agent.waitFor(SOON), "it ends");
+      assertTrue(agent.waitFor(Eventually.TIMEOUT), "it ends");
     } finally {
       agent.destroyForcibly();
     }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,17 +33,39 @@ class LoadedClassesTest {
   private final int serverPort = Ports.free();
   private final int gossipPort = Ports.free();
 
+  /** The lines of each agent's log of classes. */
+  private record Loaded(List<String> server, List<String> client) {}
+
   @Test
+  void aStartUsesItsCacheAndLoadsNoLibraryOfAFeature() throws IOException {
+    Loaded loaded = startBoth();
+    for (List<String> all : List.of(loaded.server(), loaded.client())) {
+      assertTrue(uncached(all).size() < all.size() / 2, "the cache is not in use");
+      assertEquals(
+          List.of(),
+          all.stream().filter(line -> LAZY.matcher(line).lookingAt()).toList(),
+          "neither a plain start nor the training may load these classes");
+    }
+  }
+
+  /** A measurement: on a busy machine, more timers fire during the training and the start. */
+  @Test
+  @Tag("long")
   void aServerAndAClientAgentWithAScriptCheckLoadFewClasses() throws IOException {
+    Loaded loaded = startBoth();
+    assertCounts("server", loaded.server(), 9_430, 120);
+    assertCounts("client agent", loaded.client(), 7_500, 120);
+  }
+
+  private Loaded startBoth() throws IOException {
     Path servers = Distribution.directory("classes-server");
     Path clients = Distribution.directory("classes-client");
     try (Agent server = start(servers, "127.0.0.1", "\"server\": true, \"bootstrap_expect\": 1")) {
       awaitPassingCheck(server, "127.0.0.1");
-      // On a slow machine, more timers fire during the training, which adds about 30 classes.
-      assertClasses(servers, 9_430, 120);
+      List<String> ofServer = Files.readAllLines(servers.resolve("classes.log"));
       try (Agent client = start(clients, "127.0.0.2", "\"retry_join\": [\"127.0.0.1\"]")) {
         awaitPassingCheck(client, "127.0.0.2");
-        assertClasses(clients, 7_500, 120);
+        return new Loaded(ofServer, Files.readAllLines(clients.resolve("classes.log")));
       }
     }
   }
@@ -71,22 +94,17 @@ class LoadedClassesTest {
         () -> agent.dig().brief("web.service.discovery.", "A").contains(address));
   }
 
-  private static void assertClasses(Path directory, int mostCached, int mostOthers)
-      throws IOException {
-    List<String> all = Files.readAllLines(directory.resolve("classes.log"));
-    List<String> uncached = all.stream().filter(line -> !line.contains("shared objects")).toList();
+  private static List<String> uncached(List<String> all) {
+    return all.stream().filter(line -> !line.contains("shared objects")).toList();
+  }
+
+  private static void assertCounts(String role, List<String> all, int mostCached, int mostOthers) {
+    List<String> uncached = uncached(all);
     List<String> others = uncached.stream().filter(line -> !line.contains("$$TypeSwitch")).toList();
     int cached = all.size() - uncached.size();
     int switches = uncached.size() - others.size();
     assertTrue(switches <= MOST_TYPE_SWITCHES, switches + " type switches run during a start");
-    System.out.printf(
-        "%s: %d classes from the cache, %d others%n",
-        directory.getFileName(), cached, others.size());
-    assertTrue(cached > others.size(), "the cache is not in use");
-    assertEquals(
-        List.of(),
-        all.stream().filter(line -> LAZY.matcher(line).lookingAt()).toList(),
-        "neither a plain start nor the training may load these classes");
+    System.out.printf("%s: %d classes from the cache, %d others%n", role, cached, others.size());
     assertTrue(
         cached <= mostCached, cached + " classes come from the cache; what needs the new ones?");
     assertTrue(
