@@ -79,7 +79,7 @@
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
 
     <!-- Plain Maven runs the tests that need only a JDK; the profile "tools" adds others. -->
-    <test.excluded.tags>tools,extended,lint,long</test.excluded.tags>
+    <test.excluded.tags>tools,extended,lint,release,long</test.excluded.tags>
     <test.skip.outside.agent>true</test.skip.outside.agent>
     <skipTests>false</skipTests>
 
@@ -799,7 +799,7 @@
     <profile>
       <id>tools</id>
       <properties>
-        <test.excluded.tags>extended,lint,long</test.excluded.tags>
+        <test.excluded.tags>extended,lint,release,long</test.excluded.tags>
         <test.skip.outside.agent>${skipTests}</test.skip.outside.agent>
       </properties>
     </profile>

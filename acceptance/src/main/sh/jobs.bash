@@ -4,6 +4,8 @@
 
 # The logs of the last run, and `results`, the lines that it printed.
 readonly LOGS=$PWD/target/test
+# JUnit XML, in a directory for each JVM.
+readonly REPORTS=$LOGS/reports
 # The time of this file is the start of the last successful build of all modules.
 readonly ALL_BUILT=acceptance/target/all-built
 # One job more than there are cores, because tests often wait.
@@ -25,7 +27,7 @@ begin_jobs() {
     exec 8>target/test.lock
     flock -n 8 || fail "Another ./test runs in this directory."
     rm -rf "$LOGS"
-    mkdir -p "$LOGS"
+    mkdir -p "$REPORTS"
     : >"$LOGS/results"
 }
 
@@ -116,7 +118,7 @@ build() {
 # Returns whether no source has changed since all modules were built; see up_to_date.
 all_is_built() {
     local module
-    [ -e "$ALL_BUILT" ] || return
+    [ -e "$ALL_BUILT" ] && has_wanted_caches || return
     for module in $(modules); do
         [ -d "$module/target" ] || return
     done
@@ -138,6 +140,7 @@ launch() { # module argument...
     for each in "$@"; do
         case $each in -D* | -X*) jvm+=("$each") ;; *) junit+=("$each") ;; esac
     done
+    junit+=("--reports-dir=$(mktemp -d "$REPORTS/${module##*/}-XXXX")")
     cd "$module" || return
     local path=$PWD/target/test-classes:$PWD/target/classes
     path+=:$(<target/test.classpath):$progress/classes:$(<"$progress/test.classpath")

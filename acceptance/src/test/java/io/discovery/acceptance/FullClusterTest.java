@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * small limit of their state. With {@code -Dfull.heap=256} they have the defaults of a host with 1
  * GiB, and each verb runs through each kind of agent.
  */
+@Tag("release")
 class FullClusterTest {
   private static final int SMALL_HEAP_MIB = 96;
   private static final int HEAP_MIB = Integer.getInteger("full.heap", SMALL_HEAP_MIB);
@@ -84,7 +85,6 @@ class FullClusterTest {
   }
 
   @Test
-  @Tag("long")
   void aClusterFullOfInstances() throws IOException {
     int nodes;
     try (Servers servers = cluster("full-instances", INSTANCES_MIB, "")) {

@@ -41,7 +41,7 @@ class ModuleUpgradeTest {
     agent.close();
   }
 
-  /** The newest two, and in {@code ./test long} all of them. */
+  /** The newest two, and in the shard {@code upgrades} all of them. */
   static List<Release> releases() {
     List<Release> all = Release.all();
     return Boolean.getBoolean("upgrade.all") ? all : all.subList(all.size() - 2, all.size());

@@ -21,7 +21,7 @@ class RollingUpgradeTest {
 
   private final Distribution installed = new Distribution(Distribution.directory("upgrade"));
 
-  /** Each release must be built first, so only {@code ./test long} takes all of them. */
+  /** Each release must be built first, so only the shard {@code upgrades} takes all of them. */
   static List<String> versions() {
     List<String> all = Release.all().stream().map(Release::version).toList();
     return Boolean.getBoolean("upgrade.all") ? all : List.of(all.getFirst(), all.getLast());

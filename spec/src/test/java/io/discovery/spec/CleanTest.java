@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code puppet node clean} on a Puppet server, and the requests that the agent receives. */
+@Tag("slow")
 class CleanTest {
   private static final String NODE = "web1.example.lan";
   private static final String CALL = "/v1/agent/force-leave/" + NODE + "?prune=1";

@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Secrets that a function returns on the node, in every place that may be Sensitive. */
+@Tag("slow")
 class DeferredSecretsTest {
   private static final String SECRET = "https://s3cr3t.example.lan";
 

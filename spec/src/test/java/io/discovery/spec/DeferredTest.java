@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * each Puppet version, the Ruby of this machine, and only those files of the modules that
  * pluginsync copies.
  */
+@Tag("slow")
 class DeferredTest {
   /** Far above the timeout and the start of Ruby, far below the wait without a timeout. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(60);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The report processor {@code discovery_expected} with reports of real runs. */
+@Tag("slow")
 class ExpectedServicesTest {
   private static final String KEY = "/v1/kv/discovery/expected/" + OfflineAgent.CERTNAME;
   private static final String ENABLED = "--reports=store, discovery_expected";

@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Hiera level {@code discovery_hiera} if the agent does not answer. */
+@Tag("slow")
 class HieraWithoutAgentTest extends HieraSpec {
   /** Far above every timeout in these tests, far below the wait without a timeout. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(20);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The type {@code discovery_key_value} on each Puppet, and with agents that misbehave. The
  * acceptance tests use real agents.
  */
+@Tag("slow")
 class KeyValueTest {
   private static final String OLD =
       "[{\"Key\":\"%s\",\"Value\":\"b2xk\",\"Flags\":3,\"ModifyIndex\":5}]";

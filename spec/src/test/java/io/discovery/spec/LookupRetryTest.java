@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Hiera level and {@code discovery::endpoints} while the agent restarts or stays down. */
+@Tag("slow")
 class LookupRetryTest extends HieraSpec {
   private static final String PATH = APP + "?passing";
 

@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archives of the modules that {@code bin/build-modules} creates. */
+@Tag("slow")
 class ModulesTest {
   private static final List<String> MODULES =
       List.of("discovery", "discovery_hiera", "discovery_facts");

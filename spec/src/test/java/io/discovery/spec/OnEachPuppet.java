@@ -15,6 +15,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("io.discovery.spec.PuppetVersion#selected")
 @Tag(OnEachPuppet.TAG)
 @interface OnEachPuppet {
-  /** {@code ./test rest} repeats the tests with this tag on the versions that were left out. */
+  /**
+   * The shard {@code other-puppets} repeats the tests with this tag on the versions that were left
+   * out.
+   */
   String TAG = "each-puppet";
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The class {@code discovery} beside Debian's copies of the modules systemd, apt and yumrepo. */
-@Tag("extended")
+@Tag("release")
 class OtherModulesTest {
   private static final String AGENT =
       "class { 'discovery': hardened => true, " + Host.REPOSITORY + " }\n";

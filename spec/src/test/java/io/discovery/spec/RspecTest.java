@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * Runs the rspec-puppet suite in {@code puppet-module/spec}, and the suites in {@code
  * src/test/ruby}.
  */
+@Tag("slow")
 class RspecTest {
   /** Many times what the suite needs on JRuby, because other tests share the cores. */
   private static final long LIMIT_MINUTES = 20;
@@ -62,7 +63,7 @@ class RspecTest {
 
   /** Puppet Server compiles on JRuby, which has its own regular expressions and JSON library. */
   @Test
-  @Tag("long")
+  @Tag("release")
   void theSuitePassesOnJRuby() throws IOException, InterruptedException {
     List<String> jruby =
         List.of(

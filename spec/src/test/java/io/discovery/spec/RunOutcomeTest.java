@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs of {@code puppet agent} whose summary shows no failure, and what the package's script {@code
  * puppet-state} copies of their reports.
  */
+@Tag("slow")
 class RunOutcomeTest {
   private static final Path SCRIPT =
       SpecPaths.MODULE.resolveSibling("agent/dist/src/main/deb/puppet-state");

@@ -13,7 +13,7 @@ class ValidatorsTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("release")
   void nginxAndApacheValidate() throws IOException, InterruptedException {
     RspecTest.suiteWithPuppet("validators", "--tag=web");
   }

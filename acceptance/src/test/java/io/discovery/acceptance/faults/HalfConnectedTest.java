@@ -13,12 +13,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A follower loses only its link to the leader, a client agent only the server port, and another
  * one only large packets.
  */
+@Tag("release")
 class HalfConnectedTest extends Scenario {
   private static final int CLIENT_SLOT = 4;
   private static final int SMALL_MTU_SLOT = 5;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The gossip port is closed from the start, so a new client agent registers but is no member. */
-@Tag("long")
+@Tag("release")
 class NeverJoinedTest extends Scenario {
   private Servers servers;
   private Agent server;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * -Dbalancers.modules=DIRECTORY} takes other versions of them.
  */
 @Tag("container")
-@Tag("long")
+@Tag("release")
 class BalancersTest extends Scenario {
   private static final String AGENT =
       "class { 'discovery': server => true, bootstrap_expect => 1 }\n";

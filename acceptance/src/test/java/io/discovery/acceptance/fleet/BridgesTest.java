@@ -62,7 +62,7 @@ class BridgesTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("release")
   void theCatalogFailsWithoutTheAgentIfThePolicyRequiresIt() {
     Environment level = probing("level_fails", "fail", "'default' => []");
     Environment function = probing("function_fails", "default", "");
@@ -144,7 +144,7 @@ class BridgesTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("release")
   void aDeferredCallAndTheFactQueryTheNodesOwnAgent() {
     Environment environment = fleet.server().environment("deferred");
     environment.write(

@@ -99,7 +99,7 @@ class CommitsTest {
   }
 
   static Stream<Commit> selected() {
-    return Stream.of(Commit.values()).filter(each -> each.name().matches(SELECTED));
+    return Part.of(List.of(Commit.values())).filter(each -> each.name().matches(SELECTED));
   }
 
   @BeforeAll

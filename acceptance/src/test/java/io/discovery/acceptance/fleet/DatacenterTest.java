@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * Puppet's authority, and a client agent with policies. Hiera contains no secret.
  */
 @Tag("container")
-@Tag("long")
+@Tag("release")
 class DatacenterTest extends Scenario {
   private static final String COMMON = "data/common.yaml";
   private static final String ALONE = "discovery::server: true\ndiscovery::bootstrap_expect: 1\n";

@@ -48,7 +48,7 @@ class FirstRunTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("release")
   void thePackageCanBeInstalledFromThePuppetServersFiles() {
     Environment environment = fleet.server().environment("from_file");
     String name = fleet.agentPackage().getFileName().toString();

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code discovery::forwarder} with Debian's resolvers, and the agent's self-test. */
 @Tag("container")
-@Tag("long")
 class ForwarderTest {
   private static final String WEB = "web.service.discovery";
   private static final String CHECK = "discovery-resolver";
@@ -84,7 +83,7 @@ class ForwarderTest {
   }
 
   @ParameterizedTest
-  @Tag("long")
+  @Tag("release")
   @CsvSource({
     "DNSMASQ, false", "UNBOUND, false", "BIND, false", "RESOLVED, false",
     "DNSMASQ, true", "UNBOUND, true", "BIND, true", "RESOLVED, true"

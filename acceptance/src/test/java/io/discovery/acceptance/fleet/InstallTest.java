@@ -19,6 +19,7 @@ import org.testcontainers.containers.Network;
 
 /** Each way of docs/start/install.md leads from a bare machine to a service in DNS. */
 @Tag("container")
+@Tag("release")
 class InstallTest {
   private static final int CHANGED = 2;
 

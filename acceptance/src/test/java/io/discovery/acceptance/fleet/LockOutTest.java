@@ -55,7 +55,7 @@ class LockOutTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("release")
   void killedRunsLaterAttemptsAndTheSwitch() {
     try (LockOutSite site = new LockOutSite("attempts", 1)) {
       Node node = site.client;

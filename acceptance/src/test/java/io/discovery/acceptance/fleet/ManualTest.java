@@ -78,7 +78,7 @@ class ManualTest extends Scenario {
   @Test
   @Order(4)
   @Prerequisite
-  @Tag("long")
+  @Tag("release")
   void theRevertOfARemovalArrives() {
     String service = "puppetmaster.service.home.consul";
     String setServer = "puppet config set --section agent server ";
@@ -105,14 +105,14 @@ class ManualTest extends Scenario {
   @Test
   @Order(6)
   @Prerequisite
-  @Tag("long")
+  @Tag("release")
   void theUpgradePageWorksAsWritten() {
     follow("docs/operate/upgrade.md", this::upgrade);
   }
 
   @Test
   @Order(7)
-  @Tag("long")
+  @Tag("release")
   void thePageOnReplacingAServerWorksAsWritten() {
     follow("docs/operate/replace-server.md", this::replaceServer);
   }

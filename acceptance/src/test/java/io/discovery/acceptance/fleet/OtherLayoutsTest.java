@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * client has changed from Debian's Puppet to the directories of the all-in-one packages.
  */
 @Tag("container")
+@Tag("release")
 class OtherLayoutsTest extends Scenario {
   private static final String SERVER = "bullseye.example.test";
   private static final long MAX_CLIENT_MIB = 200;

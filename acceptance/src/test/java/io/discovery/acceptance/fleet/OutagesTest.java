@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * go through if they are intended. {@code -Dcommits=PATTERN} selects them by their names.
  */
 @Tag("container")
-@Tag("long")
+@Tag("release")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 class OutagesTest {
@@ -84,7 +84,7 @@ class OutagesTest {
   }
 
   static Stream<Commit> selected() {
-    return Stream.of(Commit.values()).filter(each -> each.name().matches(SELECTED));
+    return Part.of(List.of(Commit.values())).filter(each -> each.name().matches(SELECTED));
   }
 
   @BeforeAll

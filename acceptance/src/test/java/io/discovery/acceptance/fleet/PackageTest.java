@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Installation, upgrade and removal of the package by an administrator without Puppet. */
 @Tag("container")
+@Tag("release")
 class PackageTest {
   private static final String AGENT =
       """

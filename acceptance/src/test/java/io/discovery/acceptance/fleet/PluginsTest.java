@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nagios plugins inside the sandbox of the unit. */
 @Tag("container")
+@Tag("release")
 class PluginsTest {
   private static final String CHECKS =
       """

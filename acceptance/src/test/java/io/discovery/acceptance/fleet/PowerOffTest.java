@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("container")
 @Tag("own-fleet")
-@Tag("long")
+@Tag("release")
 class PowerOffTest {
   private static final String SERVERS = "a b c";
   private static final String SUBJECT = "Subject: ";

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The {@code puppet} check reports real Puppet runs and runs as the agent's own user. */
 @Tag("container")
-@Tag("long")
+@Tag("release")
 class PuppetCheckTest {
   private static final String PROFILE = "site-modules/profile/manifests/discovery.pp";
   private static final String FAILING = "\n  file { '/nowhere/at/all': content => 'x' }\n}\n";

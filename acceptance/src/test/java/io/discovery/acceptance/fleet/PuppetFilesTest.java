@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** How the agent of the example control repository gets Puppet's key, certificates and state. */
 @Tag("container")
+@Tag("release")
 class PuppetFilesTest extends Scenario {
   private static final String NAME = "moved";
   private static final String SSL = "/srv/puppet/ssl";

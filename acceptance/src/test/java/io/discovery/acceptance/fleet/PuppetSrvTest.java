@@ -10,11 +10,10 @@ import org.junit.jupiter.api.Test;
 
 /**
  * {@code discovery::puppet_srv} with a Puppet server in each of two datacenters. The test kills the
- * Puppet server of its fleet, so {@code ./test} runs it in a JVM of its own.
+ * Puppet server of its fleet, so no other class of its JVM may use {@link Fleet#server}.
  */
 @Tag("container")
 @Tag("own-fleet")
-@Tag("long")
 class PuppetSrvTest {
   private static final String ENVIRONMENT = "srv";
   private static final String SRV = "_x-puppet._tcp.query.discovery.";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** docs/operate/rolling-recipes.md, on a PostgreSQL primary with two streaming replicas. */
 @Tag("container")
-@Tag("long")
+@Tag("release")
 class RecipesTest extends Scenario {
   private static final Shop.Client READER =
       new Shop.Client("db", "psql -w -h %s -U postgres -c 'select 1'");

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Five machines with nginx behind HAProxy get each commit in simultaneous runs of Puppet. */
 @Tag("container")
-@Tag("long")
+@Tag("release")
 class RollingFleetTest extends Scenario {
   private static final int MACHINES = 5;
   private static final String PROFILE = "site-modules/profile/manifests/pool.pp";

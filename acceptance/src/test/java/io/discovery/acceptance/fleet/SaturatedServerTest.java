@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("container")
 @Isolated
-@Tag("long")
+@Tag("release")
 class SaturatedServerTest {
   private static final int RESTARTS = Integer.getInteger("agent.restarts", 2);
   private static final int CATALOGS_PER_RESTART = 20;

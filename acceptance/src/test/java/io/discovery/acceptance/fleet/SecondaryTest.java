@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * of its own. BIND signs with a key; NSD is listed by its address.
  */
 @Tag("container")
+@Tag("release")
 class SecondaryTest extends Scenario {
   /** Whether the test also waits until the zone expires. */
   private static final boolean LONG = Boolean.getBoolean("dns.long");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * Files on a hardened balancer follow the catalog, through the package's helper and real consumers.
  */
 @Tag("container")
+@Tag("release")
 class TemplatesTest extends Scenario {
   private static final String CHECK = "service:discovery-templates";
   private static final String UPSTREAM = "/etc/nginx/conf.d/web.conf";

@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The journals in {@code target/acceptance/nodes} also have the output of the Puppet runs.
  */
 @Tag("container")
-@Tag("long")
+@Tag("release")
 class WrongParameterTest {
-  private static final List<String> CHANGES =
+  private static final List<String> ALL =
       """
       datacenter
       domain: consol
@@ -59,6 +59,10 @@ class WrongParameterTest {
       forwarder::ensure: absent
       """
           .lines()
+          .toList();
+
+  private static final List<String> CHANGES =
+      Part.of(ALL)
           .filter(each -> each.matches(System.getProperty("lockout.changes", ".*")))
           .toList();
 

@@ -19,12 +19,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The distribution on the C libraries of RHEL 8 and 9, with the system calls of Linux 4.18. */
+@Tag("release")
 class OldHostsTest {
   /** For the downloads on a busy machine. */
   private static final Duration SETUP = Duration.ofMinutes(20);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The hosts of docs/start/install.md for which there is no container: Debian 12 and arm64. */
+@Tag("release")
 class OtherHostsTest {
   /** The emulator needs half a minute of CPU time for the start. */
   private static final Duration START = Duration.ofMinutes(5);
@@ -52,7 +53,6 @@ class OtherHostsTest {
   }
 
   @Test
-  @Tag("long")
   void thePackageForArm64RunsAScriptCheckAndAnswersDnsInAnEmulator() {
     Shell shell = new Shell(home);
     shell

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * 200 instances with a budget of a tenth ask for their turns at once. Prints how long a freed slot
  * stays unused: from the request that ends a restart until the next machine knows of its grant.
  */
-@Tag("long")
+@Tag("release")
 class ManyTurnsTest {
   private static final int AGENTS = 4;
   private static final int INSTANCES = 200;

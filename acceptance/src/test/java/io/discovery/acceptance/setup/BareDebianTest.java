@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * from their real sources. The JDK of this test stands in for Temurin's archive, so it must run on
  * Debian 12.
  */
-@Tag("long")
+@Tag("release")
 @Tag("container")
 class BareDebianTest {
   private static final Duration TIMEOUT = Duration.ofHours(1);

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The user's cache has the whole JDK with the pinned digest, or nothing. */
 @Tag("main-job")
+@Tag("slow")
 class JdkDownloadTest {
   private static final String BUILD = "./run --build --yes";
 

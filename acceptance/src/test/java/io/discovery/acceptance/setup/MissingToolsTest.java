@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code ./run} and {@code ./test} ask and install on a host that lacks their tools. */
 @Tag("main-job")
+@Tag("slow")
 class MissingToolsTest {
   private static final String UPDATE = "apt-get update -qq";
   private static final String APT = "apt-get install -y -qq --no-install-recommends ";

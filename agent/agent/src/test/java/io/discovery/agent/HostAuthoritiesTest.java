@@ -13,10 +13,12 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks over TLS trust the authorities of the host, and follow their changes. */
+@Tag("slow")
 class HostAuthoritiesTest {
   private final Vertx vertx = Vertx.vertx();
 

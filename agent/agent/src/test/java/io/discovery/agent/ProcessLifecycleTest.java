@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The log and the messages to the service manager when an agent starts and stops. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class ProcessLifecycleTest {
   /** Prints each datagram on one line. */
   private static final String RECEIVER =

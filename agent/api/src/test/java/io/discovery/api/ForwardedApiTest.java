@@ -17,12 +17,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * An agent without a catalog forwards requests to an agent that has it. Its clients must see no
  * difference, so the tests of the API run again through such an agent.
  */
+@Tag("slow")
 class ForwardedApiTest {
   @BeforeAll
   static void forwardRequests() {

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script that copies the state of Puppet for the agent. */
+@Tag("slow")
 class PuppetStateTest {
   private static final Path SCRIPT = Path.of("src/main/deb/puppet-state").toAbsolutePath();
   private static final Path REAL = Path.of("src/test/resources/io/discovery/dist/summaries");

@@ -43,12 +43,14 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests client agents with the servers that they use. */
 @Timeout(180)
+@Tag("slow")
 class ClientAgentTest {
   private static final Topic WEB = new Topic.OfService("web");
 

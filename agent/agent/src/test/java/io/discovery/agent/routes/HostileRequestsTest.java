@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * table of routes has its row.
  */
 @Timeout(240)
+@Tag("slow")
 class HostileRequestsTest {
   /** An upload may take any time while it makes progress, which {@link Upload} checks by itself. */
   private static final String RESTORE = "/v1/snapshot";

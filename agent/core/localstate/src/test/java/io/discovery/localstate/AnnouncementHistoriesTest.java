@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * or slow commands. In each of them, a new service is not answered too early, is answered in
  * limited time, and is never held back once it is answered.
  */
+@Tag("slow")
 class AnnouncementHistoriesTest {
   private static final int HISTORIES = 300;
   private static final int STEPS = 200;

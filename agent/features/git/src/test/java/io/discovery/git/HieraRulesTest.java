@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives generated documents to the rules, to the Hiera level and to Puppet's own YAML level. */
+@Tag("slow")
 class HieraRulesTest {
   private static final int DOCUMENTS = Integer.getInteger("hiera.documents", 1500);
 

@@ -20,9 +20,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commits of a real repository reach the store whole, or wait with a reason. */
+@Tag("slow")
 class SynchronizerTest extends SyncFixture {
   @Test
   void anUnchangedPollAndARepeatedProblemWriteNothing() throws IOException {

@@ -41,7 +41,7 @@ public final class ParallelRuns {
 
   /**
    * The number of seeds of a test: {@code -Dsimulator.runs}, or else {@code -Dsimulator.percent}
-   * (5) of the number in {@code ./test all}.
+   * (5) of the number in the shard {@code simulations}.
    */
   public static long runs(long usual) {
     return Long.getLong(

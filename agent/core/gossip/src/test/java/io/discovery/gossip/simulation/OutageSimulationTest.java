@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@link OutageRun}; {@code -Dgossip.runs} and {@code -Dgossip.first} select the seeds. */
+@Tag("slow")
 class OutageSimulationTest {
   private static final long RUNS = Long.getLong("gossip.runs", 60);
   private static final long FIRST = Long.getLong("gossip.first", 0);

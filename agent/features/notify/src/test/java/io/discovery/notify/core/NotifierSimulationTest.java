@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * shutdowns, retirements, acknowledgements and silences, for three hours each run. {@code
  * -Dnotify.runs=1000} makes more runs.
  */
+@Tag("slow")
 class NotifierSimulationTest {
   private static final int FIRST = Integer.getInteger("notify.first", 0);
   private static final int RUNS = Integer.getInteger("notify.runs", 12);

@@ -23,9 +23,11 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the contacts receive. The machines a, b and c run puppetmaster. */
+@Tag("slow")
 class NotifierTest {
   private static final List<String> MASTERS = List.of("a", "b", "c");
   private static final List<String> NOTHING = List.of();

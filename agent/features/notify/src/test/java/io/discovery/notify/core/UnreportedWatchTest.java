@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A follower beside a leader that does, or does not, open incidents. */
+@Tag("slow")
 class UnreportedWatchTest {
   private final Site site = new Site();
   private final Notifier follower = new Notifier();
