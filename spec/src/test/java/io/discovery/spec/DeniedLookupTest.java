@@ -22,6 +22,16 @@ class DeniedLookupTest extends HieraSpec {
   }
 
   @Test
+  void aLookupNamesTheMachineOfItsCatalog() throws IOException {
+    try (FakeAgent agent = FakeAgent.answering().with(COMMON, "a: b").with(APP, ONE)) {
+      assertEquals("b", level(PuppetVersion.PUPPET_8, agent.port(), OPTIONS).lookup("'a'"));
+      puppet.compile(endpoints(agent, ""));
+      List<String> sent = agent.userAgents();
+      assertTrue(sent.stream().allMatch(it -> it.matches("discovery-puppet/.+")), sent::toString);
+    }
+  }
+
+  @Test
   void aTokenIsSentOnlyIfItIsConfigured(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("token"), "filed\r\n");
     try (FakeAgent agent = FakeAgent.answering().with(COMMON, "a: b").with(APP, ONE)) {

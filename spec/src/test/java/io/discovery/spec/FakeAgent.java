@@ -53,6 +53,7 @@ final class FakeAgent implements AutoCloseable {
   static final int NO_RESPONSE = 0;
 
   private static final String TOKEN = "X-Consul-Token: ";
+  private static final String USER_AGENT = "User-Agent: ";
   private static final String LENGTH = "Content-Length: ";
 
   private static final int BYTE_INTERVAL_MILLIS = 20;
@@ -65,6 +66,7 @@ final class FakeAgent implements AutoCloseable {
   private final Map<String, Reply> replies = new ConcurrentHashMap<>();
   private final Queue<Reply> firstReplies = new ConcurrentLinkedQueue<>();
   private final List<String> tokens = new CopyOnWriteArrayList<>();
+  private final List<String> userAgents = new CopyOnWriteArrayList<>();
   private final List<String> bodies = new CopyOnWriteArrayList<>();
   private final Map<String, String> headers = new ConcurrentHashMap<>();
   private final Behavior behavior;
@@ -140,6 +142,10 @@ final class FakeAgent implements AutoCloseable {
     return tokens.stream().distinct().toList();
   }
 
+  List<String> userAgents() {
+    return List.copyOf(userAgents);
+  }
+
   /** Returns the bodies of all requests that have one, in order; each character is a byte. */
   List<String> bodies() {
     return new ArrayList<>(bodies);
@@ -190,6 +196,8 @@ final class FakeAgent implements AutoCloseable {
     for (String line = first; line != null && !line.isEmpty(); ) {
       if (line.startsWith(TOKEN)) {
         tokens.add(line.substring(TOKEN.length()));
+      } else if (line.startsWith(USER_AGENT)) {
+        userAgents.add(line.substring(USER_AGENT.length()));
       } else if (line.startsWith(LENGTH)) {
         length = Integer.parseInt(line.substring(LENGTH.length()));
       }

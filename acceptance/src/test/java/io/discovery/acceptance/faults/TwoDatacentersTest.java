@@ -136,6 +136,11 @@ class TwoDatacentersTest extends Scenario {
     assertTrue(dig(client(), "web.service.oslo.discovery").contains("NXDOMAIN"));
     paris.getLast().drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 83}}");
     rome.forEach(each -> awaitAnswer(each, WEB, "1 1 83 n3.node.paris.discovery."));
+    Command consumers = paris.getFirst().command("consumers", "web");
+    Eventually.await(
+        "Rome's client agent is a consumer",
+        () -> consumers.run().output(),
+        text -> text.lines().anyMatch(line -> line.matches("n4 +rome .*dns")));
   }
 
   @Test

@@ -136,7 +136,7 @@ final class Follower {
                 all.add(new ServiceLookup(source.name(), home, ServiceLookup.Via.TEMPLATE, ""));
               }
               for (Source.Member each : Objects.requireNonNull(found.get(name)).members()) {
-                if (source.kind().hasInstances()) {
+                if (source.kind().hasInstances() && !each.service().isEmpty()) {
                   String datacenter = each.datacenter().isEmpty() ? home : each.datacenter();
                   all.add(
                       new ServiceLookup(
