@@ -64,12 +64,11 @@ final class History {
     List<LocalAgent.Finding> all =
         byCheck.computeIfAbsent(checkId, id -> new ArrayList<>(before.getOrDefault(id, List.of())));
     synchronized (all) {
-      LocalAgent.Finding last = all.isEmpty() ? null : all.getLast();
-      boolean same = last != null && last.output().equals(finding.output());
+      boolean same = !all.isEmpty() && all.getLast().output().equals(finding.output());
       all.add(
           same
               ? new LocalAgent.Finding(
-                  finding.at(), finding.status(), last.output(), finding.flapping())
+                  finding.at(), finding.status(), all.getLast().output(), finding.flapping())
               : finding);
       if (all.size() > MAX_RESULTS) {
         trim(all);

@@ -32,7 +32,7 @@ record SimilarInstances(Instance example, List<Instance> others) {
         .map(all -> new SimilarInstances(all.getFirst(), all.subList(1, all.size())))
         .sorted(
             Comparator.comparing((SimilarInstances it) -> it.example.answered())
-                .thenComparing(it -> -it.others.size()))
+                .thenComparingInt(it -> -it.others.size()))
         .toList();
   }
 

@@ -57,7 +57,7 @@ record EventFilter(String service, String node, String key, Set<EventKind> kinds
       // A summary without a name may include the key.
       return event.subject().startsWith(key) || event.subject().isEmpty();
     }
-    return service.isEmpty() && node.isEmpty()
+    return (service.isEmpty() && node.isEmpty())
         ? key.isEmpty()
         : new Selection(0, Long.MAX_VALUE, service, node, true).matches(event);
   }

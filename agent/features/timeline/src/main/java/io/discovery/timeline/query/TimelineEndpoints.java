@@ -91,7 +91,7 @@ public record TimelineEndpoints(AgentParts agent, @Nullable EventSource source, 
   private void answerAvailability(
       HttpExchange exchange, String service, Snapshot state, int attempts) {
     boolean recorded =
-        Objects.requireNonNull(source).recordedIndex().getAsLong()
+        stored().recordedIndex().getAsLong()
             >= state.registry().indexOfService(FoldedNames.fold(service));
     var question =
         new Availability.Question(
@@ -126,6 +126,13 @@ public record TimelineEndpoints(AgentParts agent, @Nullable EventSource source, 
     exchange.after(read(exchange, search::read), exchange::json);
   }
 
+  private EventSource stored() {
+    if (source == null) {
+      throw HttpProblem.notFound("only servers store the timeline");
+    }
+    return source;
+  }
+
   private static void requireNamed(HttpExchange exchange, Resource resource, String name) {
     if (!name.isEmpty()) {
       exchange.require(Requirement.read(resource, name));
@@ -150,7 +157,7 @@ public record TimelineEndpoints(AgentParts agent, @Nullable EventSource source, 
   /** Reads on a thread for files, until the client is gone or the time is up. */
   private <T> CompletableFuture<T> read(HttpExchange exchange, Function<Reading, T> question) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    EventSource events = Objects.requireNonNull(source);
+    EventSource events = stored();
     Runnable giveUp =
         () ->
             answer.completeExceptionally(
