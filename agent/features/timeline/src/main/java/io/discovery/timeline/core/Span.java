@@ -59,6 +59,27 @@ public record Span(UUID cluster, Position from, Position to) {
     return rest;
   }
 
+  /**
+   * Removes the time at its ends that lies well outside another span's; the result may be empty.
+   * Servers record one outage at different indexes, because the entries of an election have no
+   * time. By positions alone, each would seem to cover the other's gap.
+   */
+  public Span during(Span other) {
+    long tolerance = Batches.SILENCE_MILLIS / 2;
+    return new Span(
+        cluster,
+        other.from.millis() - from.millis() > tolerance
+            ? new Position(from.index(), other.from.millis())
+            : from,
+        to.millis() - other.to.millis() > tolerance
+            ? new Position(to.index(), other.to.millis())
+            : to);
+  }
+
+  public boolean isEmpty() {
+    return !from.isBefore(to);
+  }
+
   /** Its form in requests. */
   public String text() {
     return cluster

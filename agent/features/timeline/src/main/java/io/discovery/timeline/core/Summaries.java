@@ -217,6 +217,7 @@ public final class Summaries {
         + event.check().length()
         + event.text().length()
         + event.actor().length()
+        + event.token().length()
         + event.version().length()
         + length(event.services())
         + length(event.details());

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /** The stored timeline in a running server. A failure of its disk is reported, and leaves a gap. */
@@ -46,7 +47,7 @@ public final class ServerTimeline implements Feature.Running {
   private final WarnOnChange upkeep = new WarnOnChange(LOG);
   private final AtomicBoolean missing = new AtomicBoolean();
   private volatile long nextTick;
-  private volatile long recordedIndex;
+  private final AtomicLong recordedIndex = new AtomicLong();
 
   /** The index at the last tick, whose events have had time to arrive; 0 without a leader. */
   private long applied;
@@ -86,7 +87,7 @@ public final class ServerTimeline implements Feature.Running {
               events)) {
         lookForMissing();
       }
-      recordedIndex = last;
+      recordedIndex.accumulateAndGet(last, Math::max);
       writes.clear();
     } catch (IOException e) {
       warn(writes, e);
@@ -113,7 +114,7 @@ public final class ServerTimeline implements Feature.Running {
 
   /** Index of the last log entry whose events can be read. Returns at once. */
   public long recordedIndex() {
-    return recordedIndex;
+    return recordedIndex.get();
   }
 
   TimelineStore store() {
@@ -142,6 +143,7 @@ public final class ServerTimeline implements Feature.Running {
         } else {
           missing.set(true);
         }
+        recordedIndex.accumulateAndGet(settled, Math::max);
       }
       store.maintain(scheduler.millis());
       if (!cluster.isEmpty()) {

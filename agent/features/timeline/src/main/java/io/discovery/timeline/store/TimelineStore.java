@@ -247,9 +247,12 @@ final class TimelineStore {
     Segment newest = newest(cluster);
     Position end = newest == null ? new Position(0, 0) : newest.span().to();
     for (Span each : offered.reversed()) {
-      for (Span missing : each.without(own).reversed()) {
+      for (Span part : each.without(own).reversed()) {
+        Span missing = part.during(each);
         boolean coming = missing.cluster().equals(cluster) && end.isBefore(missing.to());
-        if (!coming && missing.to().millis() > Math.max(deleted, now - retention.keepMillis())) {
+        if (!coming
+            && !missing.isEmpty()
+            && missing.to().millis() > Math.max(deleted, now - retention.keepMillis())) {
           return missing;
         }
       }

@@ -104,6 +104,22 @@ class TimelineStoreTest {
   }
 
   @Test
+  void anOutageThatServersRecordAtDifferentIndexesStaysAGap() throws IOException {
+    StoreFixture other = new StoreFixture(home.resolve("two"), RETENTION);
+    Event before = commit(0, key("a"));
+    now += HOUR;
+    Event elected = Event.of(EventKind.LEADER_ELECTED).at(4, 0, now).build();
+    server.append(now, List.of(before, elected));
+    other.append(START, List.of(before));
+    other.store.append(now, CLUSTER, 1, new Position(4, now), List.of(elected));
+
+    server.copyFrom(now, other, 10);
+    other.copyFrom(now, server, 10);
+    assertEquals(List.of(new Gap(START, now)), server.gaps(START, now));
+    assertEquals(List.of(new Gap(START, now)), other.gaps(START, now));
+  }
+
+  @Test
   void aFlappingCheckAndBusyKeysStayInOneFile_andKeepTheirLastState() throws IOException {
     IntFunction<Event.Builder> noise =
         i ->
