@@ -10,6 +10,14 @@
   <name>discovery</name>
   <description>Service discovery for hosts managed by Puppet or OpenVox</description>
 
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <distribution>repo</distribution>
+    </license>
+  </licenses>
+
   <modules>
     <module>agent</module>
     <module>spec</module>

@@ -45,8 +45,10 @@ class ModulesTest {
     return out;
   }
 
-  private static String archive(String module) {
-    return "discovery-" + module + "-0.5.0.tar.gz";
+  private static String archive(String module) throws IOException {
+    String text = Files.readString(SpecPaths.MODULE.resolve("metadata.json"));
+    Map<?, ?> metadata = (Map<?, ?>) Objects.requireNonNull(Json.read(text));
+    return "discovery-" + module + "-" + metadata.get("version") + ".tar.gz";
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.discovery.agent;
 
 /** The product's version. */
 public final class Version {
-  /** The version that all interfaces report; a test compares it with that of the build. */
+  /** The version that all interfaces report; {@code packaging/version} sets it. */
   public static final String CURRENT = "0.5.0";
 
   /**
