@@ -21,6 +21,8 @@ Version: %{package_version}
 Release: 1
 Summary: Service discovery for hosts managed by Puppet or OpenVox
 License: Apache-2.0 AND MIT AND BSD-3-Clause AND GPL-2.0-only WITH Classpath-exception-2.0
+%{?homepage:URL: %{homepage}}
+%{?maintainer:Packager: %{maintainer}}
 # For the C functions that the agent finds at run time. rpm adds what the ELF files of the runtime need.
 Requires: libc.so.6(GLIBC_2.28)(64bit)
 Requires: coreutils, diffutils, findutils, gawk, grep, gzip, sed, /usr/bin/flock

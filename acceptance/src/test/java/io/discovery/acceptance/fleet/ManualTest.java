@@ -52,6 +52,7 @@ class ManualTest extends Scenario {
   @BeforeAll
   void start() {
     site.bootPuppetServer();
+    site.deliverRelease("0.4.0", OLDER);
   }
 
   @Test
@@ -124,6 +125,7 @@ class ManualTest extends Scenario {
   }
 
   private void readme(Page page) {
+    site.checkOut();
     String start =
         "# systemd-run --same-dir --collect --unit=dev " + page.commands("start").strip();
     site.run("puppet", IN_CHECKOUT + start);
@@ -152,7 +154,7 @@ class ManualTest extends Scenario {
 
   private void tutorial(Page page) {
     site.boot("a b c web1 web2");
-    site.checkOut("0.4.0", OLDER);
+    site.shell("puppet", "rm -rf " + TutorialSite.CHECKOUT);
     site.run("puppet", page, "publish");
     site.run("puppet", page, "modules");
     site.hiera(page, "datacenter");
@@ -222,7 +224,7 @@ class ManualTest extends Scenario {
   private void upgrade(Page page) {
     write("before");
     site.run("a", page, "before");
-    site.checkOut("0.5.0", "");
+    site.deliverRelease("0.5.0", "");
     site.run("puppet", page, "publish");
     site.hiera(page, "new");
     site.run("a", page, "upgrade");

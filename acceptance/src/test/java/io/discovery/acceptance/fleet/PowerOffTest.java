@@ -43,6 +43,7 @@ class PowerOffTest {
   private static void setUp(TutorialSite site) {
     Page tutorial = new Page(Products.PROJECT.resolve("docs/start/tutorial.md"));
     site.bootPuppetServer();
+    site.deliverRelease("0.4.0", "");
     site.boot(SERVERS);
     site.shell(SERVERS, "systemd-run --unit=mail ruby /srv/manual/mail_server.rb");
     site.run("puppet", tutorial, "publish");

@@ -6,11 +6,13 @@ import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Page;
 import io.discovery.acceptance.Transcript;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.testcontainers.containers.Network;
 
 /**
@@ -22,12 +24,31 @@ final class TutorialSite implements AutoCloseable {
 
   private static final Path RESOURCES = Path.of("src/test/resources/manual");
 
-  /** The sources, and the distribution so that ./run has nothing to build. */
-  private static final String ARCHIVE =
+  private static final String RELEASE = "/srv/discovery-release";
+
+  /** A release takes half a minute of CPU time, and may get a small share of a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+  /** Gives a launcher an option of the JVM, as a script of sed. */
+  private static final String SET_OPTION =
+      "s/{DISCOVERY_JAVA_OPTS:-[^}]*}/{DISCOVERY_JAVA_OPTS:-%s}/";
+
+  /** Weak compression saves CPU time. The socket of GnuPG's agent needs a short path. */
+  private static final String MAKE_RELEASE =
+      """
+      export DPKG_DEB_COMPRESSOR_LEVEL=1 XDG_DATA_HOME="$(mktemp -d)"
+      trap 'rm -rf "$XDG_DATA_HOME" "$0.d"' EXIT
+      mkdir "$0.d"
+      cp -a agent/dist/target/discovery "$0.d/"
+      sed -i "$2" "$0.d/discovery/bin/discovery"
+      packaging/release "$0.d/release" apt "$1" "$0.d/discovery"
+      tar -cf "$0" -C "$0.d/release" .
+      """;
+
+  private static final String SOURCES =
       """
       tar -cf "$0" --exclude=target --exclude=src/test run pom.xml LICENSE agent/dist packaging \\
-        spec/bin puppet-module hiera-backend facter-plugin examples agent/features/*/src/main/helper
-      tar -rf "$0" agent/dist/target/discovery
+        puppet-module examples
       """;
 
   private final Images images = Images.made(Products.PROJECT);
@@ -39,31 +60,42 @@ final class TutorialSite implements AutoCloseable {
           .build();
 
   void bootPuppetServer() {
-    Machine server = prepare(Machine.of(network, images.server(), "puppet"));
-    Path archive = Distribution.directory("manual").resolve("checkout.tar");
-    Command.of("sh", "-ec", ARCHIVE, archive.toString())
-        .in(Products.PROJECT)
-        .run()
-        .requireSuccess();
-    server.copy(archive, "/srv/checkout.tar");
-    Command.of("rm", archive.toString()).run().requireSuccess();
-    shell("puppet", "mkdir %1$s; tar -C %1$s -xof /srv/checkout.tar".formatted(CHECKOUT));
-    checkOut("0.4.0", "");
-    PuppetServer.start(server);
+    PuppetServer.start(prepare(Machine.of(network, images.server(), "puppet")));
   }
 
-  /** Gives the checkout a version, and its agent an option of the JVM. */
-  void checkOut(String version, String option) {
+  /** Makes a release whose agent has an option of the JVM, and copies it to the Puppet server. */
+  void deliverRelease(String version, String option) {
+    deliver(RELEASE, MAKE_RELEASE, version, SET_OPTION.formatted(option));
+  }
+
+  /** Adds a checkout. With the archive of the delivered release, its ./run has nothing to build. */
+  void checkOut() {
+    deliver(CHECKOUT, SOURCES);
     shell(
         "puppet",
         """
-        cd %s
-        sed -i '0,/<version>.*</s//<version>%s</' pom.xml
-        cd agent/dist/target
-        sed -i 's/{DISCOVERY_JAVA_OPTS:-[^}]*}/{DISCOVERY_JAVA_OPTS:-%s}/' discovery/bin/discovery
+        set -e
+        mkdir -p %1$s/agent/dist/target/discovery
+        cd %1$s/agent/dist/target
+        tar -C discovery --strip-components=1 -xzf %2$s/discovery-*.tar.gz
+        sed -i '%3$s' discovery/bin/discovery
         touch discovery.fingerprint
         """
-            .formatted(CHECKOUT, version, option));
+            .formatted(CHECKOUT, RELEASE, SET_OPTION.formatted("")));
+  }
+
+  /** Replaces a directory of the Puppet server by the archive that a script writes here to $0. */
+  private void deliver(String directory, String script, String... arguments) {
+    Path archive = Distribution.directory("manual").resolve("delivery.tar");
+    String[] words =
+        Stream.concat(Stream.of("-ec", script, archive.toString()), Stream.of(arguments))
+            .toArray(String[]::new);
+    Command.of(Path.of("bash"), words).in(Products.PROJECT).within(TIMEOUT).run().requireSuccess();
+    machine("puppet").copy(archive, "/srv/delivery.tar");
+    Command.of("rm", archive.toString()).run().requireSuccess();
+    shell(
+        "puppet",
+        "rm -rf %1$s; mkdir %1$s; tar -C %1$s -xof /srv/delivery.tar".formatted(directory));
   }
 
   void boot(String hosts) {
@@ -96,10 +128,9 @@ final class TutorialSite implements AutoCloseable {
     run(hosts, page.block("run: " + name));
   }
 
-  /** Executes a {@link Transcript}. Weak compression of packages saves CPU time. */
+  /** Executes a {@link Transcript}. */
   void run(String hosts, String transcript) {
-    String settings = "export DPKG_DEB_COMPRESSOR_LEVEL=1\n";
-    each(hosts, name -> Transcript.run(transcript, line -> machine(name).shell(settings + line)));
+    each(hosts, name -> Transcript.run(transcript, line -> machine(name).shell(line)));
   }
 
   void shell(String hosts, String script) {

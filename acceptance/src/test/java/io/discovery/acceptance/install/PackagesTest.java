@@ -197,6 +197,70 @@ class PackagesTest {
     assertEquals("", lenient.run().requireSuccess().out());
   }
 
+  /** Returns the step that makes a release, with another key than that of the site. */
+  private Command release(String name, String formats, String version) {
+    return shell.script(
+        """
+        echo {} >minimal/sbom.cdx.json
+        git init -q clone
+        git -C clone config remote.origin.url https://ci:s3cr3t@git.example.test/ops/discovery.git
+        export GIT_DIR=$PWD/clone/.git XDG_DATA_HOME=$PWD/maker
+        DISCOVERY_MAINTAINER='R & D <ops@example.test>' "$1/packaging/release" $2 $3 $4 minimal
+        """,
+        Published.PROJECT,
+        name,
+        formats,
+        version);
+  }
+
+  private Command publish(String release, String formats) {
+    return shell.script("XDG_DATA_HOME=$PWD/data $1/publish --to published $2", release, formats);
+  }
+
+  @Test
+  void aReleaseIsCompleteAndJoinsTheOlderVersionsOfASite() throws IOException {
+    release("made", "apt,rpm", "1.1").run().requireSuccess();
+    assertRefused("is not empty", release("made", "apt", "1.2"));
+    shell.run(
+        """
+        mv made moved
+        cd moved
+        gpg --dearmor <discovery.asc >../maker.gpg
+        gpgv --keyring ~/maker.gpg SHA256SUMS.asc SHA256SUMS
+        diff <(cut -c 67- SHA256SUMS) <(find * -type f ! -name 'SHA256SUMS*' | sort)
+        ls discovery-1.1-linux-*.cdx.json apt/dists/stable/InRelease rpm/repodata/repomd.xml.asc
+        tar -tf discovery-1.1-linux-*.tar.gz discovery-1.1/bin/discovery
+        grep -x '# discovery 1.1' NOTES.md
+        ! grep -rF -e s3cr3t -e ~ .
+        """);
+    String source = "https://git.example.test/ops/discovery";
+    String names = "Maintainer: R & D <ops@example.test>\nHomepage: " + source;
+    assertEquals(names, shell.run("dpkg-deb --field moved/apt/pool/*.deb Maintainer Homepage"));
+    assertContains(
+        names,
+        shell.run(
+            "rpm --dbpath ~/keys -qp moved/rpm/*.rpm --qf 'Maintainer: %{PACKAGER}\\n"
+                + "Homepage: %{URL}'"));
+
+    published.packages("apt", "1.0", minimal).run().requireSuccess();
+    Shell.changeOneByte(home.resolve("moved/NOTES.md"));
+    assertRefused("does not match its SHA256SUMS", publish("moved", "--apt"));
+    Shell.changeOneByte(home.resolve("moved/NOTES.md"));
+    shell.run("touch moved/apt/pool/unlisted.deb");
+    publish("moved", "--apt --rpm").run().requireSuccess();
+    assertEquals(List.of("1.1", "1.0"), versions());
+    assertFalse(Files.exists(published.file("apt/pool/unlisted.deb")));
+    shell.run("rpmkeys --dbpath ~/keys --import published/discovery.asc");
+    assertContains("signatures OK", shell.run("rpm --dbpath ~/keys -K published/rpm/*.rpm"));
+    assertContains(published.url(), Files.readString(published.file("git/Puppetfile")));
+    assertContains(
+        "\"source\": \"" + source + '"',
+        shell.run("git -C published/git/discovery_hiera.git show main:metadata.json"));
+
+    shell.run("sed -i 's/$/0/' published/versions");
+    assertRefused("with other content", publish("moved", "--apt"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -207,6 +271,7 @@ class PackagesTest {
         "--url=packages.example.test | use the form https://HOST/PATH",
         "--version 1.0-2 | use only letters, digits and",
         "--arch=s390x | use amd64 or arm64",
+        "--maintainer ops | --maintainer takes the form",
         "--jmods jdk | --jmods needs --arch",
         "--key ops | --key signs only with --apt or --rpm",
       })
