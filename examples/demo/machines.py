@@ -18,8 +18,9 @@ ADDRESSES = {**SERVERS, **WEBS, "balancer": "127.0.10.21"}
 # Not the agent's default ports, which an installed agent may want. A taken port is replaced by one of the next.
 FIRST_PORTS = {"web": 9000, "server": 9300, "serf_lan": 9400, "http": 9500, "dns": 9600}
 PORT_ATTEMPTS = 100
-# For one condition, on a busy machine.
-TIMEOUT_SECONDS = 120
+# For one condition, on a busy machine. Linux may share the CPU among sessions, so that seven starting agents together
+# get as much of it as one busy program in another terminal.
+TIMEOUT_SECONDS = 300
 # For one request, so that a lost one does not use up the time of its condition.
 REQUEST_SECONDS = 20
 POLL_SECONDS = 0.1
