@@ -290,6 +290,11 @@ final class ClientListeners {
               () -> whole.published().snapshot(),
               () -> whole.published().leader().equals(self)));
     }
+    return started(server, sockets, config);
+  }
+
+  private static DnsServer started(DnsServer server, UdpSockets sockets, AgentConfig config)
+      throws IOException {
     try {
       server.start(sockets);
     } catch (BindException e) {

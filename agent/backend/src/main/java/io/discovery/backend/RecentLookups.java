@@ -2,7 +2,7 @@ package io.discovery.backend;
 
 import io.discovery.catalog.fleet.LookupSink;
 import io.discovery.catalog.fleet.ServiceLookup;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -13,7 +13,7 @@ public final class RecentLookups implements LookupSink {
   public static final int MAX_LOOKUPS = 4096;
 
   /** False for a collected lookup, which stays so that its next use allocates nothing. */
-  private final Map<ServiceLookup, Boolean> noted = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<ServiceLookup, Boolean> noted = new ConcurrentHashMap<>();
 
   private final AtomicInteger round = new AtomicInteger();
 
@@ -33,7 +33,7 @@ public final class RecentLookups implements LookupSink {
   /** Passes each lookup on, and returns whether there was room for all. For one thread. */
   public boolean collect(Consumer<ServiceLookup> to) {
     int size = noted.size();
-    for (ServiceLookup each : noted.keySet()) {
+    for (ServiceLookup each : List.copyOf(noted.keySet())) {
       if (noted.replace(each, true, false)) {
         to.accept(each);
       }

@@ -6,6 +6,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.fleet.LastLookup;
 import io.discovery.catalog.fleet.LookupHistory;
+import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.fleet.FleetJson.ServiceConsumer;
@@ -76,12 +77,14 @@ final class Consumers {
     String[] client = of.lookup().client().split("/", 2);
     boolean remote = client.length > 1;
     String node = remote ? client[0] : client[0].isEmpty() ? agent : name(client[0]);
+    // Any server may execute a query, so its name would tell nothing.
+    boolean direct = node.equals(agent) || of.lookup().via() == ServiceLookup.Via.QUERY;
     return new ServiceConsumer(
         node,
         remote ? client[1] : datacenter,
         FleetJson.time(of.time()),
         List.of(of.lookup().via().name().toLowerCase(Locale.ROOT)),
-        node.equals(agent) || !shows.test(agent) ? "" : agent);
+        direct || !shows.test(agent) ? "" : agent);
   }
 
   /** The name of the node with this folded name or address; the same text if there is none. */

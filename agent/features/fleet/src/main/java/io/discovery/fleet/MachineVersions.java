@@ -41,6 +41,9 @@ final class MachineVersions {
   /** The versions that differ only in their Puppet server. */
   private final Map<String, Set<String>> byCommit = new HashMap<>();
 
+  private boolean anyHidden;
+  private boolean anyDefault;
+
   /**
    * @param now seconds since the epoch
    * @param showsDetails whether the reader may see the texts that a machine has reported
@@ -76,18 +79,18 @@ final class MachineVersions {
                     counts.values().stream().mapToInt(Integer::intValue).sum(),
                     counts)));
     groups.sort(Comparator.comparingInt(VersionGroup::machines).reversed());
-    return new Versions(groups, machines, notes(groups));
+    return new Versions(groups, machines, notes());
   }
 
-  private List<String> notes(List<VersionGroup> groups) {
+  private List<String> notes() {
     List<String> notes = new ArrayList<>();
     if (state.featureLevel() < FeatureLevel.FLEET) {
       notes.add("Puppet's runs are recorded once all servers run 0.5.0 or newer.");
     }
-    if (groups.stream().anyMatch(each -> each.version().equals(DEFAULT_VERSION))) {
+    if (anyDefault) {
       notes.add("To see commits, set config_version in the environment.conf of your Puppet code.");
     }
-    if (groups.stream().anyMatch(each -> each.version().equals(HIDDEN))) {
+    if (anyHidden) {
       notes.add(
           "To see hidden versions, ask on an agent's machine, or with the permission agent:read.");
     }
@@ -113,9 +116,11 @@ final class MachineVersions {
       return "";
     }
     if (!shown) {
+      anyHidden = true;
       return HIDDEN;
     }
     if (run.hasDefaultVersion()) {
+      anyDefault = true;
       return DEFAULT_VERSION;
     }
     return byCommit.getOrDefault(commit(run), Set.of()).size() > 1 ? commit(run) : run.version();
