@@ -141,7 +141,7 @@ final class SegmentFiles {
 
   /** Reduces damaged files to their intact beginning. */
   void repair() throws IOException {
-    for (long number : damaged) {
+    for (long number : List.copyOf(damaged)) {
       for (Segment each : all) {
         if (each.number() == number) {
           byte[] bytes = new byte[each.bytes()];
