@@ -15,14 +15,14 @@ EDNS_RECORD = struct.pack(">BHHIH", 0, 41, 4096, 0, 0)
 TIMEOUT_S = 30
 
 
-def free_port():
+def free_port() -> int:
     """Returns a port that is free for TCP and UDP on the loopback."""
     while True:
         with socket.socket() as stream, socket.socket(type=socket.SOCK_DGRAM) as packets:
             stream.bind(("127.0.0.1", 0))
             try:
                 packets.bind(stream.getsockname())
-                return stream.getsockname()[1]
+                return int(stream.getsockname()[1])
             except OSError:
                 continue
 

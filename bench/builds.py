@@ -12,6 +12,8 @@ import os
 import re
 import statistics
 import sys
+from collections.abc import Callable, Sequence
+from typing import Any
 
 sys.dont_write_bytecode = True
 import summary  # noqa: E402
@@ -23,7 +25,7 @@ STARTS = 4
 COMPILE_S = 15
 
 
-def http_load(where, connections, request):
+def http_load(where: str, connections: int, request: str) -> Callable[[Cluster, int], tuple[float, float]]:
     """Returns a load: a function of cluster and seconds that returns the rate and the CPU time per request, µs."""
     def run(cluster, seconds):
         rate, _, cost = cluster.load(where, connections, request, seconds)
@@ -40,9 +42,9 @@ LOADS = {
 }
 
 
-def in_turns(measure, pair, turns):
+def in_turns(measure: Callable[[Any], Any], pair: Sequence[Any], turns: int) -> list[list[float]]:
     """Returns the mean figures of each of the two. The order is A B B A, which cancels a steady drift."""
-    results = [], []
+    results: tuple[list[Any], list[Any]] = [], []
     for turn in range(turns):
         for side in (0, 1) if turn % 2 == 0 else (1, 0):
             results[side].append(measure(pair[side]))

@@ -25,7 +25,7 @@ def wait(what: str, done: Callable[[], T], pause: float = 0.1, timeout: float = 
     return result
 
 
-def free_ports():
+def free_ports() -> dict[str, int]:
     """Ports of every kind; all agents use the same."""
     return {name: free_port() for name in ("http", "dns", "server", "serf_lan", "serf_wan")}
 
@@ -105,7 +105,7 @@ class Member:
             fields = file.read().rsplit(")", 1)[1].split()
         return (int(fields[11]) + int(fields[12])) / TICKS
 
-    def rss_mib(self):
+    def rss_mib(self) -> float:
         """Returns the resident memory."""
         with open(f"/proc/{self.process.pid}/status", encoding="ascii") as file:
             return next(int(line.split()[1]) for line in file if line.startswith("VmRSS:")) / 1024

@@ -61,8 +61,8 @@ def content(service: str, machine: int, kind: int) -> tuple[int, bytes]:
     counts = [bytes([1, healthy, healthy, MACHINES]) for healthy in (MACHINES - 1 + kind, MACHINES - kind)]
     output = "TCP connect 10.0.0.1:80: " + ("connection refused" if kind == LEFT else "success")
     return bit(node) | bit(service) << 32, (
-        texts(node) + b"\1" + texts(service, service) + bytes([BY_CHECK]) + texts("service:" + service, output, "", "", "")
-        + b"\0\0" + b"".join(counts) + b"\1\0")
+        texts(node) + b"\1" + texts(service, service) + bytes([BY_CHECK])
+        + texts("service:" + service, output, "", "", "") + b"\0\0" + b"".join(counts) + b"\1\0")
 
 
 def write_timeline(directory: Path, events: int) -> None:
@@ -79,7 +79,8 @@ def write_timeline(directory: Path, events: int) -> None:
             millis = start + (number - after + 1) * HOUR_MS // (last - after)
             event = bytes([kind]) + varint(number + 1) + b"\0" + varint(millis) + rest
             body += struct.pack(">IQ", len(event), mask) + event
-        header = struct.pack(">4sI16s6qI", b"DTL1", 80 + len(body), cluster, after, start, last, end, start, end, zlib.crc32(body))
+        header = struct.pack(">4sI16s6qI", b"DTL1", 80 + len(body), cluster, after, start, last, end, start, end,
+                             zlib.crc32(body))
         (directory / f"{hour + 1}.events").write_bytes(header + struct.pack(">I", zlib.crc32(header)) + body)
 
 
@@ -123,7 +124,8 @@ def writes(timeline: Path, options: argparse.Namespace) -> dict[str, float]:
     """Measures three servers of each build in turns. Every write is to another key."""
     with summary.agents() as (home, started):
         clusters = []
-        for command, directory in ((options.ours, install(timeline, Path(home, "ours"), 3)), (options.peer, Path(home, "peer"))):
+        for command, directory in ((options.ours, install(timeline, Path(home, "ours"), 3)),
+                                   (options.peer, Path(home, "peer"))):
             clusters.append(Cluster(command, str(directory)))
             started += clusters[-1].members
         load = http_load("leader", 32, PUT)
