@@ -14,6 +14,10 @@ import java.util.concurrent.TimeUnit;
 
 /** An agent process with its directory and ports. */
 public final class Agent implements AutoCloseable {
+  /** In production an unusable cache only slows the start; here it fails a test that needs one. */
+  private static final String CACHE_MODE =
+      "false".equals(System.getProperty("start.caches")) ? "" : " -XX:AOTMode=on";
+
   private final Distribution distribution;
   private final Path directory;
   private final List<String> arguments;
@@ -106,7 +110,7 @@ public final class Agent implements AutoCloseable {
   /** Starts such an agent with options for the Java runtime. */
   public static Agent withJavaOptions(
       String options, Path directory, int httpPort, int dnsPort, String... arguments) {
-    Map<String, String> environment = Map.of("DISCOVERY_JAVA_OPTS", "-XX:AOTMode=on " + options);
+    Map<String, String> environment = Map.of("DISCOVERY_JAVA_OPTS", CACHE_MODE + " " + options);
     return new Agent(
         Distribution.BUILT, directory, List.of(arguments), environment, httpPort, dnsPort);
   }
@@ -243,8 +247,7 @@ public final class Agent implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
     builder.directory(directory.toFile());
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
-    // In production an unusable cache only slows the start; here it fails the test.
-    builder.environment().merge("DISCOVERY_JAVA_OPTS", " -XX:AOTMode=on", String::concat);
+    builder.environment().merge("DISCOVERY_JAVA_OPTS", CACHE_MODE, String::concat);
     builder.environment().putAll(environment);
     try {
       return builder.start();
