@@ -28,6 +28,22 @@ public final class Environment {
     return PuppetServer.ENVIRONMENTS + name;
   }
 
+  /**
+   * Removes the Hiera level that queries the agent of the Puppet server, and returns this. While
+   * that agent is absent, the level makes the server's only interpreter wait for half a minute, and
+   * with it all other tests.
+   */
+  public Environment withoutLookups() {
+    write(
+        "hiera.yaml",
+        """
+        version: 5
+        hierarchy:
+          - { name: files, paths: ["nodes/%{trusted.certname}.yaml", common.yaml] }
+        """);
+    return this;
+  }
+
   /** Writes a file of the environment. */
   public void write(String path, String text) {
     server.write(directory() + "/" + path, text);

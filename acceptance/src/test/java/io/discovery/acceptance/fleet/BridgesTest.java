@@ -25,6 +25,9 @@ class BridgesTest {
   /** Maximum number of catalogs to request until one is compiled without much interference. */
   private static final int CATALOGS = 4;
 
+  /** Compile times depend on the load, so only {@code ./test long} limits them. */
+  private static final boolean TIMED = Boolean.getBoolean("bridges.timed");
+
   private final Fleet fleet = Fleet.shared();
   private final Node host = fleet.server().node();
 
@@ -218,6 +221,9 @@ class BridgesTest {
 
   /** A busy machine only increases the compile time, so one catalog within the limit is enough. */
   private void compilesWithin(double seconds, Node node) {
+    if (!TIMED) {
+      return;
+    }
     List<Double> taken = new ArrayList<>(List.of(fleet.server().compiled(node)));
     while (taken.getLast() >= seconds && taken.size() < CATALOGS) {
       node.puppet().requireSuccess();

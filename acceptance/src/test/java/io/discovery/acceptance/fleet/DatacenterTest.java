@@ -54,7 +54,7 @@ class DatacenterTest extends Scenario {
 
   @BeforeAll
   void start() {
-    environment = fleet.server().environment("datacenter");
+    environment = fleet.server().environment("datacenter").withoutLookups();
     environment.replace(
         COMMON,
         ALONE,

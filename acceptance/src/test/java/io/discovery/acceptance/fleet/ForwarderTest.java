@@ -53,7 +53,7 @@ class ForwarderTest {
   }
 
   private Site site(String name) {
-    Environment environment = fleet.server().environment(name);
+    Environment environment = fleet.server().environment(name).withoutLookups();
     environment.write(
         "site-modules/role/manifests/forwarding.pp",
         """

@@ -32,7 +32,7 @@ class NoGapTest {
 
   @Test
   void aServiceIsInDnsFromItsFirstRunOnAndWhileItsDefinitionMoves() {
-    Environment environment = fleet.server().environment("no_gap");
+    Environment environment = fleet.server().environment("no_gap").withoutLookups();
     try (Node node = fleet.node("mover", environment)) {
       assertNoEarlyAnswerOnFirstRun(environment, node);
       assertNoGapWhileDefinitionMoves(environment, node);
@@ -76,7 +76,7 @@ class NoGapTest {
 
   @Test
   void aServiceDefinedBeforeItsPackageIsInstalledIsNotInDnsBeforeItListens() {
-    Environment environment = fleet.server().environment("early");
+    Environment environment = fleet.server().environment("early").withoutLookups();
     environment.data("early", "role: role::machine\n");
     try (Node node = fleet.node("early", environment)) {
       assertTrue(node.puppet().changed());

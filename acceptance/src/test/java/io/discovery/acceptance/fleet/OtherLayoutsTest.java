@@ -142,7 +142,7 @@ class OtherLayoutsTest extends Scenario {
   }
 
   private Environment environment(String key) {
-    Environment environment = fleet.server().environment("layouts");
+    Environment environment = fleet.server().environment("layouts").withoutLookups();
     environment.write(
         "site-modules/role/manifests/old.pp",
         """

@@ -55,7 +55,7 @@ class PluginsTest {
 
   @Test
   void sudoAndDiskPluginsWorkAndTheHardenedProfileDisablesSudo() {
-    Environment environment = fleet.server().environment("plugins");
+    Environment environment = fleet.server().environment("plugins").withoutLookups();
     environment.data("plugged", CHECKS);
     try (Node node = fleet.node("plugged", environment)) {
       node.write("/usr/local/lib/plugins/check_root", "#!/bin/sh\necho \"OK - I am $(id -un)\"\n");

@@ -23,7 +23,7 @@ class PuppetCheckTest {
 
   @Test
   void aRunWithAFailedResourceIsCriticalAndTheNextSuccessfulRunPasses() {
-    Environment environment = fleet.server().environment("puppet_check");
+    Environment environment = fleet.server().environment("puppet_check").withoutLookups();
     environment.replace(PROFILE, "'10s'", "'1s'");
     environment.webServer("judged");
     String good = environment.read(PROFILE);

@@ -43,7 +43,7 @@ class PuppetFilesTest extends Scenario {
 
   @BeforeAll
   void start() {
-    environment = fleet.server().environment("puppet_files");
+    environment = fleet.server().environment("puppet_files").withoutLookups();
     environment.data(NAME, DATA);
     node = closeAtEnd(fleet.node(NAME, environment));
     assertTrue(node.puppet().changed());

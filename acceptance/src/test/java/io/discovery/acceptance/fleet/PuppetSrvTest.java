@@ -92,7 +92,7 @@ class PuppetSrvTest {
   }
 
   private static Environment environment(PuppetServer server) {
-    Environment environment = server.environment(ENVIRONMENT);
+    Environment environment = server.environment(ENVIRONMENT).withoutLookups();
     environment.write("manifests/site.pp", SITE);
     environment.write("data/common.yaml", "{}");
     environment.data("puppet", "{}");

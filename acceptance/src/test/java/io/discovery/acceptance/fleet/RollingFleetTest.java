@@ -46,7 +46,7 @@ class RollingFleetTest extends Scenario {
   private static final Path HOME = Distribution.directory("rolling-fleet");
 
   private final Fleet fleet = Fleet.shared();
-  private final Environment environment = fleet.server().environment("rolling");
+  private final Environment environment = fleet.server().environment("rolling").withoutLookups();
   private final List<Node> nodes = new ArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final int port = Ports.free();

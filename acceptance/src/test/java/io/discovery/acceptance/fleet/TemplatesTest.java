@@ -30,7 +30,7 @@ class TemplatesTest extends Scenario {
       Products.PROJECT.resolve("acceptance/src/test/resources/templates");
 
   private final Fleet fleet = Fleet.shared();
-  private final Environment environment = fleet.server().environment("templates");
+  private final Environment environment = fleet.server().environment("templates").withoutLookups();
   private Node balancer;
   private Node web;
 
