@@ -17,13 +17,16 @@ import io.discovery.acceptance.notify.Mail;
 import io.discovery.acceptance.notify.Postfix;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -178,6 +181,53 @@ class CanaryTest extends Scenario {
     search("client's log", client.logged());
     search("server's audit log", auditLog(servers.data(0)));
     search("client's audit log", auditLog(client.definitions().resolveSibling("data")));
+  }
+
+  /** Not even root gets one, because the timeline outlasts the secret's removal. */
+  @Test
+  @Order(9)
+  void theTimelineHasNoSecret() throws IOException {
+    String session = client.http().put("/v1/session/create", "").json().get("ID").text();
+    client
+        .http()
+        .put(
+            "/v1/kv/secret/lock?acquire=%s&flags=%d&token=%s"
+                .formatted(session, Canary.NUMBER, Canary.MARKER),
+            Canary.MARKER)
+        .requireSuccess();
+    String value =
+        Base64.getEncoder()
+            .encodeToString(("user:" + Canary.MARKER).getBytes(StandardCharsets.UTF_8));
+    Object set = Map.of("KV", Map.of("Verb", "set", "Key", "secret/last", "Value", value));
+    client.http().put("/v1/txn", Mistakes.json(List.of(set))).requireSuccess();
+    String route = "/v1/timeline?repeats&limit=1000";
+    Map<String, Eventually.Probe<String>> places =
+        Map.of(
+            "the timeline's files", () -> filesBelow(servers.data(0).resolve("timeline")),
+            "the timeline's route", () -> client.http().get(route).body(),
+            "the timeline on the page's port",
+                () -> asNobody(List.of("http://127.0.0.1:" + pagePort + route)),
+            "the timeline's verb", () -> client.command("timeline", "-limit=1000").run().output());
+    places.forEach(
+        (place, content) -> {
+          String text = Eventually.await(place, content, it -> it.contains("secret/last"));
+          for (String recorded :
+              List.of("secret/token", "secret/lock", "Internal Server Error", TEMPLATES)) {
+            assertTrue(text.contains(recorded), place + " must have " + recorded);
+          }
+          assertFalse(text.contains(session), place + " has the id of a session");
+          search(place, text);
+        });
+  }
+
+  private static String filesBelow(Path directory) throws IOException {
+    StringBuilder all = new StringBuilder();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        all.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+      }
+    }
+    return all.toString();
   }
 
   private static String settings() {

@@ -32,6 +32,7 @@ class DeterministicCoreTest {
     ModuleClasses.NOTIFY,
     ModuleClasses.ROLLING,
     ModuleClasses.EXTERNAL,
+    ModuleClasses.TIMELINE,
     ModuleClasses.HISTORY,
     ModuleClasses.SIMULATOR
   };

@@ -21,6 +21,7 @@ final class ModuleClasses {
   static final String FEDERATION = "io.discovery.federation..";
   static final String NOTIFY = "io.discovery.notify.core..";
   static final String ROLLING = "io.discovery.rolling.core..";
+  static final String TIMELINE = "io.discovery.timeline.core..";
   static final String EXTERNAL = "io.discovery.external.core..";
   static final String CLI = "io.discovery.cli..";
   static final String HISTORY = "io.discovery.history..";

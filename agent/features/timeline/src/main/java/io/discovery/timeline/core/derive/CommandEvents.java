@@ -1,11 +1,11 @@
 package io.discovery.timeline.core.derive;
 
-import io.discovery.catalog.FleetCommands;
 import io.discovery.acl.AuditedChange;
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
+import io.discovery.catalog.FleetCommands;
 import io.discovery.catalog.Origin;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Topic;
@@ -27,7 +27,7 @@ final class CommandEvents {
         events.add(Event.of(EventKind.LEADER_ELECTED).node(note.node()));
       }
     } else if (command instanceof FleetCommands.ReportPuppet report) {
- PuppetEvents.add(report, events);
+      PuppetEvents.add(report, events);
     } else if (mayBeAction(command, entry)) {
       for (AuditedChange change : AuditedChange.of(command, entry.before())) {
         if (OperatorAction.of(change.action()) != null) {

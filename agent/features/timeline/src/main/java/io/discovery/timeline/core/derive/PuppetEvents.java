@@ -22,24 +22,34 @@ final class PuppetEvents {
     Snapshot before = events.entry.before();
     PuppetStatus known = before.fleet().of(report.node()).puppet();
     PuppetRun run = report.status().run();
-    if (run != null && FleetChange.isNewRun(before, report) && isEvent(run, known == null ? null : known.run())) {
+    if (run != null
+        && FleetChange.isNewRun(before, report)
+        && isEvent(run, known == null ? null : known.run())) {
       long now = events.entry.wallMillis();
-      events.add(events.onMachine(Event.of(kind(run)), report.node())
-          .version(run.shownVersion())
-          .text(summary(run))
-          .details(report.resources().stream().map(PuppetEvents::line).toList())
-          .durationMillis(now - report.startedMillis(now)));
+      events.add(
+          events
+              .onMachine(Event.of(kind(run)), report.node())
+              .version(run.shownVersion())
+              .text(summary(run))
+              .details(report.resources().stream().map(PuppetEvents::line).toList())
+              .durationMillis(now - report.startedMillis(now)));
     }
     String disabled = report.status().disabled();
     if ((disabled == null) != (known == null || known.disabled() == null)) {
-      OperatorAction action = disabled == null ? OperatorAction.PUPPET_ENABLE : OperatorAction.PUPPET_DISABLE;
-      events.add(events.onMachine(Event.of(EventKind.OPERATOR_ACTION), report.node()).subject(action.label()).text(Objects.requireNonNullElse(disabled, "")));
+      OperatorAction action =
+          disabled == null ? OperatorAction.PUPPET_ENABLE : OperatorAction.PUPPET_DISABLE;
+      events.add(
+          events
+              .onMachine(Event.of(EventKind.OPERATOR_ACTION), report.node())
+              .subject(action.label())
+              .text(Objects.requireNonNullElse(disabled, "")));
     }
   }
 
   /** A change that is held back stays so in many runs. */
   private static boolean isEvent(PuppetRun run, @Nullable PuppetRun previous) {
-    boolean heldBefore = previous != null && previous.held() && previous.shownVersion().equals(run.shownVersion());
+    boolean heldBefore =
+        previous != null && previous.held() && previous.shownVersion().equals(run.shownVersion());
     return run.changed() > 0 || run.isFailure() || (run.held() && !heldBefore);
   }
 
@@ -65,10 +75,12 @@ final class PuppetEvents {
   }
 
   private static String line(ResourceChange of) {
-    return of.name() + (of.path().isEmpty() ? "" : " in " + of.path()) + switch (of.effect()) {
-      case CHANGED -> "";
-      case FAILED -> " (failed)";
-      case HELD -> " (held)";
-    };
+    return of.name()
+        + (of.path().isEmpty() ? "" : " in " + of.path())
+        + switch (of.effect()) {
+          case CHANGED -> "";
+          case FAILED -> " (failed)";
+          case HELD -> " (held)";
+        };
   }
 }

@@ -1,9 +1,5 @@
 package io.discovery.timeline.core.derive;
 
-import io.discovery.catalog.fleet.ResourceChange;
-import io.discovery.catalog.fleet.PuppetStatus;
-import io.discovery.catalog.fleet.PuppetRun;
-import io.discovery.catalog.FleetCommands;
 import static io.discovery.catalog.registry.CheckStatus.CRITICAL;
 import static io.discovery.timeline.core.derive.TestLog.check;
 import static io.discovery.timeline.core.derive.TestLog.put;
@@ -14,11 +10,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.FleetCommands;
 import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Origin;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.fleet.PuppetRun;
+import io.discovery.catalog.fleet.PuppetStatus;
+import io.discovery.catalog.fleet.ResourceChange;
 import io.discovery.catalog.git.GitKey;
 import io.discovery.catalog.git.GitRevision;
 import io.discovery.catalog.registry.Service;
@@ -173,20 +173,41 @@ class DerivationTest {
   void aRunIsAnEventOnceAndOnlyIfItHasDoneSomething() {
     log.apply(register("n1", WEB));
     log.expect(run(100, 0, PuppetRun.Outcome.APPLIED));
-    Event event = log.expect(run(200, 1, PuppetRun.Outcome.APPLIED), "puppet.changed n1 web 1 resource changed").getFirst();
+    Event event =
+        log.expect(
+                run(200, 1, PuppetRun.Outcome.APPLIED), "puppet.changed n1 web 1 resource changed")
+            .getFirst();
     assertEquals("3c4d", event.version());
     assertEquals(List.of("Service[nginx] in Web"), event.details());
     assertEquals(10_000, event.durationMillis());
     log.expect(run(200, 1, PuppetRun.Outcome.APPLIED));
-    log.expect(run(300, 0, PuppetRun.Outcome.HELD), "puppet.held n1 web guarded changes wait for a turn");
+    log.expect(
+        run(300, 0, PuppetRun.Outcome.HELD), "puppet.held n1 web guarded changes wait for a turn");
     log.expect(run(400, 0, PuppetRun.Outcome.HELD));
     log.expect(run(500, 0, PuppetRun.Outcome.NO_CATALOG), "puppet.failed n1 web the run failed");
-    log.expect(new FleetCommands.ReportPuppet("n1", new PuppetStatus(null, "audit", 0), List.of(), 0), "operator.action n1 web puppet.disable audit");
+    log.expect(
+        new FleetCommands.ReportPuppet("n1", new PuppetStatus(null, "audit", 0), List.of(), 0),
+        "operator.action n1 web puppet.disable audit");
   }
 
   private static Command run(long ended, int changed, PuppetRun.Outcome outcome) {
-    PuppetRun run = new PuppetRun(ended - 9, ended, "3c4d", "", changed, 0, 0, outcome, outcome == PuppetRun.Outcome.HELD, "");
-    return new FleetCommands.ReportPuppet("n1", new PuppetStatus(run, null, 0), List.of(new ResourceChange("Service[nginx]", "Web", ResourceChange.Effect.CHANGED)), ended);
+    PuppetRun run =
+        new PuppetRun(
+            ended - 9,
+            ended,
+            "3c4d",
+            "",
+            changed,
+            0,
+            0,
+            outcome,
+            outcome == PuppetRun.Outcome.HELD,
+            "");
+    return new FleetCommands.ReportPuppet(
+        "n1",
+        new PuppetStatus(run, null, 0),
+        List.of(new ResourceChange("Service[nginx]", "Web", ResourceChange.Effect.CHANGED)),
+        ended);
   }
 
   @Test
