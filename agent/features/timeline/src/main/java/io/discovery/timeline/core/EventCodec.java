@@ -21,6 +21,7 @@ public final class EventCodec {
 
   private EventCodec() {}
 
+  @SuppressWarnings("EnumOrdinal") // both enums say that their order is stored
   public static byte[] encode(Event event) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(USUAL_BYTES);
     CodedOutputStream out = CodedOutputStream.newInstance(bytes, USUAL_BYTES);

@@ -77,7 +77,7 @@ public final class EventVisibility {
     return switch (event.kind().group()) {
       case INSTANCE -> readsInstance(event);
       case CHECK ->
-          event.subject().isEmpty() && event.services().isEmpty() && !event.check().isEmpty()
+          (event.subject().isEmpty() && event.services().isEmpty() && !event.check().isEmpty())
               ? reads(Resource.NODE, event.node())
               : readsInstance(event);
       case MACHINE, PUPPET, LEADER -> reads(Resource.NODE, event.node());
