@@ -14,9 +14,13 @@ operations:
     200: OverviewJson.Overview
   GET /v1/overview/services:
     uses: [overview]
+    query:
+      only: enum<failing maintenance unchecked single>; `unchecked` have an instance without a check, `single` one instance.
     200: OverviewEndpoints.Services
   GET /v1/overview/nodes:
     uses: [overview]
+    query:
+      only: enum<failing maintenance unchecked empty>; `unchecked` have an instance without a check, `empty` no instance.
     200: OverviewEndpoints.Nodes
   GET /v1/operator/activity:
     200: OverviewEndpoints.Activity

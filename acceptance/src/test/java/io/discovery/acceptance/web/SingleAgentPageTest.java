@@ -78,6 +78,7 @@ class SingleAgentPageTest {
           .requireSuccess();
       browser.open(agent.httpPort(), "services/web");
       browser.await("main", "restarted, waiting for nodea", "reboot in progress", "(<b>new</b>)");
+      assertEquals("nodea in turn", browser.text(".cells"));
       for (String action : List.of("Pause", "Release")) {
         browser.click(action);
         browser.fill("[name=reason]", "freeze");
@@ -86,6 +87,35 @@ class SingleAgentPageTest {
         browser.await("main", "Restarts of web are paused", "by kim: freeze");
       }
       Eventually.awaitTrue("it is released", () -> !browser.text("main").contains("waiting for"));
+    }
+  }
+
+  @Test
+  void manyMachinesHaveSmallCellsAndFilters() throws IOException {
+    try (Agent agent = Agent.server("web-many")) {
+      for (int i = 10; i < 40; i++) {
+        String body =
+            """
+            {"Node": "n%d", "Address": "192.0.2.1", "Service": {"Service": "web"},
+             "Check": {"Name": "c", "ServiceID": "web", "Status": "%s"}}
+            """
+                .formatted(i, i == 33 ? "critical" : "passing");
+        agent.http().put("/v1/catalog/register", body).requireSuccess();
+      }
+      agent.http().put("/v1/agent/service/register", "{\"Name\": \"web\"}").requireSuccess();
+      // The critical instance has used the budget.
+      var _ = agent.command("rolling", "-service=web", "-wait=1s", "true").run();
+      browser.open(agent.httpPort(), "services");
+      browser.click("One instance 1");
+      Eventually.await("only consul", () -> browser.text("td a"), "consul"::equals);
+      browser.click("Without a check 1");
+      browser.click("web");
+      browser.click("1 held");
+      browser.await(".named", "nodea held");
+      assertEquals("31", browser.run("return document.querySelectorAll('.small-cells i').length"));
+      browser.click("Failing 1");
+      Eventually.await("only n33", () -> browser.text(".instance h2 b"), "n33"::equals);
+      Eventually.await("no violation", browser::violations, String::isEmpty);
     }
   }
 

@@ -247,6 +247,54 @@ class WebPageTest extends Scenario {
   }
 
   @Test
+  void aLockNamesTheMachineOfItsHolder() throws IOException {
+    String session =
+        web2.http()
+            .put("/v1/session/create", "{\"Name\": \"backup\"}")
+            .requireSuccess()
+            .json()
+            .get("ID")
+            .text();
+    web2.http().put("/v1/kv/locked?acquire=" + session, "").requireSuccess();
+    browser.open(port, "kv/locked");
+    browser.await(".facts", "Locked by web2 (backup)");
+  }
+
+  /** Both datacenters have a machine web2. */
+  @Test
+  void anotherDatacenterIsShownWithoutActionsAndWithoutTheDataOfThisOne() throws IOException {
+    String entry = "{\"datacenters\": [{\"name\": \"%s\", \"servers\": [\"%s\"]}]}";
+    List<String> names = List.of("-datacenter=paris", "-node=web2");
+    try (Agent paris =
+        Agent.server(Distribution.BUILT, Distribution.directory("web-paris"), names).ready()) {
+      paris.drop("bakery.json", service("bakery", paris.httpPort()));
+      paris.drop("home.json", entry.formatted("home", leaderOf(server)));
+      server.drop("paris.json", entry.formatted("paris", leaderOf(paris)));
+      Eventually.await(
+          "paris",
+          () -> web1.http().get("/v1/catalog/datacenters").body(),
+          all -> all.contains("paris"));
+      browser.open(port, "services");
+      browser.click("home");
+      browser.click("paris");
+      browser.click("bakery");
+      browser.await(".instance.passing", "web2", "in DNS");
+      browser.click("web2");
+      String machine = browser.await("main", "bakery", "Only the page of an agent in paris");
+      assertFalse(machine.contains("7184b12") || machine.contains("Maintenance"), machine);
+      browser.click("paris");
+      browser.click("home");
+      browser.await(".table", "server1");
+      server.remove("paris.json");
+    }
+  }
+
+  private static String leaderOf(Agent agent) throws IOException {
+    return Eventually.await(
+        "a leader", () -> agent.http().get("/v1/status/leader").json().text(), it -> !it.isEmpty());
+  }
+
+  @Test
   void namesWithMarkupStayText() throws IOException {
     String body =
         """
@@ -305,7 +353,7 @@ class WebPageTest extends Scenario {
       browser.await(".instance.maintenance", "not in DNS", "disk & more", "by ops until 2");
       browser.click("End " + noun);
       browser.click("End " + noun);
-      browser.await(".instance.passing", "in DNS");
+      browser.await(".instance.unknown", "No check", "in DNS");
     }
     web2.remove("mail.json");
   }

@@ -229,7 +229,8 @@ final class Dispatcher {
 
   private void notFound(String path, HttpExchange bare) {
     if (table.lacksSlash(path)) {
-      redirect(bare.request().path() + "/", bare);
+      // Relative for the web page, which a proxy may serve below a prefix.
+      redirect(path.equals("/ui") ? "ui/" : bare.request().path() + "/", bare);
       return;
     }
     String shown = path.length() > PATH_SHOWN ? path.substring(0, PATH_SHOWN) + "…" : path;

@@ -59,8 +59,9 @@ public final class ReadOnlyListener {
           "/v1/timeline/availability/",
           "/v1/timeline/last-change");
 
-  /** Routes whose answers contain values of keys, or may quote them in an error. */
-  public static final Set<String> WITH_VALUES = Set.of(KEYS, "/v1/git/history/", "/v1/git/status");
+  /** Routes whose answers contain values of keys or their locks, or may quote them in an error. */
+  public static final Set<String> WITH_VALUES =
+      Set.of(KEYS, "/v1/git/history/", "/v1/git/status", "/v1/session/info/");
 
   /** Characters of a header that are repeated to the client: a DNS name with a port. */
   private static final int MAX_SHOWN = 260;

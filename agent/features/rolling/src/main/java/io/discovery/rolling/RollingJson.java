@@ -34,7 +34,12 @@ public interface RollingJson {
     }
   }
 
-  /** The restarts of one service. Its turns are the open ones, holders first. */
+  /**
+   * The restarts of one service. Its turns are the open ones, holders first.
+   *
+   * @param done the machines that have completed a turn, and have no open one
+   * @param notBegun the machines of the service that have not asked for a turn
+   */
   record RolloutJson(
       String service,
       String summary,
@@ -42,7 +47,9 @@ public interface RollingJson {
       int restarted,
       int unavailable,
       int maxUnavailable,
-      List<TurnJson> turns) {}
+      List<TurnJson> turns,
+      List<String> done,
+      List<String> notBegun) {}
 
   /**
    * An open turn.
@@ -51,6 +58,7 @@ public interface RollingJson {
    * @param problem why it has failed, or what holds it up
    * @param resources those that the run has changed
    * @param retired whether it has only removed instances, and holds up no other turn
+   * @param doubts why it has failed although its checks pass; an operator can accept them
    */
   record TurnJson(
       String node,
@@ -62,7 +70,8 @@ public interface RollingJson {
       String since,
       String problem,
       List<String> resources,
-      boolean retired) {
+      boolean retired,
+      List<Doubt> doubts) {
     String kind() {
       if (reboot) {
         return "reboot";

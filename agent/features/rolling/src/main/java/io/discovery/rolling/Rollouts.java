@@ -131,6 +131,15 @@ final class Rollouts {
             + (holders.isEmpty() ? "" : ", waiting for " + names(holders))
             + (queued == 0 ? "" : ", " + queued + " pending")
             + (state.rolling().pauseOf(service) == null ? "" : ", paused");
+    Set<String> notBegun = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    state.registry().instances(service).forEach(it -> notBegun.add(it.node().value().name()));
+    Set<String> done = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    for (OnNode each : turns) {
+      if (notBegun.remove(each.node())) {
+        done.add(each.node());
+      }
+    }
+    open.forEach(it -> done.remove(it.node()));
     return new RolloutJson(
         service,
         summary,
@@ -138,7 +147,9 @@ final class Rollouts {
         restarted.size(),
         budget.unavailable(),
         budget.limit(),
-        open.stream().map(it -> json(it, open)).toList());
+        open.stream().map(it -> json(it, open)).toList(),
+        List.copyOf(done),
+        List.copyOf(notBegun));
   }
 
   private static String names(List<String> all) {
@@ -159,7 +170,8 @@ final class Rollouts {
         RollingJson.time(of.since()),
         request.state().holds() ? problem(of.turn()) : obstacle(of.node(), of.turn()),
         request.run().resources(),
-        of.turn().isRemoval() && open.stream().noneMatch(it -> it.turn().isHeldBy(of.turn())));
+        of.turn().isRemoval() && open.stream().noneMatch(it -> it.turn().isHeldBy(of.turn())),
+        of.turn().doubts());
   }
 
   private static RollingJson.AllowanceJson json(BudgetState.Allowance of) {

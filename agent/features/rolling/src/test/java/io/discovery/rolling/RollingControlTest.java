@@ -72,6 +72,17 @@ class RollingControlTest {
   }
 
   @Test
+  void eachMachineOfARolloutIsDoneHasAnOpenTurnOrHasNotBegun() {
+    others.declare("web1", WAITING, DONE);
+    others.declare("web3", WAITING);
+    RollingJson.RolloutJson web =
+        new Rollouts(agent.parts().state()).status(0).rollouts().getFirst();
+    assertEquals(List.of("web1"), web.done());
+    assertEquals(List.of("web3"), web.turns().stream().map(RollingJson.TurnJson::node).toList());
+    assertEquals(List.of("web2", "web4"), web.notBegun());
+  }
+
+  @Test
   void aCompleteRolloutIsShownForAnHour_andAnOpenOneAlways() {
     others.declare("web1", WAITING, DONE);
     long end = agent.parts().state().clusterTime();

@@ -225,7 +225,7 @@ final class HealthSummary {
     }
   }
 
-  private static Status statusOf(Check check) {
+  static Status statusOf(Check check) {
     return switch (check.type()) {
       case Check.MAINTENANCE, Check.ANNOUNCEMENT, Check.WEIGHT -> Status.MAINTENANCE;
       default -> check.status() == CheckStatus.CRITICAL ? Status.CRITICAL : Status.WARNING;

@@ -4,6 +4,7 @@ import io.discovery.acl.Requirement;
 import io.discovery.api.http.CatalogRead;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Permission;
 import io.discovery.api.http.Query;
 import io.discovery.api.http.Route;
@@ -16,6 +17,7 @@ import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.expected.Expectations;
+import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
@@ -24,14 +26,17 @@ import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceEntry;
 import io.discovery.web.HealthSummary.Problem;
 import io.discovery.web.HealthSummary.Status;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,15 +48,43 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
     implements Endpoints {
   private static final int MAX_TAGS = 8;
 
-  private record Services(int total, List<ServiceRow> services) {}
+  /** The servers' own service, whose check is that of their membership. */
+  private static final String SERVERS = "consul";
 
+  /**
+   * A part of the list of services.
+   *
+   * @param counts the total for each value of {@code only}
+   */
+  private record Services(int total, List<ServiceRow> services, Map<String, Long> counts) {}
+
+  /**
+   * A service with its health.
+   *
+   * @param unchecked instances without a check of their own
+   */
   private record ServiceRow(
-      String name, String status, int instances, int answered, List<String> tags) {}
+      String name, String status, int instances, int answered, List<String> tags, int unchecked) {
+    ServiceRow withTags(Set<String> all) {
+      return new ServiceRow(
+          name, status, instances, answered, all.stream().limit(MAX_TAGS).toList(), unchecked);
+    }
+  }
 
-  private record Nodes(int total, List<NodeRow> nodes) {}
+  /**
+   * A part of the list of nodes.
+   *
+   * @param counts the total for each value of {@code only}
+   */
+  private record Nodes(int total, List<NodeRow> nodes, Map<String, Long> counts) {}
 
+  /**
+   * A node with its health.
+   *
+   * @param unchecked instances without a check of their own
+   */
   private record NodeRow(
-      String name, String status, String address, int instances, boolean absent) {}
+      String name, String status, String address, int instances, boolean absent, int unchecked) {}
 
   private record Activity(String server, List<HistoryRecorder.Interval> intervals) {}
 
@@ -76,15 +109,15 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
             "Counts of writes, reads and health changes per minute.");
   }
 
-  /** Accepts {@code search}, a part of a name or tag, and {@code limit}. */
+  /** Accepts {@code search}, a part of a name or tag, {@code only} and {@code limit}. */
   private CatalogRead services(HttpExchange exchange) {
-    Selection wanted = Selection.of(exchange.query());
+    Selection<ServiceRow> wanted = Selection.of(exchange.query(), serviceFilters());
     return read(snapshot -> services(snapshot, wanted));
   }
 
-  /** Accepts {@code search}, a part of a name or address, and {@code limit}. */
+  /** Accepts {@code search}, a part of a name or address, {@code only} and {@code limit}. */
   private CatalogRead nodes(HttpExchange exchange) {
-    Selection wanted = Selection.of(exchange.query());
+    Selection<NodeRow> wanted = Selection.of(exchange.query(), nodeFilters());
     return read(snapshot -> nodes(snapshot, wanted));
   }
 
@@ -120,30 +153,42 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
                     view, new HealthSummary(visible, onlyPassing), recorder.timeline())));
   }
 
-  private Services services(Snapshot state, Selection wanted) {
+  private Services services(Snapshot state, Selection<ServiceRow> wanted) {
     Registry registry = state.registry();
     Map<String, Problem> problems = new HealthSummary(state, onlyPassing).services;
-    List<String> found =
+    Map<String, Integer> unchecked = new HashMap<>();
+    registry.nodes().values().stream()
+        .flatMap(OverviewEndpoints::unchecked)
+        .forEach(it -> unchecked.merge(FoldedNames.fold(it.name()), 1, Integer::sum));
+    List<ServiceRow> found =
         worstFirst(registry.services(), problems.keySet(), name -> statusOf(problems.get(name)))
             .filter(
                 name ->
                     wanted.matches(name) || tags(registry, name).stream().anyMatch(wanted::matches))
+            .map(
+                name ->
+                    serviceRow(registry, name, problems.get(name), unchecked.getOrDefault(name, 0)))
             .toList();
-    List<ServiceRow> rows = new ArrayList<>();
-    for (String name : wanted.first(found)) {
-      Problem problem = problems.get(name);
-      List<String> tags = tags(registry, name).stream().limit(MAX_TAGS).toList();
-      String status = statusOf(problem).wireName();
-      if (problem == null) {
-        ServiceEntry entry = registry.service(name).orElseThrow();
-        int instances = entry.instances().size();
-        rows.add(new ServiceRow(entry.name(), status, instances, instances, tags));
-      } else {
-        rows.add(
-            new ServiceRow(problem.name(), status, problem.instances(), problem.answered(), tags));
-      }
+    List<ServiceRow> kept = found.stream().filter(wanted.only()).toList();
+    return new Services(
+        kept.size(),
+        wanted.first(kept).stream()
+            .map(it -> it.withTags(tags(registry, FoldedNames.fold(it.name()))))
+            .toList(),
+        wanted.counts(found));
+  }
+
+  /** Without the tags, which cost a pass over the instances. */
+  private static ServiceRow serviceRow(
+      Registry registry, String name, @Nullable Problem problem, int unchecked) {
+    String status = statusOf(problem).wireName();
+    if (problem != null) {
+      return new ServiceRow(
+          problem.name(), status, problem.instances(), problem.answered(), List.of(), unchecked);
     }
-    return new Services(found.size(), rows);
+    ServiceEntry entry = registry.service(name).orElseThrow();
+    int instances = entry.instances().size();
+    return new ServiceRow(entry.name(), status, instances, instances, List.of(), unchecked);
   }
 
   private static SortedSet<String> tags(Registry registry, String name) {
@@ -159,7 +204,7 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
     return tags;
   }
 
-  private Nodes nodes(Snapshot state, Selection wanted) {
+  private Nodes nodes(Snapshot state, Selection<NodeRow> wanted) {
     Map<String, Status> unhealthy = new HealthSummary(state, onlyPassing).machines;
     Function<String, Status> status = name -> unhealthy.getOrDefault(name, Status.PASSING);
     List<NodeRow> found =
@@ -167,7 +212,8 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
             .map(name -> row(state, name, status.apply(name)))
             .filter(each -> wanted.matches(each.name()) || wanted.matches(each.address()))
             .toList();
-    return new Nodes(found.size(), wanted.first(found));
+    List<NodeRow> kept = found.stream().filter(wanted.only()).toList();
+    return new Nodes(kept.size(), wanted.first(kept), wanted.counts(found));
   }
 
   private static NodeRow row(Snapshot state, String name, Status status) {
@@ -175,7 +221,46 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
     List<Absence> absent = Expectations.absentOn(state, name);
     Node node = entry == null ? absent.getFirst().node() : entry.node().value();
     int instances = absent.size() + (entry == null ? 0 : entry.services().size());
-    return new NodeRow(node.name(), status.wireName(), node.address(), instances, entry == null);
+    return new NodeRow(
+        node.name(),
+        status.wireName(),
+        node.address(),
+        instances,
+        entry == null,
+        entry == null ? 0 : (int) unchecked(entry).count());
+  }
+
+  private static Map<String, Predicate<ServiceRow>> serviceFilters() {
+    return Map.of(
+        "failing", it -> isFailing(it.status()),
+        "maintenance", it -> it.status().equals(Status.MAINTENANCE.wireName()),
+        "unchecked", it -> it.unchecked() > 0,
+        "single", it -> it.instances() == 1);
+  }
+
+  private static Map<String, Predicate<NodeRow>> nodeFilters() {
+    return Map.of(
+        "failing", it -> isFailing(it.status()),
+        "maintenance", it -> it.status().equals(Status.MAINTENANCE.wireName()),
+        "unchecked", it -> it.unchecked() > 0,
+        "empty", it -> it.instances() == 0);
+  }
+
+  private static boolean isFailing(String status) {
+    return !status.equals(Status.PASSING.wireName())
+        && !status.equals(Status.MAINTENANCE.wireName());
+  }
+
+  private static Stream<Service> unchecked(NodeEntry node) {
+    Set<String> checked = new HashSet<>();
+    for (Versioned<Check> each : node.checks().values()) {
+      if (HealthSummary.statusOf(each.value()) != Status.MAINTENANCE) {
+        checked.add(each.value().serviceId());
+      }
+    }
+    return node.services().values().stream()
+        .map(Versioned::value)
+        .filter(it -> !checked.contains(it.id()) && !it.name().equals(SERVERS));
   }
 
   private static Status statusOf(@Nullable Problem problem) {
@@ -191,19 +276,34 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
   }
 
   /** The part of a list that a client asks for. */
-  private record Selection(String search, long limit) {
-    static Selection of(Query query) {
+  private record Selection<T>(
+      String search, long limit, Predicate<T> only, Map<String, Predicate<T>> filters) {
+    static <T> Selection<T> of(Query query, Map<String, Predicate<T>> filters) {
+      String only = query.text("only");
+      if (!only.isEmpty() && !filters.containsKey(only)) {
+        throw HttpProblem.bad(
+            "the parameter \"only\" names no filter; write one of "
+                + String.join(", ", new TreeSet<>(filters.keySet())));
+      }
       Long limit = query.unsigned("limit");
-      return new Selection(
+      return new Selection<>(
           FoldedNames.fold(query.text("search")),
-          limit == null || limit < 0 ? Long.MAX_VALUE : limit);
+          limit == null || limit < 0 ? Long.MAX_VALUE : limit,
+          filters.getOrDefault(only, _ -> true),
+          filters);
+    }
+
+    Map<String, Long> counts(List<T> all) {
+      Map<String, Long> counts = new TreeMap<>();
+      filters.forEach((name, filter) -> counts.put(name, all.stream().filter(filter).count()));
+      return counts;
     }
 
     boolean matches(String text) {
       return search.isEmpty() || FoldedNames.fold(text).contains(search);
     }
 
-    <T> List<T> first(List<T> all) {
+    List<T> first(List<T> all) {
       return all.subList(0, (int) Math.min(limit, all.size()));
     }
   }

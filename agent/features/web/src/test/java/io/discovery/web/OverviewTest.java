@@ -68,6 +68,26 @@ class OverviewTest {
   }
 
   @Test
+  void aFilterAppliesBeforeTheLimit_andMaintenanceIsNoCheck() {
+    set("a", "web", "critical");
+    set("b", "web", "passing");
+    set("a", "db", "passing");
+    register(
+        "{'Node': 'b', 'Address': '192.0.2.1', 'Service': {'Service': 'Mail'}, 'Check': {'Name':"
+            + " 'm', 'ServiceID': 'Mail', 'Type': 'maintenance', 'Status': 'critical'}}");
+    register("{'Node': 'c', 'Address': '192.0.2.1'}");
+    assertEquals(List.of("Mail maintenance"), listed("/services?only=unchecked&limit=1"));
+    assertEquals(List.of("db passing"), listed("/services?only=single&search=b"));
+    assertEquals(List.of("a degraded"), listed("/nodes?only=failing"));
+    assertEquals(List.of("b passing"), listed("/nodes?only=unchecked"));
+    assertEquals(List.of("c passing"), listed("/nodes?only=empty"));
+    String body = api.get("/v1/overview/services?only=failing").body();
+    assertTrue(
+        body.contains("{\"failing\":1,\"maintenance\":1,\"single\":3,\"unchecked\":1}"), body);
+    assertEquals(400, api.get("/v1/overview/nodes?only=single").statusCode());
+  }
+
+  @Test
   void aFailedNodeStandsForTheServicesThatOthersStillAnswer() {
     set("a", "web", "passing");
     set("b", "web", "passing");

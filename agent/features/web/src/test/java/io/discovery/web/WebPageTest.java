@@ -80,6 +80,11 @@ class WebPageTest {
   }
 
   @Test
+  void theRedirectToThePageKeepsThePrefixOfAProxy() {
+    assertEquals("ui/?dc=b", api.get("/ui?dc=b").headers().firstValue("Location").orElseThrow());
+  }
+
+  @Test
   void onlyBrowsersAreSentFromTheRootToThePage() {
     HttpResponse<String> browser =
         api.send("GET", "/", "", "Accept", "text/html,application/xhtml+xml");

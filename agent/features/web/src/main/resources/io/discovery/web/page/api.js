@@ -2,7 +2,17 @@
 
 // Relative, so that a reverse proxy may serve page and API below any prefix.
 const BASE = new URL('../v1/', document.baseURI);
-const TOKEN = 'discovery.token';
+
+/** The other datacenter that the page shows, or ''. Selecting one loads the page anew, so the data of two never mix. */
+export const datacenter = new URLSearchParams(location.search).get('dc') ?? '';
+
+/** Each datacenter has its own tokens, and must not get those of another. */
+const LOCAL_TOKEN = 'discovery.token';
+const TOKEN = datacenter ? `${LOCAL_TOKEN}.${datacenter}` : LOCAL_TOKEN;
+
+/** The routes that the page's agent answers itself, and those of them that are also right for another datacenter. */
+const LOCAL = /^agent\/|^catalog\/datacenters/;
+const FOR_ANY_DATACENTER = /^(agent\/caller|agent\/why\/[^?]*|catalog\/datacenters)$/;
 
 /** Longer than any long poll of the page, ms. An agent that is silent so long counts as unreachable. */
 const TIMEOUT = 20_000;
@@ -43,7 +53,13 @@ export function path(parts, ...values) {
  * `accept` lists further statuses whose body is JSON.
  */
 export async function request(target, { method = 'GET', body, signal, accept = [] } = {}) {
-  const headers = token.get() ? { 'X-Consul-Token': token.get() } : {};
+  const local = LOCAL.test(target);
+  // The answer would be about a machine of the same name in the agent's datacenter.
+  if (datacenter && local && !FOR_ANY_DATACENTER.test(target)) throw new ApiError(400, `Only the page of an agent in ${datacenter} shows this.`);
+  const url = new URL(target, BASE);
+  if (datacenter) url.search += (url.search ? '&' : '') + path`dc=${datacenter}`;
+  const secret = sessionStorage.getItem(local ? LOCAL_TOKEN : TOKEN);
+  const headers = secret ? { 'X-Consul-Token': secret } : {};
   const abort = new AbortController();
   const cancel = () => abort.abort();
   const timer = setTimeout(cancel, TIMEOUT);
@@ -53,7 +69,7 @@ export async function request(target, { method = 'GET', body, signal, accept = [
   try {
     // A redirect means that the agent has cleaned the path, which then names another object.
     const options = { method, body, headers, signal: abort.signal, cache: 'no-store', redirect: 'error' };
-    response = await fetch(new URL(target, BASE), options);
+    response = await fetch(url, options);
     compareClocks(response);
     text = await response.text();
   } catch {

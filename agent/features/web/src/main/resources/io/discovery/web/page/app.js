@@ -1,8 +1,9 @@
 // The frame of the page: navigation, connection state and the open view.
 
-import { html, render, useErrorBoundary, useLayoutEffect, useRef, useState } from './preact.js';
-import { Caller } from './actions.js';
-import { token } from './api.js';
+import { html, render, useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from './preact.js';
+import { Caller, isSame } from './actions.js';
+import { datacenter, token } from './api.js';
+import { Datacenters } from './datacenters.js';
 import { Live, newSession, useApi, useLive, useLiveState } from './live.js';
 import { link, useRoute } from './router.js';
 import { Search, hasShortcut } from './search.js';
@@ -33,7 +34,7 @@ function Token() {
     newSession();
   }
   return html`
-    <${FormButton} label=${token.get() ? 'Change token' : 'Use a token'} title="ACL token" verb="Use" submit=${use}>
+    <${FormButton} label=${token.get() ? 'Change token' : 'Use a token'} title="ACL token${datacenter && ` for ${datacenter}`}" verb="Use" submit=${use}>
       <p>The token is kept in this tab until you close it. Leave the field empty to use none.</p>
       <label>Secret <input name="secret" type="password" autocomplete="current-password" /></label>
     <//>`;
@@ -56,7 +57,7 @@ function Header({ route, caller }) {
   return html`
     <header>
       <button class="skip" onClick=${focusHeading}>Skip to content</button>
-      <div class="brand"><b>discovery</b> <span class="muted">${caller?.Datacenter}</span></div>
+      <div class="brand"><b>discovery</b> <${Datacenters} caller=${caller} section=${route.section} /></div>
       <nav aria-label="Views">
         ${Object.entries(SECTIONS).map(([name, { title }]) => html`
           <a href=${link(name)} aria-current=${name === route.section ? 'page' : undefined}>
@@ -64,7 +65,7 @@ function Header({ route, caller }) {
           </a>`)}
       </nav>
       <div class="buttons">
-        ${(caller?.ACLs || token.get()) && html`<${Token} />`}
+        ${(caller?.ACLs || datacenter || token.get()) && html`<${Token} />`}
         <button class="find" aria-haspopup="dialog" aria-keyshortcuts="/" onClick=${() => setSearching(true)}>
           Search <kbd aria-hidden="true">/</kbd>
         </button>
@@ -99,9 +100,18 @@ function View({ route }) {
   return html`<${section.view(route.name, route.query)} name=${route.name} query=${route.query} />`;
 }
 
+/** The agent cannot tell what its client may change in another datacenter, so no action is offered there. */
+function useCallerState(version) {
+  const caller = useApi('agent/caller', { version }).data;
+  useLayoutEffect(() => {
+    if (caller && isSame(caller.Datacenter, datacenter)) location.replace(`./${location.hash}`);
+  }, [caller]);
+  return useMemo(() => (caller && datacenter ? { ...caller, Writes: {} } : caller), [caller]);
+}
+
 function Page({ route }) {
   const { overview, error, hasLeader } = useLive();
-  const caller = useApi('agent/caller', { version: Boolean(error) }).data;
+  const caller = useCallerState(Boolean(error));
   const place = `${route.section}/${route.name}`;
   const urgent = urgentCount(overview);
   const shown = useRef(place);
@@ -112,7 +122,7 @@ function Page({ route }) {
     focusHeading();
   }, [place]);
   useLayoutEffect(() => {
-    const parts = [route.name || sectionOf(route)?.title, caller?.Datacenter, 'discovery'];
+    const parts = [route.name || sectionOf(route)?.title, datacenter || caller?.Datacenter, 'discovery'];
     document.title = (urgent ? `(${urgent}) ` : '') + parts.filter(Boolean).join(' · ');
   }, [place, urgent, caller]);
   const icon = urgent || error || overview?.Report.Status === 'unknown' ? 'icon-alert.svg' : 'icon.svg';
@@ -127,6 +137,7 @@ function Page({ route }) {
       </main>
       <footer class="muted">
         ${caller && (caller.ReadOnly ? `Read-only port of ${caller.Node}` : `Agent ${caller.Node}, as ${caller.Client}`)}
+        ${datacenter && `. Actions and the results of past checks are on the page of an agent in ${datacenter}.`}
       </footer>
     <//>`;
 }

@@ -20,6 +20,14 @@ export function worstStatus(checks) {
   return checks.map(checkStatus).reduce((a, b) => (rank(b) < rank(a) ? b : a), 'passing');
 }
 
+/** The servers' own service has the check of their membership, as in /v1/overview. */
+export const isUnchecked = (service, checks) =>
+  service.Service !== 'consul' && !checks.some((check) => check.ServiceID === service.ID && !isPlanned(check));
+
+/** DNS answers an instance without a check, but its health is not known. */
+export const Health = ({ status, unchecked, children }) =>
+  (status === 'passing' && unchecked ? html`<${Badge} status="unknown">No check<//>` : html`<${Badge} status=${status}>${children}<//>`);
+
 export const causeOf = (explained) => explained?.Steps.find((step) => step.Finding === 'stops');
 
 /** The step that stops an instance, with its remedy, in the words of `discovery why`. */

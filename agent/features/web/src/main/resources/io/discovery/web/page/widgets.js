@@ -13,6 +13,10 @@ const STATUSES = {
   unknown: { word: 'Unknown', shape: 'M8 0l7 4v8l-7 4-7-4V4z', mark: 'M5.8 6.2a2.2 2 0 1 1 2.2 2v1.3m0 1V12.3' },
   maintenance: { word: 'Maintenance', shape: 'M1 1h14v14H1z', mark: 'M6 5v6m4-6v6' },
   passing: { word: 'Healthy', shape: 'M8 0a8 8 0 1 0 0 16A8 8 0 0 0 8 0', mark: 'M4.5 8.2 7 10.7l4.5-5' },
+  // Not health: the progress of a rollout, and events.
+  active: { word: 'In progress', shape: 'M2 0l14 8-14 8z' },
+  idle: { word: 'Not begun', shape: 'M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1m0 2a5 5 0 1 1 0 10A5 5 0 0 1 8 3' },
+  info: { word: 'Note', shape: 'M8 4a4 4 0 1 0 0 8 4 4 0 0 0 0-8' },
 };
 
 export const rank = (status) => Object.keys(STATUSES).indexOf(status);
@@ -118,6 +122,35 @@ export function Filter({ label, value = '', found }) {
       <span class="muted" role="status">${value && found !== undefined ? count(found, 'result') : ''}</span>
     </div>`;
 }
+
+/** Whether one of the texts contains what was typed into a `Filter`. */
+export const matches = (typed, ...texts) => texts.some((text) => text?.toLowerCase().includes((typed ?? '').trim().toLowerCase()));
+
+/** Buttons of which one is pressed. `options` maps values to labels, and `counts` to numbers. */
+export const Choice = ({ label, options, counts, value = '', onChoose }) => html`
+  <div class="buttons choice" role="group" aria-label=${label}>
+    ${Object.entries(options).map(([each, text]) => html`
+      <button key=${each} aria-pressed=${String(each === value)} onClick=${() => onChoose(each)}>
+        ${text}${counts?.[each] !== undefined && html` <b>${number(counts[each])}</b>`}
+      </button>`)}
+  </div>`;
+
+/** A choice of one filter, which is the parameter `only` of the URL. */
+export const Only = ({ options, counts, value }) => html`
+  <${Choice} label="Show only" options=${{ '': 'All', ...options }} counts=${counts} value=${value} onChoose=${(only) => setQuery({ only })} />`;
+
+/** For a list that the page has whole. `filters` maps values to [label, test]; returns the kept rows and the choice. */
+export function filtered(rows, filters, value) {
+  const each = (convert) => Object.fromEntries(Object.entries(filters).map(([name, filter]) => [name, convert(filter)]));
+  const known = Object.hasOwn(filters, value);
+  return [
+    known ? rows.filter(filters[value][1]) : rows,
+    html`<${Only} options=${each(([label]) => label)} counts=${each(([, test]) => rows.filter(test).length)} value=${known ? value : ''} />`,
+  ];
+}
+
+/** A shorter list needs no filter. */
+export const LONG_LIST = 10;
 
 /** A modal dialog while it is rendered. The browser keeps the focus inside and closes it on Escape. */
 export function Dialog({ label, kind = '', onClose, children }) {

@@ -3,7 +3,7 @@
 import { html, useLayoutEffect, useRef } from '../preact.js';
 import { count, number } from '../format.js';
 import { useApi, useLive } from '../live.js';
-import { Badge, Facts, MachineLink, Pending, Table, Time, Title, usePages } from '../widgets.js';
+import { Badge, Facts, Filter, LONG_LIST, MachineLink, Pending, Table, Time, Title, filtered, matches, usePages } from '../widgets.js';
 import { versionOf } from './machine.js';
 
 const MEMBER_STATUS = ['unknown', 'alive', 'leaving', 'left', 'failed'];
@@ -57,14 +57,22 @@ function tally(members, kind) {
   return [...counts].sort((a, b) => b[1] - a[1]);
 }
 
-function Members({ members }) {
+const MEMBER_FILTERS = {
+  failing: ['Not alive', (each) => MEMBER_STATUS[each.Status] !== 'alive'],
+  servers: ['Servers', (each) => each.Tags.role === 'consul'],
+};
+
+function Members({ members, query }) {
   const [limit, more] = usePages(10);
-  const sorted = members.toSorted((a, b) => b.Status - a.Status || a.Name.localeCompare(b.Name));
+  const [kept, choice] = filtered(members.filter((each) => matches(query.q, each.Name, each.Addr, versionOf(each))), MEMBER_FILTERS, query.only);
+  const sorted = kept.toSorted((a, b) => b.Status - a.Status || a.Name.localeCompare(b.Name));
   return html`
     <${Facts} rows=${[
       ['Status', tally(members, (each) => MEMBER_STATUS[each.Status]).map(([word, n]) => `${number(n)} ${word}`).join(', ')],
       ['Versions', tally(members, versionOf).map(([version, n]) => `${version} on ${count(n, 'machine')}`).join(', ')],
     ]} />
+    ${(members.length > LONG_LIST || query.q || query.only) && html`
+      <div class="line tools">${choice}<${Filter} label="Filter by name, address or version" value=${query.q} found=${kept.length} /></div>`}
     <${Table} label="Members" rows=${sorted.slice(0, limit)} id=${(each) => each.Name} columns=${{
       Member: (each) => html`<${MachineLink} name=${each.Name} />`,
       Status: memberBadge,
@@ -72,7 +80,7 @@ function Members({ members }) {
       Address: (each) => each.Addr,
       Version: versionOf,
     }} />
-    ${more(members.length)}`;
+    ${more(kept.length)}`;
 }
 
 /** `series` maps labels to fields of an interval; the plot shows them per `unit` seconds. */
@@ -120,7 +128,7 @@ function Activity() {
     </div>`;
 }
 
-export function Cluster() {
+export function Cluster({ query }) {
   const members = useApi('agent/members', { every: 5000 });
   return html`
     <${Title}>Cluster<//>
@@ -129,5 +137,5 @@ export function Cluster() {
     <h2>Activity</h2>
     <${Activity} />
     <h2>Members</h2>
-    ${members.data ? html`<${Members} members=${members.data} />` : html`<${Pending} of=${members} />`}`;
+    ${members.data ? html`<${Members} query=${query} members=${members.data} />` : html`<${Pending} of=${members} />`}`;
 }

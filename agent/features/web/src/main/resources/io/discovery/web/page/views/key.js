@@ -6,7 +6,7 @@ import { path, request } from '../api.js';
 import { asHex, asJson, asText, count, fromBase64 } from '../format.js';
 import { refresh, useApi, useWatch } from '../live.js';
 import { link, setQuery } from '../router.js';
-import { Ago, Facts, FormButton, Notice, Output, Pending, Table, Time, Title } from '../widgets.js';
+import { Ago, Choice, Facts, FormButton, MachineLink, Notice, Output, Pending, Table, Time, Title } from '../widgets.js';
 import { Crumbs, isAddressable, lastSegment } from './folder.js';
 
 /** Bytes of a hex dump until the user asks for all; half a megabyte takes seconds to lay out. */
@@ -39,10 +39,8 @@ function Value({ version: { bytes, text }, wanted }) {
   const form = Object.hasOwn(forms, wanted) && forms[wanted] ? wanted : preferred;
   const hex = useMemo(() => form === 'hex' && asHex(whole ? bytes : bytes.subarray(0, HEX_BYTES)), [bytes, form, whole]);
   return html`
-    <div class="buttons switch" role="group" aria-label="Show the value as">
-      ${Object.entries(forms).filter(([, label]) => label).map(([each, label]) => html`
-        <button aria-pressed=${String(each === form)} onClick=${() => setQuery({ as: each })}>${label}</button>`)}
-    </div>
+    <${Choice} label="Show the value as" options=${Object.fromEntries(Object.entries(forms).filter(([, label]) => label))}
+      value=${form} onChoose=${(as) => setQuery({ as })} />
     <div class="value ${form}">
       ${bytes.length ? html`<${Output} label="Value">${{ text, json, hex }[form]}<//>` : html`<p class="muted">The value is empty.</p>`}
     </div>
@@ -111,6 +109,14 @@ function Delete({ name, index }) {
   <//>`;
 }
 
+function Holder({ session }) {
+  const info = useApi(path`session/info/${session}?stale`, { version: 0 });
+  const holder = info.data?.[0];
+  return html`
+    ${holder ? html`<${MachineLink} name=${holder.Node} />${holder.Name && ` (${holder.Name})`}` : !info.loading && 'an unknown machine'}
+    <div class="muted">session ${session}</div>`;
+}
+
 function LastChange({ name, version, git }) {
   const commit = git && !git.Edited && git.Versions[0];
   const audit = useApi(!commit && path`audit/key/${name}`, { version: version?.index });
@@ -125,7 +131,7 @@ function LastChange({ name, version, git }) {
     ['Size', version && count(version.bytes.length, 'byte')],
     ['Index', version?.index],
     ['Flags', version?.flags !== '0' && version?.flags],
-    ['Locked by', version?.session && `session ${version.session}`],
+    ['Locked by', version?.session && html`<${Holder} session=${version.session} />`],
   ]} /></div>`;
 }
 

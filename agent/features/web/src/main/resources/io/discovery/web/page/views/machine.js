@@ -3,7 +3,7 @@
 import { html } from '../preact.js';
 import { Incident, Interventions, Retire, Silence, Silences, incidentOf, isSame } from '../actions.js';
 import { path } from '../api.js';
-import { Checks, checkStatus, hasLiveAgent, worstStatus } from '../checks.js';
+import { Checks, Health, checkStatus, hasLiveAgent, isUnchecked, worstStatus } from '../checks.js';
 import { count, hostPort, number } from '../format.js';
 import { useApi, useWatch } from '../live.js';
 import { Ago, Badge, Facts, MachineLink, Pending, ServiceLink, Table, Tags, Title, rank, usePages } from '../widgets.js';
@@ -70,7 +70,7 @@ function Services({ node, services, checks }) {
   if (!rows.length) return html`<p class="muted">None.</p>`;
   return html`<${Table} label="Services" rows=${rows.slice(0, limit)} id=${(each) => each.ID} columns=${{
     Service: (each) => html`<${ServiceLink} name=${each.Service} /> <span class="muted">${each.ID !== each.Service && each.ID}</span>`,
-    Status: (each) => html`<${Badge} status=${each.status} />`,
+    Status: (each) => html`<${Health} status=${each.status} unchecked=${isUnchecked(each, checks)} />`,
     Address: (each) => hostPort(each.Address || node.Address, each.Port),
     Tags: (each) => html`<${Tags} tags=${each.Tags} />`,
   }} />${more(rows.length)}`;

@@ -3,12 +3,13 @@
 import { html } from '../preact.js';
 import { RollingAction, isSame } from '../actions.js';
 import { path } from '../api.js';
+import { Cells } from '../cells.js';
 import { useApi } from '../live.js';
 import { MachineLink, Notice, ServiceLink, Time } from '../widgets.js';
 
 /**
  * @typedef {{Node: string, State: string, Reboot: boolean, Change?: boolean, Author: string, Reason: string, Since: string, Problem: string, Resources?: string[], Doubts?: string[]}} Turn
- * @typedef {{Service: string, Summary: string, Turns: Turn[]}} Rollout
+ * @typedef {{Service: string, Summary: string, Turns: Turn[], Done?: string[], NotBegun?: string[]}} Rollout
  * @typedef {{Service: string, Author: string, Reason: string, Since: string}} Pause
  * @typedef {{Service: string, Author: string, Reason: string, Until: string}} Allowance
  */
@@ -27,8 +28,27 @@ const TurnLine = ({ turn, service }) => html`
       effect="The turn of ${turn.Node} ends. An instance that is down still counts against max_unavailable." />
   </div>`;
 
+/**
+ * A machine with several turns has the first of these states. In the API, "held" means that a turn holds its slots.
+ * @param {Rollout} rollout
+ */
+function groupsOf({ Turns: turns, Done: done = [], NotBegun: notBegun = [] }) {
+  const seen = new Set();
+  /** @param {string[]} states */
+  const take = (...states) =>
+    turns.filter((turn) => states.includes(turn.State) && !seen.has(turn.Node) && seen.add(turn.Node)).map((turn) => turn.Node).sort();
+  return [
+    { word: 'done', status: 'passing', machines: done },
+    { word: 'failed', status: 'critical', machines: take('failed') },
+    { word: 'in turn', status: 'active', machines: take('held') },
+    { word: 'held', status: 'maintenance', machines: take('waiting', 'pending') },
+    { word: 'not begun', status: 'idle', machines: notBegun },
+  ];
+}
+
 /** @param {{rollout: Rollout, paused: boolean}} props */
-function Progress({ rollout: { Service: service, Summary: summary, Turns: turns }, paused }) {
+function Progress({ rollout, paused }) {
+  const { Service: service, Summary: summary, Turns: turns } = rollout;
   const status = turns.some((turn) => turn.State === 'failed') ? 'critical' : 'maintenance';
   return html`
     <${Notice} status=${turns.length ? status : 'passing'}>
@@ -40,6 +60,7 @@ function Progress({ rollout: { Service: service, Summary: summary, Turns: turns 
         ${!paused && html`<${RollingAction} route="pause" service=${service} label="Pause" needs="Operator"
           effect="No further healthy instance restarts. Turns in progress go on." />`}
       </div>
+      ${rollout.Done && html`<${Cells} label="Machines of ${service}" groups=${groupsOf(rollout)} />`}
       ${turns.slice(0, MAX_TURNS).map((turn) => html`<${TurnLine} turn=${turn} service=${service} />`)}
     <//>`;
 }

@@ -3,10 +3,10 @@
 import { html, useState } from '../preact.js';
 import { Incident, Interventions, Retire, Silence, Silences, incidentOf } from '../actions.js';
 import { path } from '../api.js';
-import { Cause, Chain, Checks, causeOf, hasLiveAgent, isPlanned, worstStatus } from '../checks.js';
+import { Cause, Chain, Checks, Health, causeOf, hasLiveAgent, isPlanned, isUnchecked, worstStatus } from '../checks.js';
 import { count, hostPort, number } from '../format.js';
 import { useApi, useLive, useSlowTick, useWatch } from '../live.js';
-import { Badge, Facts, MachineLink, Notice, Pending, Tags, Time, Title, rank, usePages } from '../widgets.js';
+import { Badge, Facts, Filter, LONG_LIST, MachineLink, Notice, Pending, Tags, Time, Title, filtered, matches, rank, usePages } from '../widgets.js';
 import { Related, Since } from './problems.js';
 import { Rollouts } from './rollouts.js';
 
@@ -47,11 +47,12 @@ function Instance({ instance, status, explained, openAtFirst }) {
   if (openAtFirst && chosen === undefined) choose(true);
   const open = chosen ?? openAtFirst;
   const drained = status === 'maintenance' && checks.filter(isPlanned).every((each) => each.Type === 'weight');
+  const unchecked = isUnchecked(service, checks);
   return html`
-    <li class="card instance ${status}">
+    <li class="card instance ${unchecked && status === 'passing' ? 'unknown' : status}">
       <h2>
         <button class="line" aria-expanded=${String(open)} onClick=${() => choose(!open)}>
-          <${Badge} status=${status}>${drained ? (service.Weights.Passing ? 'Weight set' : 'Drained') : undefined}<//>
+          <${Health} status=${status} unchecked=${unchecked}>${drained ? (service.Weights.Passing ? 'Weight set' : 'Drained') : undefined}<//>
           <b>${node.Node}</b>
           <span class="muted">${hostPort(service.Address || node.Address, service.Port)}</span>
           <span><${Tags} tags=${service.Tags} /></span>
@@ -82,7 +83,36 @@ const Absent = ({ absence }) => html`
 
 const idOf = (node, id) => `${node.toLowerCase()}\t${id}`;
 
-export function Service({ name }) {
+const FILTERS = {
+  failing: ['Failing', ({ status }) => ['critical', 'warning'].includes(status)],
+  maintenance: ['In maintenance', ({ status }) => status === 'maintenance'],
+  unchecked: ['Without a check', ({ instance }) => instance && isUnchecked(instance.Service, instance.Checks)],
+};
+
+function Instances({ absent, unregistered, instances, explanations, query }) {
+  const [limit, more] = usePages(25);
+  const missing = (each, card) => ({ status: 'critical', texts: [each.Node, each.ID], card: () => card });
+  const all = [
+    ...absent.map((each) => missing(each, html`<${Absent} key=${idOf(each.Node, each.ID)} absence=${each} />`)),
+    ...unregistered.map((each) => missing(each, html`<${Unregistered} key=${idOf(each.Node, each.ID)} explained=${each} />`)),
+    ...instances.map(({ instance, status, id }, i) => ({
+      instance,
+      status,
+      texts: [id, instance.Service.Address || instance.Node.Address, ...(instance.Service.Tags ?? [])],
+      card: () => html`
+        <${Instance} key=${id} instance=${instance} status=${status} explained=${explanations.get(id)}
+          openAtFirst=${i < MAX_OPEN && (status !== 'passing' || instances.length <= 2)} />`,
+    })),
+  ];
+  const [kept, choice] = filtered(all.filter((each) => matches(query.q, ...each.texts)), FILTERS, query.only);
+  return html`
+    ${(all.length > LONG_LIST || query.q || query.only) && html`
+      <div class="line tools">${choice}<${Filter} label="Filter by machine, address or tag" value=${query.q} found=${kept.length} /></div>`}
+    <ul class="cards">${kept.slice(0, limit).map((each) => each.card())}</ul>
+    ${more(kept.length)}`;
+}
+
+export function Service({ name, query }) {
   const health = useWatch(path`health/service/${name}?stale`);
   const version = `${health.index} ${useSlowTick()}`;
   const why = useApi(!health.loading && path`agent/why/${name}`, { version });
@@ -90,7 +120,6 @@ export function Service({ name }) {
   const absent = useApi(path`expected/absent?stale&service=${name}`, { every: 1000 }).data?.Instances ?? [];
   const incident = incidentOf(notifications, 'service', name);
   const problem = useLive().overview?.Problems.find((each) => each.Kind === 'service' && each.Name.toLowerCase() === name.toLowerCase());
-  const [limit, more] = usePages(25);
 
   const explanations = new Map(why.data?.Instances.map((each) => [idOf(each.Node, each.ID), each]));
   const instances = (health.data ?? [])
@@ -119,13 +148,6 @@ export function Service({ name }) {
     <${Related} field="Services" name=${name} kinds=${['missing']} />
     <${Silences} status=${notifications} />
     <${Rollouts} service=${name} />
-    <ul class="cards">
-      ${absent.slice(0, limit).map((each) => html`<${Absent} key=${idOf(each.Node, each.ID)} absence=${each} />`)}
-      ${[...explanations].filter(([id, each]) => !listed.has(id) && !each.Answered).slice(0, limit)
-        .map(([id, each]) => html`<${Unregistered} key=${id} explained=${each} />`)}
-      ${instances.slice(0, limit).map(({ instance, status, id }, i) => html`
-        <${Instance} key=${id} instance=${instance} status=${status} explained=${explanations.get(id)}
-          openAtFirst=${i < MAX_OPEN && (status !== 'passing' || instances.length <= 2)} />`)}
-    </ul>
-    ${more(Math.max(instances.length, absent.length))}`;
+    <${Instances} absent=${absent} instances=${instances} explanations=${explanations} query=${query}
+      unregistered=${[...explanations].filter(([id, each]) => !listed.has(id) && !each.Answered).map(([, each]) => each)} />`;
 }
