@@ -38,7 +38,7 @@ final class Browser implements AutoCloseable {
         "--disable-background-networking",
         "--disable-component-update",
         "--no-proxy-server",
-        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.*",
         "--window-size=1200,900");
     if (new UnixSystem().getUid() == 0) {
       options.addArguments("--no-sandbox"); // Chromium does not start as root otherwise
@@ -72,8 +72,23 @@ final class Browser implements AutoCloseable {
 
   /** Loads the page anew, with the view after {@code #/}. */
   void open(int port, String view) {
+    open("127.0.0.1:" + port, view);
+  }
+
+  /** The same for an address with a port. */
+  void open(String api, String view) {
     driver.get("about:blank");
-    driver.get("http://127.0.0.1:" + port + "/ui/#/" + view);
+    driver.get("http://" + api + "/ui/#/" + view);
+  }
+
+  /** Shows another view without loading the page. */
+  void go(String view) {
+    String _ = run("location.hash = '#/' + arguments[0]", view);
+  }
+
+  /** Sets the time zone, by its name in the IANA database; empty for that of the host. */
+  void zone(String name) {
+    driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", name));
   }
 
   /** Opens a tab, which hides the others of its window, or a window; returns its handle. */

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.web;
 
+import org.openqa.selenium.Keys;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -55,7 +56,8 @@ class SingleAgentPageTest {
       assertFalse(browser.await("main", "This port hides values", "By local").contains("s3cr3t"));
       String _ = browser.run("location.hash = '#/services/consul'");
       browser.await("main", "the node nodea is alive");
-      assertEquals("", browser.text("main .buttons"));
+      assertEquals("", browser.text("main .buttons:not(.choice)"));
+      browser.await(".figures, .events, .consumers", "recorded", "No record", "seen");
     }
     browser.await("[role=alert]", "The agent does not answer", "This page shows the state of");
     browser.await("main.outdated", "consul");
@@ -116,6 +118,43 @@ class SingleAgentPageTest {
       browser.click("Failing 1");
       Eventually.await("only n33", () -> browser.text(".instance h2 b"), "n33"::equals);
       Eventually.await("no violation", browser::violations, String::isEmpty);
+    }
+  }
+
+  @Test
+  void theGraphLeadsToTheTimeline_whichReadsTimesInTheZoneOfTheBrowser() throws IOException {
+    try (Agent agent = Agent.server("web-timeline")) {
+      for (String status : List.of("passing", "critical")) {
+        String body =
+            """
+            {"Node": "n", "Address": "192.0.2.1", "Service": {"Service": "web"},
+             "Check": {"Name": "c", "ServiceID": "web", "Status": "%s", "Output": "disk full"}}
+            """
+                .formatted(status);
+        agent.http().put("/v1/catalog/register", body).requireSuccess();
+      }
+      Eventually.await("the event", () -> agent.http().get("/v1/timeline").body(), it -> it.contains("left DNS"));
+      browser.zone("Asia/Tokyo");
+      browser.open(agent.httpPort(), "services/web");
+      browser.await(".availability", "of the recorded", "down for", "at worst 0 of 1 healthy");
+      assertEquals("0", browser.run("return document.querySelectorAll('.bars .passing').length"));
+      String _ = browser.run("document.querySelector('.bars').focus()");
+      browser.press(Keys.HOME);
+      browser.await(".readout", "no record");
+      browser.press(Keys.PAGE_UP);
+      browser.await(".readout", "0 of 1");
+      browser.press(Keys.ENTER);
+      browser.await("h1", "Timeline");
+      browser.await(".events", "web on n left DNS", "disk full", "No record from");
+
+      browser.fill("[name=since]", "at dawn\n");
+      browser.await(".notice", "since");
+      browser.fill("[name=around]", "2020-02-03 03:00\n");
+      browser.await(".gap", "from 3 Feb 2020, 02:30 to 3 Feb 2020, 03:30");
+      browser.go("services/never");
+      browser.await(".figures", "unknown");
+    } finally {
+      browser.zone("");
     }
   }
 

@@ -100,10 +100,9 @@ class WebPageTest extends Scenario {
     assertEquals(List.of(), errors);
   }
 
-  /** With {@code -Dscreenshot=write} the picture replaces that of the README. */
   @Test
   @Order(1)
-  void theFirstPageIsAsInTheReadme() throws IOException {
+  void theFirstPageListsTheProblemsWorstFirst() {
     browser.emulate(1100, 775, "light");
     browser.open(port, "");
     browser.await("h1", "All 3 services are healthy");
@@ -122,18 +121,6 @@ class WebPageTest extends Scenario {
     browser.await(".problem.maintenance", "cache is in maintenance", "new disk");
     browser.await(".problem .badge", "Critical Degraded Maintenance");
     browser.await("h1", "1 service is down, 1 service is degraded");
-    // The picture has the directory of an installed agent instead of that of this test.
-    String _ =
-        browser.run(
-            """
-            for (const each of document.querySelectorAll('.cause dd')) {
-              each.firstChild.data = each.firstChild.data.replace(/\\S+\\/conf\\.d/, '/etc/discovery/puppet.d');
-            }\
-            """);
-    boolean replaces = "write".equals(System.getProperty("screenshot"));
-    Files.write(
-        replaces ? Path.of("../docs/operate/web.png") : home.resolve("web.png"),
-        browser.screenshot());
   }
 
   @Test
@@ -313,6 +300,7 @@ class WebPageTest extends Scenario {
             "services|.table",
             "machines|.table",
             "kv|.keys",
+            "timeline|.events",
             "services/" + name + "|.output",
             "machines/" + name + "|.output",
             "kv/" + name + "|.output")) {
@@ -413,6 +401,8 @@ class WebPageTest extends Scenario {
             "services|.table",
             "services/web|.history",
             "machines/web2|.history",
+            "puppet|.versions",
+            "timeline|.event",
             "kv/app/|.keys",
             "kv/app/config|.value",
             "cluster|.u-legend")) {

@@ -13,13 +13,17 @@ import { Folder } from './views/folder.js';
 import { Machines, Services } from './views/lists.js';
 import { Machine } from './views/machine.js';
 import { Problems, urgentCount } from './views/problems.js';
+import { Puppet } from './views/puppet.js';
 import { Service } from './views/service.js';
+import { Timeline } from './views/timeline.js';
 import { FormButton, Notice, Time, Title } from './widgets.js';
 
 const SECTIONS = {
   '': { title: 'Problems', view: () => Problems },
   services: { title: 'Services', view: (name) => (name ? Service : Services) },
   machines: { title: 'Machines', view: (name) => (name ? Machine : Machines) },
+  puppet: { title: 'Puppet', view: () => Puppet },
+  timeline: { title: 'Timeline', view: () => Timeline },
   kv: { title: 'Key/value', view: (name, query) => (name === '' || (name.endsWith('/') && !query.as) ? Folder : Key) },
   cluster: { title: 'Cluster', view: () => Cluster },
 };

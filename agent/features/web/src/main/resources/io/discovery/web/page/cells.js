@@ -49,11 +49,11 @@ function Small({ groups }) {
     ${listed && html`<${Named} key=${listed} groups=${groups.filter((each) => each.word === listed)} />`}`;
 }
 
-/** @param {{label: string, groups: Group[]}} props */
-export function Cells({ label, groups }) {
+/** @param {{label: string, groups: Group[], among?: number}} props `among` gives the cells of several parts of a whole one size */
+export function Cells({ label, groups, among }) {
   const total = groups.reduce((sum, each) => sum + each.machines.length, 0);
   return html`
-    <div class="cells ${total > MAX_LARGE ? 'dense' : ''}" role="group" aria-label=${label}>
+    <div class="cells ${(among ?? total) > MAX_LARGE ? 'dense' : ''}" role="group" aria-label=${label}>
       <${total > MAX_NAMED ? Small : Named} groups=${groups.filter((each) => each.machines.length > 0)} />
     </div>`;
 }

@@ -3,6 +3,7 @@
 const NUMBER = new Intl.NumberFormat('en', { maximumFractionDigits: 1 });
 const TIME = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
 const DATE_TIME = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full' });
 
 export const number = (value) => NUMBER.format(value);
 export const count = (n, noun) => `${number(n)} ${noun}${n === 1 ? '' : 's'}`;
@@ -12,6 +13,21 @@ export function time(when) {
   const date = new Date(when);
   return (date.toDateString() === new Date().toDateString() ? TIME : DATE_TIME).format(date);
 }
+
+/** Two times; the second is marked as today's if the first has a date. */
+export function span(from, until) {
+  const today = day(until) === day(Date.now()) && day(from) !== day(until);
+  return `${time(from)} to ${today ? 'today, ' : ''}${time(until)}`;
+}
+
+export const clock = (when) => TIME.format(new Date(when));
+export const day = (when) => DAY.format(new Date(when));
+
+/** The agent reads times such as 03:00 in this zone. */
+export const ZONE = TIME.resolvedOptions().timeZone ?? 'UTC';
+
+/** Rounded down, so that only a time without any outage has 100 %. */
+export const percent = (value) => `${Math.floor(value * 1000 + 1e-6) / 1000}\u00a0%`;
 
 export function duration(millis) {
   const seconds = Math.max(0, Math.floor(millis / 1000));

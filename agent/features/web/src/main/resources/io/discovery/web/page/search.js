@@ -10,7 +10,10 @@ import { Dialog, Icon, statusWord } from './widgets.js';
 const MAX_RESULTS = 30;
 const SHORTCUT_OFF = 'discovery.shortcutOff';
 
-const VIEWS = [['Problems', ''], ['Services', 'services'], ['Machines', 'machines'], ['Key/value', 'kv'], ['Cluster', 'cluster']];
+const VIEWS = [
+  ['Problems', ''], ['Services', 'services'], ['Machines', 'machines'], ['Puppet', 'puppet'], ['Timeline', 'timeline'],
+  ['Key/value', 'kv'], ['Cluster', 'cluster'],
+];
 
 /** Speech input can type a slash by accident, so the shortcut can be turned off (WCAG 2.1.4). */
 export const hasShortcut = () => !localStorage.getItem(SHORTCUT_OFF);

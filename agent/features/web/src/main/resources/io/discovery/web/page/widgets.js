@@ -13,7 +13,8 @@ const STATUSES = {
   unknown: { word: 'Unknown', shape: 'M8 0l7 4v8l-7 4-7-4V4z', mark: 'M5.8 6.2a2.2 2 0 1 1 2.2 2v1.3m0 1V12.3' },
   maintenance: { word: 'Maintenance', shape: 'M1 1h14v14H1z', mark: 'M6 5v6m4-6v6' },
   passing: { word: 'Healthy', shape: 'M8 0a8 8 0 1 0 0 16A8 8 0 0 0 8 0', mark: 'M4.5 8.2 7 10.7l4.5-5' },
-  // Not health: the progress of a rollout, and events.
+  // Not health: the progress of a rollout, Puppet's state, and events.
+  disabled: { word: 'Disabled', shape: 'M0 5h16v6H0z' },
   active: { word: 'In progress', shape: 'M2 0l14 8-14 8z' },
   idle: { word: 'Not begun', shape: 'M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1m0 2a5 5 0 1 1 0 10A5 5 0 0 1 8 3' },
   info: { word: 'Note', shape: 'M8 4a4 4 0 1 0 0 8 4 4 0 0 0 0-8' },
@@ -62,6 +63,9 @@ export function Pending({ of }) {
   return of.error ? html`<${Notice}>${of.error.message}<//>` : html`<p class="muted loading">Loading…</p>`;
 }
 
+/** The same for a part of a view that older servers lack, or that the client may not read. */
+export const Unavailable = ({ of }) => (of.error ? html`<p class="muted">Not available: ${of.error.message}</p>` : html`<${Pending} of=${of} />`);
+
 /** The heading of a view, which also names the tab. */
 export const Title = ({ children }) => html`<h1 tabindex="-1">${children}</h1>`;
 
@@ -104,8 +108,8 @@ export function usePages(size) {
 /** Time after the last key until a filter is applied, ms. */
 const TYPING = 150;
 
-/** A search field whose text is the parameter `q` of the URL. */
-export function Filter({ label, value = '', found }) {
+/** A search field whose text is a parameter of the URL. */
+export function Filter({ label, value = '', found, parameter = 'q' }) {
   const field = useRef();
   const timer = useRef();
   useLayoutEffect(() => {
@@ -114,7 +118,7 @@ export function Filter({ label, value = '', found }) {
   useLayoutEffect(() => () => clearTimeout(timer.current), []);
   const typed = () => {
     clearTimeout(timer.current);
-    timer.current = setTimeout(() => setQuery({ q: field.current.value }), TYPING);
+    timer.current = setTimeout(() => setQuery({ [parameter]: field.current.value }), TYPING);
   };
   return html`
     <div class="filter">

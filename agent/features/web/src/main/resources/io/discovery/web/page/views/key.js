@@ -3,6 +3,7 @@
 import { html, useLayoutEffect, useMemo, useRef, useState } from '../preact.js';
 import { useCaller } from '../actions.js';
 import { path, request } from '../api.js';
+import { RecentEvents } from '../events.js';
 import { asHex, asJson, asText, count, fromBase64 } from '../format.js';
 import { refresh, useApi, useWatch } from '../live.js';
 import { link, setQuery } from '../router.js';
@@ -190,5 +191,8 @@ export function Key({ name, query }) {
   if (!isAddressable(name)) {
     body = html`<p class="lead">No URL can name a key with an empty, "." or ".." segment. <a href=${link('kv')}>Back to the top folder</a></p>`;
   }
-  return html`<${Crumbs} name=${name} /><div class="line title"><${Title}>${lastSegment(name)}<//></div>${body}`;
+  return html`
+    <${Crumbs} name=${name} /><div class="line title"><${Title}>${lastSegment(name)}<//></div>
+    ${body}
+    <${RecentEvents} of=${{ key: name }} />`;
 }

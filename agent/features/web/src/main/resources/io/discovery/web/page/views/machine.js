@@ -4,10 +4,12 @@ import { html } from '../preact.js';
 import { Incident, Interventions, Retire, Silence, Silences, incidentOf, isSame } from '../actions.js';
 import { path } from '../api.js';
 import { Checks, Health, checkStatus, hasLiveAgent, isUnchecked, worstStatus } from '../checks.js';
-import { count, hostPort, number } from '../format.js';
+import { RecentEvents, TimelineLink } from '../events.js';
+import { count, hostPort } from '../format.js';
 import { useApi, useWatch } from '../live.js';
-import { Ago, Badge, Facts, MachineLink, Pending, ServiceLink, Table, Tags, Title, rank, usePages } from '../widgets.js';
+import { Badge, Facts, MachineLink, Pending, ServiceLink, Table, Tags, Title, rank, usePages } from '../widgets.js';
 import { Related } from './problems.js';
+import { PuppetRun } from './puppet.js';
 import { Rollouts } from './rollouts.js';
 
 /** Members and coordinates are lists of all machines, and change slowly. */
@@ -45,20 +47,6 @@ function RoundTrips({ name, members }) {
     ['Median', `${millis(others[others.length >> 1].time)} of ${count(others.length, 'machine')}`],
     ['Farthest', to(others.at(-1))],
     ...others.filter((each) => servers.has(each.node)).map((each) => ['Server', to(each)]),
-  ]} />`;
-}
-
-function PuppetRun({ name }) {
-  const run = useApi(path`agent/puppet?node=${name}`, RARELY);
-  if (run.error) return html`<p class="muted">${run.error.message}</p>`;
-  if (!run.data) return html`<${Pending} of=${run} />`;
-  const { LastRun, ConfigVersion, Changed, Failed, Failure, ChangedResources } = run.data;
-  return html`<${Facts} rows=${[
-    ['Ended', html`<${Ago} at=${LastRun * 1000} />`],
-    ['Result', html`<${Badge} status=${Failed || Failure ? 'critical' : 'passing'}>${number(Failed)} failed, ${number(Changed)} changed<//>`],
-    ['Failure', Failure],
-    ['Catalog', ConfigVersion],
-    ['Changed', ChangedResources.length > 0 && ChangedResources.map((each) => html`<div><code>${each.Resource}</code></div>`)],
   ]} />`;
 }
 
@@ -104,9 +92,7 @@ function Known({ node, services, checks }) {
           <${Interventions} node=${name} names=${[...new Set(Object.values(services).map((each) => each.Service))]} checks=${checks} />
         </div>
         <h2>Last Puppet run</h2>
-        <div class="card">
-          ${hasLiveAgent(checks) ? html`<${PuppetRun} name=${name} />` : html`<p class="muted">Not available: this machine has no running agent.</p>`}
-        </div>
+        <div class="card puppet"><${PuppetRun} name=${name} hasAgent=${hasLiveAgent(checks)} /></div>
         <h2>Round-trip times</h2>
         <div class="card"><${RoundTrips} name=${name} members=${members} /></div>
       </div>
@@ -127,7 +113,7 @@ export function Machine({ name }) {
     body = html`<p class="lead">It is expected at ${row.Address}, with ${count(row.Instances, 'instance')}.</p><${Retire} machines=${[row.Name]} />`;
   }
   return html`
-    <p class="kind muted">Machine</p>
+    <p class="kind muted">Machine · <${TimelineLink} of=${{ node: name }} /></p>
     <div class="line title">
       <${Title}>${name}<//>
       ${row && (row.Status !== 'passing' || !failing.size) && html`<${Badge} status=${row.Status}>${row.Absent ? 'Absent' : undefined}<//>`}
@@ -138,5 +124,6 @@ export function Machine({ name }) {
     <${Rollouts} node=${name} />
     <${Silences} status=${notifications} />
     ${incident && html`<${Incident} incident=${incident} name=${name} />`}
-    ${body}`;
+    ${body}
+    <${RecentEvents} of=${{ node: name }} />`;
 }

@@ -49,6 +49,7 @@ function groupsOf({ Turns: turns, Done: done = [], NotBegun: notBegun = [] }) {
 /** @param {{rollout: Rollout, paused: boolean}} props */
 function Progress({ rollout, paused }) {
   const { Service: service, Summary: summary, Turns: turns } = rollout;
+  const failedFirst = turns.toSorted((a, b) => Number(b.State === 'failed') - Number(a.State === 'failed'));
   const status = turns.some((turn) => turn.State === 'failed') ? 'critical' : 'maintenance';
   return html`
     <${Notice} status=${turns.length ? status : 'passing'}>
@@ -61,7 +62,7 @@ function Progress({ rollout, paused }) {
           effect="No further healthy instance restarts. Turns in progress go on." />`}
       </div>
       ${rollout.Done && html`<${Cells} label="Machines of ${service}" groups=${groupsOf(rollout)} />`}
-      ${turns.slice(0, MAX_TURNS).map((turn) => html`<${TurnLine} turn=${turn} service=${service} />`)}
+      ${failedFirst.slice(0, MAX_TURNS).map((turn) => html`<${TurnLine} turn=${turn} service=${service} />`)}
     <//>`;
 }
 

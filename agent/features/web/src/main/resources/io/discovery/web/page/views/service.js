@@ -4,10 +4,14 @@ import { html, useState } from '../preact.js';
 import { Incident, Interventions, Retire, Silence, Silences, incidentOf } from '../actions.js';
 import { path } from '../api.js';
 import { Cause, Chain, Checks, Health, causeOf, hasLiveAgent, isPlanned, isUnchecked, worstStatus } from '../checks.js';
+import { RecentEvents, TimelineLink } from '../events.js';
 import { count, hostPort, number } from '../format.js';
 import { useApi, useLive, useSlowTick, useWatch } from '../live.js';
 import { Badge, Facts, Filter, LONG_LIST, MachineLink, Notice, Pending, Tags, Time, Title, filtered, matches, rank, usePages } from '../widgets.js';
+import { Availability } from './availability.js';
+import { Consumers } from './consumers.js';
 import { Related, Since } from './problems.js';
+import { ServiceVersions } from './puppet.js';
 import { Rollouts } from './rollouts.js';
 
 /** Instances whose details are open at first; each asks its agent for the history of its checks. */
@@ -130,7 +134,7 @@ export function Service({ name, query }) {
   const listed = new Set([...instances.map((each) => each.id), ...absent.map((each) => idOf(each.Node, each.ID))]);
   const answered = why.data?.Instances.filter((each) => each.Answered).length;
   return html`
-    <p class="kind muted">Service</p>
+    <p class="kind muted">Service · <${TimelineLink} of=${{ service: name }} /></p>
     <div class="line title">
       <${Title}>${name}<//>
       ${problem && html`<${Badge} status=${problem.Status} /><${Since} problem=${problem} why=${why.data} incident=${incident} />`}
@@ -138,7 +142,7 @@ export function Service({ name, query }) {
     </div>
     ${!health.data && html`<${Pending} of=${health} />`}
     ${instances.length > 0 && html`<p class="lead">
-      ${why.data ? `DNS answers with ${number(answered)} of ` : ''}${count(listed.size, 'instance')}.
+      ${why.data ? `DNS answers with ${number(answered)} of ` : ''}${count(listed.size, 'instance')}.<${ServiceVersions} service=${name} />
     </p>`}
     ${health.data?.length === 0 && !why.data && html`<p class="lead">No instance is registered, or you may not read any.</p>`}
     ${why.error && html`<p class="muted">No explanations: ${why.error.message}</p>`}
@@ -148,6 +152,9 @@ export function Service({ name, query }) {
     <${Related} field="Services" name=${name} kinds=${['missing']} />
     <${Silences} status=${notifications} />
     <${Rollouts} service=${name} />
+    <${Availability} service=${name} since=${query.since} />
     <${Instances} absent=${absent} instances=${instances} explanations=${explanations} query=${query}
-      unregistered=${[...explanations].filter(([id, each]) => !listed.has(id) && !each.Answered).map(([, each]) => each)} />`;
+      unregistered=${[...explanations].filter(([id, each]) => !listed.has(id) && !each.Answered).map(([, each]) => each)} />
+    <${RecentEvents} of=${{ service: name }} />
+    <${Consumers} service=${name} search=${query.consumer} />`;
 }
