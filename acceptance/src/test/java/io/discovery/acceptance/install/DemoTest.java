@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.web.DemonstrationPages;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -65,8 +66,12 @@ class DemoTest {
     String api = shell.run(". tmp/*/env; echo $DISCOVERY_HTTP_ADDR").strip();
 
     continueTo(demo, "for a look back");
-    whileTheBadCommitIsStopped(api);
-    continueTo(demo, "to stop the cluster");
+    try (DemonstrationPages pages = new DemonstrationPages(api)) {
+      pages.showTheStoppedCommit();
+      whileTheBadCommitIsStopped(api);
+      continueTo(demo, "to stop the cluster");
+      pages.answerAfterTheRestart();
+    }
     afterTheRestart(api);
 
     type(demo, CTRL_C);

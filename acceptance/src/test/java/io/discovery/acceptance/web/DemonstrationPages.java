@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
-import io.discovery.acceptance.Http;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +36,9 @@ public final class DemonstrationPages implements AutoCloseable {
     browser.open(api, "timeline?service=web&kind=puppet");
     browser.await(".events", "Puppet on web1 (" + BAD);
     // The graph begins with the service's first version.
-    browser.go("services/web?since=" + browser.run("return [...document.querySelectorAll('.event time')].at(-1).dateTime"));
+    browser.go(
+        "services/web?since="
+            + browser.run("return [...document.querySelectorAll('.event time')].at(-1).dateTime"));
     browser.await(".cells", "web1 failed web2 held web3 held");
     browser.await(".lead", "2 of 3 instances", GOOD + " on 2 machines", BAD + " on 1 machine");
     browser.await(".readout", "2 of 3 healthy");
@@ -58,7 +59,11 @@ public final class DemonstrationPages implements AutoCloseable {
   /** The questions of a night on call, each with one view. */
   public void answerAfterTheRestart() throws IOException {
     browser.open(api, "timeline?service=web");
-    browser.await(".events", "turn of web1 for web failed", "Puppet on web1 (" + BAD, "File[/srv/web/version]");
+    browser.await(
+        ".events",
+        "turn of web1 for web failed",
+        "Puppet on web1 (" + BAD,
+        "File[/srv/web/version]");
     review("timeline");
 
     browser.go("services/web?since=1h");
@@ -67,7 +72,8 @@ public final class DemonstrationPages implements AutoCloseable {
     review("service");
 
     browser.go("puppet");
-    browser.await(".version:first-child", GOOD + " 6 of 7", "held back: " + BAD, "web2 held web3 held");
+    browser.await(
+        ".version:first-child", GOOD + " 6 of 7", "held back: " + BAD, "web2 held web3 held");
     browser.await(".version:last-child", BAD + " 1 of 7", "web1");
     review("puppet");
 
@@ -87,13 +93,19 @@ public final class DemonstrationPages implements AutoCloseable {
   private void review(String name) throws IOException {
     browser.emulate(PHONE, 900, "dark");
     Eventually.await("no violation in " + name, browser::violations, String::isEmpty);
-    assertEquals("false", browser.run("const all = document.documentElement; return all.scrollWidth > all.clientWidth"), name);
+    assertEquals(
+        "false",
+        browser.run(
+            "const all = document.documentElement; return all.scrollWidth > all.clientWidth"),
+        name);
     if (writes) {
       for (String scheme : List.of("light", "dark")) {
         for (int width : List.of(PHONE, DESKTOP)) {
           browser.emulate(width, 900, scheme);
           browser.emulate(width, bottomOf("body"), scheme);
-          Files.write(pictures.resolve("%s-%d-%s.png".formatted(name, width, scheme)), browser.screenshot());
+          Files.write(
+              pictures.resolve("%s-%d-%s.png".formatted(name, width, scheme)),
+              browser.screenshot());
         }
       }
     }

@@ -1,6 +1,5 @@
 package io.discovery.acceptance.web;
 
-import org.openqa.selenium.Keys;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -16,6 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.openqa.selenium.Keys;
 
 /** The web page of an agent that a test configures for itself. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -133,7 +133,10 @@ class SingleAgentPageTest {
                 .formatted(status);
         agent.http().put("/v1/catalog/register", body).requireSuccess();
       }
-      Eventually.await("the event", () -> agent.http().get("/v1/timeline").body(), it -> it.contains("left DNS"));
+      Eventually.await(
+          "the event",
+          () -> agent.http().get("/v1/timeline").body(),
+          it -> it.contains("left DNS"));
       browser.zone("Asia/Tokyo");
       browser.open(agent.httpPort(), "services/web");
       browser.await(".availability", "of the recorded", "down for", "at worst 0 of 1 healthy");

@@ -1,13 +1,16 @@
 // The machines that have asked for a service.
 
 import { html } from '../preact.js';
-import { useCaller } from '../actions.js';
+import { isSame, useCaller } from '../actions.js';
 import { datacenter, path } from '../api.js';
 import { count } from '../format.js';
 import { useApi } from '../live.js';
 import { Ago, Filter, LONG_LIST, MachineLink, Table, Time, Unavailable, matches, usePages } from '../widgets.js';
 
-/** @typedef {{Node: string, Datacenter: string, Last: string, Via: string[]}} Consumer */
+/** @typedef {{Node: string, Datacenter: string, Last: string, Via: string[], Through: string}} Consumer */
+
+/** A machine without an agent has only an address, and no view. */
+const ADDRESS = /^[\d.]+$|:/;
 
 /** @param {{service: string, search?: string}} props */
 export function Consumers({ service, search }) {
@@ -20,11 +23,12 @@ export function Consumers({ service, search }) {
   const kept = all.filter((each) => matches(search, each.Node, each.Datacenter, ...each.Via));
   /** @type {Record<string, (each: Consumer) => unknown>} */
   const columns = {
-    Machine: (each) => (['', datacenter || caller?.Datacenter].includes(each.Datacenter)
-      ? html`<${MachineLink} name=${each.Node} />`
-      : `${each.Node || 'machines'} in ${each.Datacenter}`),
+    Machine({ Node: node, Datacenter: from }) {
+      if (from && !isSame(from, datacenter || (caller?.Datacenter ?? from))) return `${node || 'machines'} in ${from}`;
+      return ADDRESS.test(node) ? node : html`<${MachineLink} name=${node} />`;
+    },
     'Last seen': (each) => html`<${Ago} at=${each.Last} />`,
-    Through: (each) => each.Via.join(', '),
+    'Asks by': (each) => each.Via.join(', ') + (each.Through && `, through ${each.Through}`),
   };
   return html`
     <section class="consumers">

@@ -147,7 +147,7 @@ export function PuppetRun({ name, hasAgent }) {
   return html`<${Facts} rows=${[
     ['State', html`<${Flags} flags=${flags.length || row ? flags : ['unknown']} />`],
     ['Note', row?.Message || run?.Failure || run?.DisabledReason],
-    ['Version', row?.Version && html`<a href=${link('puppet', '', { q: row.Version })}>${row.Version}</a>`],
+    ['Version', row?.Version && html`<a href=${link('puppet')}>${row.Version}</a>`],
     ['Catalog', catalog && (withheld || catalog !== row?.Version) && `${catalog}${withheld ? ', not fully applied' : ''}`],
     ['Ended', ended ? html`<${Ago} at=${ended} />` : ''],
     ['Result', ended ? `${number((run ?? row).Failed)} failed, ${number((run ?? row).Changed)} changed` : ''],
