@@ -88,7 +88,8 @@ class SingleAgentPageTest {
         browser.press("\n");
         browser.await("main", "Restarts of web are paused", "by kim: freeze");
       }
-      Eventually.awaitTrue("it is released", () -> !browser.text("main").contains("waiting for"));
+      Eventually.awaitTrue(
+          "it is released", () -> !browser.text(".notice").contains("waiting for"));
     }
   }
 

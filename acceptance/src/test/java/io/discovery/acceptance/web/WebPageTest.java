@@ -250,13 +250,14 @@ class WebPageTest extends Scenario {
   /** Both datacenters have a machine web2. */
   @Test
   void anotherDatacenterIsShownWithoutActionsAndWithoutTheDataOfThisOne() throws IOException {
-    String entry = "{\"datacenters\": [{\"name\": \"%s\", \"servers\": [\"%s\"]}]}";
+    String entry = "{\"datacenters\": [{\"name\": \"home\", \"servers\": [\"%s\"]}]}";
     List<String> names = List.of("-datacenter=paris", "-node=web2");
     try (Agent paris =
         Agent.server(Distribution.BUILT, Distribution.directory("web-paris"), names).ready()) {
       paris.drop("bakery.json", service("bakery", paris.httpPort()));
-      paris.drop("home.json", entry.formatted("home", leaderOf(server)));
-      server.drop("paris.json", entry.formatted("paris", leaderOf(paris)));
+      paris.drop("home.json", entry.formatted(leaderOf(server)));
+      String join = "/v1/agent/join/" + leaderOf(paris) + "?wan=1";
+      Eventually.await("a join", () -> server.http().put(join, ""), it -> it.status() == 200);
       Eventually.await(
           "paris",
           () -> web1.http().get("/v1/catalog/datacenters").body(),
@@ -272,8 +273,8 @@ class WebPageTest extends Scenario {
       browser.click("paris");
       browser.click("home");
       browser.await(".table", "server1");
-      server.remove("paris.json");
     }
+    server.command("operator", "datacenters", "-remove=paris").run().requireSuccess();
   }
 
   private static String leaderOf(Agent agent) throws IOException {
