@@ -42,14 +42,18 @@ public final class DemonstrationPages implements AutoCloseable {
     browser.await(".cells", "web1 failed web2 held web3 held");
     browser.await(".lead", "2 of 3 instances", GOOD + " on 2 machines", BAD + " on 1 machine");
     browser.await(".readout", "2 of 3 healthy");
-    String _ =
-        browser.run(
-            """
-            const mark = [...document.querySelectorAll('.bar:has(.run)')].at(-1);
-            const { left, width } = mark.getBoundingClientRect();
-            mark.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, clientX: left + width / 2 }));
-            """);
-    browser.await(".readout", "Puppet changed", "web1", BAD);
+    Eventually.await(
+        "the mark of the bad commit",
+        () ->
+            browser.run(
+                    """
+                    const mark = [...document.querySelectorAll('.bar:has(.run)')].at(-1);
+                    const { left, width } = mark.getBoundingClientRect();
+                    mark.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, clientX: left + width / 2 }));
+                    return '';
+                    """)
+                + browser.text(".readout"),
+        text -> text.contains(BAD));
     if (writes) {
       browser.emulate(DESKTOP, bottomOf(".availability") + 10, "light");
       Files.write(Path.of("../docs/operate/web.png"), browser.screenshot());

@@ -53,7 +53,7 @@ function describe({ from, until, Healthy: healthy, Total: total, mark, hasGap })
   const health = healthy === null ? 'no record' : `${healthy < total ? 'at worst ' : ''}${number(healthy)} of ${number(total)} healthy`;
   const runs = mark && mark.Runs > mark.Nodes.length ? ` (${count(mark.Runs, 'run')})` : '';
   const puppet = mark ? `. Puppet ${mark.Failed ? 'failed on' : 'changed'} ${mark.Nodes.join(', ')}${runs}${mark.Version && `: ${mark.Version}`}` : '';
-  return `${time(from)}, for ${duration(until - from)}: ${health}${hasGap && healthy !== null ? ', partly without a record' : ''}${puppet}`;
+  return `${time(from)}, for ${duration(Math.max(1000, until - from))}: ${health}${hasGap && healthy !== null ? ', partly without a record' : ''}${puppet}`;
 }
 
 /** @param {{column: Column, top: number, chosen: boolean}} props */

@@ -4,6 +4,7 @@ import { html } from '../preact.js';
 import { RollingAction, isSame } from '../actions.js';
 import { path } from '../api.js';
 import { Cells } from '../cells.js';
+import { count } from '../format.js';
 import { useApi } from '../live.js';
 import { MachineLink, Notice, ServiceLink, Time } from '../widgets.js';
 
@@ -46,10 +47,15 @@ function groupsOf({ Turns: turns, Done: done = [], NotBegun: notBegun = [] }) {
   ];
 }
 
-/** @param {{rollout: Rollout, paused: boolean}} props */
-function Progress({ rollout, paused }) {
+/** @param {{rollout: Rollout, paused: boolean, notes: unknown[]}} props */
+function Progress({ rollout, paused, notes }) {
   const { Service: service, Summary: summary, Turns: turns } = rollout;
-  const failedFirst = turns.toSorted((a, b) => Number(b.State === 'failed') - Number(a.State === 'failed'));
+  const holders = ['failed', 'held'].flatMap((state) => turns.filter((turn) => turn.State === state));
+  const waiting = turns.filter((turn) => !holders.includes(turn));
+  // What the others wait for repeats the lines of the holders.
+  const [shown, folded] = holders.length ? [holders, waiting] : [waiting, []];
+  /** @param {Turn[]} some */
+  const lines = (some) => some.slice(0, MAX_TURNS).map((turn) => html`<${TurnLine} key=${turn.Node} turn=${turn} service=${service} />`);
   const status = turns.some((turn) => turn.State === 'failed') ? 'critical' : 'maintenance';
   return html`
     <${Notice} status=${turns.length ? status : 'passing'}>
@@ -62,7 +68,8 @@ function Progress({ rollout, paused }) {
           effect="No further healthy instance restarts. Turns in progress go on." />`}
       </div>
       ${rollout.Done && html`<${Cells} label="Machines of ${service}" groups=${groupsOf(rollout)} />`}
-      ${failedFirst.slice(0, MAX_TURNS).map((turn) => html`<${TurnLine} turn=${turn} service=${service} />`)}
+      ${lines(shown)}
+      ${folded.length + notes.length > 0 && html`<details class="incident"><summary>Details${notes.length > 0 && `, and ${count(notes.length, 'warning')}`}</summary>${lines(folded)}${notes}</details>`}
     <//>`;
 }
 
@@ -90,11 +97,11 @@ const Allowed = ({ allowance }) => html`
     </div>
   <//>`;
 
-/** @param {{service?: string, node?: string}} props without either, all are shown */
-export function Rollouts({ service, node }) {
+/** @param {{service?: string, node?: string, notes?: unknown[]}} props without a name, all are shown; `notes` are those of `why` */
+export function Rollouts({ service, node, notes = [] }) {
   /** @type {{Rollouts: Rollout[], Pauses: Pause[], Allowances?: Allowance[]} | undefined} */
   const status = useApi('rolling/status?stale', { every: 1000 }).data;
-  if (!status) return null;
+  if (!status) return notes;
   if (node) {
     return status.Rollouts.flatMap((rollout) => rollout.Turns.filter((turn) => isSame(turn.Node, node)).map((turn) => html`
       <${Notice} status=${turn.State === 'failed' ? 'critical' : 'maintenance'}>
@@ -104,8 +111,9 @@ export function Rollouts({ service, node }) {
   /** @type {(of: {Service: string}, name?: string) => boolean} */
   const concerns = (of, name) => !name || !of.Service || isSame(of.Service, name);
   return html`
+    ${!status.Rollouts.some((each) => concerns(each, service) && each.Turns.length > 0) && notes}
     ${status.Pauses.filter((each) => concerns(each, service)).map((pause) => html`<${Paused} key=${pause.Service} pause=${pause} />`)}
     ${status.Allowances?.filter((each) => concerns(each, service)).map((each) => html`<${Allowed} key=${each.Service} allowance=${each} />`)}
     ${status.Rollouts.filter((each) => concerns(each, service)).map((rollout) => html`
-      <${Progress} key=${rollout.Service} rollout=${rollout} paused=${status.Pauses.some((each) => concerns(each, rollout.Service))} />`)}`;
+      <${Progress} key=${rollout.Service} rollout=${rollout} notes=${rollout.Turns.length ? notes : []} paused=${status.Pauses.some((each) => concerns(each, rollout.Service))} />`)}`;
 }

@@ -87,6 +87,12 @@ const Absent = ({ absence }) => html`
 
 const idOf = (node, id) => `${node.toLowerCase()}\t${id}`;
 
+/** During a rollout, most of these repeat its turns. */
+const isClusterNote = (step) => step.Link === 'cluster' && step.Finding !== 'stops';
+
+const notices = (steps = []) => steps.map((step) => html`
+  <${Notice} status=${step.Finding === 'stops' ? 'critical' : 'warning'}><b>${step.Text}</b>${step.Mend && `; ${step.Mend}`}<//>`);
+
 const FILTERS = {
   failing: ['Failing', ({ status }) => ['critical', 'warning'].includes(status)],
   maintenance: ['In maintenance', ({ status }) => status === 'maintenance'],
@@ -146,12 +152,11 @@ export function Service({ name, query }) {
     </p>`}
     ${health.data?.length === 0 && !why.data && html`<p class="lead">No instance is registered, or you may not read any.</p>`}
     ${why.error && html`<p class="muted">No explanations: ${why.error.message}</p>`}
-    ${why.data?.Steps.map((step) => html`
-      <${Notice} status=${step.Finding === 'stops' ? 'critical' : 'warning'}><b>${step.Text}</b>${step.Mend && `; ${step.Mend}`}<//>`)}
+    ${notices(why.data?.Steps.filter((step) => !isClusterNote(step)))}
     ${incident && html`<${Incident} incident=${incident} name=${name} />`}
     <${Related} field="Services" name=${name} kinds=${['missing']} />
     <${Silences} status=${notifications} />
-    <${Rollouts} service=${name} />
+    <${Rollouts} service=${name} notes=${notices(why.data?.Steps.filter(isClusterNote))} />
     <${Availability} service=${name} since=${query.since} />
     <${Instances} absent=${absent} instances=${instances} explanations=${explanations} query=${query}
       unregistered=${[...explanations].filter(([id, each]) => !listed.has(id) && !each.Answered).map(([, each]) => each)} />
