@@ -169,6 +169,9 @@ final class ServerBackend implements AgentBackend {
     parts.started(opened.datacenters::close);
     cluster.start();
     parts.started(opened.sources::close);
+    if (opened.catalog.log() == null && config.get(ServerKeys.EXPECT) != 1) {
+      opened.sources.choice().startedEmpty();
+    }
     opened.sources.start();
     opened.sessions.start();
     parts.started(() -> ShutdownStack.await(opened.sessions.stop()));
@@ -411,7 +414,7 @@ final class ServerBackend implements AgentBackend {
             status,
             api,
             agents::answer,
-            members::connectionLost);
+            members::connectionLost, sources::otherHistorySeen);
     distributor = new KeyDistributor(catalog, members);
     datacenters.start(clients);
     ClientListeners.servers(

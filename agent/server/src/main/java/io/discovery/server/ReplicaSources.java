@@ -1,5 +1,6 @@
 package io.discovery.server;
 
+import io.discovery.federation.source.RelayChoice;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
@@ -100,7 +101,7 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
     report();
     var _ = followerWhileLagging();
     Consensus<?> log = catalog.log();
-    if (log != null && choice.searchesRelay(scheduler.nanos(), hasLeader())) {
+    if (log != null && choice.relays().searchesRelay(scheduler.nanos(), hasLeader())) {
       var _ = searchRelay(log).whenComplete((_, _) -> start());
     } else {
       start();
@@ -131,7 +132,7 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
         .thenRun(
             () -> {
               asked.values().removeIf(current -> !current.resultNow());
-              choice.relayFound(scheduler.nanos(), List.copyOf(asked.keySet()));
+              choice.relays().relayFound(scheduler.nanos(), List.copyOf(asked.keySet()));
             });
   }
 
@@ -151,25 +152,30 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
     return log != null && log.status().leader() != null;
   }
 
-  /** See {@link SourceChoice#isLagging}. */
+  /** See {@link RelayChoice#isLagging}. */
   public boolean isLagging() {
     Consensus<?> log = catalog.log();
     if (log == null) {
       return false;
     }
     Status status = log.status();
-    return choice.isLagging(
+    return choice.relays().isLagging(
         status.leader() != null, log.lagNanos(), status.writable() || status.soleVoter());
   }
 
-  /** See {@link SourceChoice#relayDuration}. */
+  /** See {@link RelayChoice#relayDuration}. */
   public Duration relayDuration() {
-    return choice.relayDuration(scheduler.nanos(), hasLeader());
+    return choice.relays().relayDuration(scheduler.nanos(), hasLeader());
+  }
+
+  /** See {@link SourceChoice#otherHistorySeen}. */
+  public void otherHistorySeen() {
+    choice.otherHistorySeen(scheduler.nanos());
   }
 
   /** Submits a command of this server's own agent. */
   public CompletionStage<CatalogAccess.Applied> submit(Command command) {
-    String relay = choice.relay(hasLeader());
+    String relay = choice.relays().relay(hasLeader());
     return relay.isEmpty()
         ? catalog.submit(command)
         : servers
@@ -232,7 +238,7 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
 
   private CompletableFuture<List<Update>> send(Poll poll) {
     PublishedState own = catalog.published();
-    String address = own.knownLeader() ? own.leader() : choice.relay(hasLeader());
+    String address = own.knownLeader() ? own.leader() : choice.relays().relay(hasLeader());
     if (address.isEmpty()) {
       return CompletableFuture.failedFuture(CommandFailure.noLeader());
     }

@@ -1,5 +1,6 @@
 package io.discovery.agent.dns;
 
+import io.discovery.catalog.registry.Completeness;
 import io.discovery.acl.Emptied;
 import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
@@ -279,5 +280,10 @@ public final class AgentDnsCatalog implements DnsCatalog {
   @Override
   public Distances distances() {
     return distances.get();
+  }
+
+  @Override
+  public Completeness completeness() {
+    return local.choice().completeness();
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.agent.dns;
 
+import io.discovery.catalog.registry.Completeness;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.fleet.LookupSink;
@@ -47,5 +48,10 @@ record UnreachableDatacenterSource(RegistrySource source, List<KnownDatacenter> 
   @Override
   public boolean knowsDatacenters() {
     return source.knowsDatacenters();
+  }
+
+  @Override
+  public Completeness completeness() {
+    return source.completeness();
   }
 }

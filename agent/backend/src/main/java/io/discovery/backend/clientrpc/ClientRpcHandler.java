@@ -60,6 +60,7 @@ public final class ClientRpcHandler {
    * @param agents answers forwarded HTTP requests about the agent of one node
    * @param disconnected receives the ids of agents whose connection broke without a closing
    *     message, as after a killed process
+   * @param otherHistory runs for each poll of an agent whose data is from other or reverted servers
    */
   public ClientRpcHandler(
       Scheduler scheduler,
@@ -68,7 +69,7 @@ public final class ClientRpcHandler {
       Supplier<ServerStatus> state,
       RequestForwarder api,
       BiFunction<PeerIdentity, ForwardedRequest, CompletableFuture<ForwardedResponse>> agents,
-      Consumer<UUID> disconnected) {
+      Consumer<UUID> disconnected, Runnable otherHistory) {
     this.scheduler = scheduler;
     this.catalog = catalog;
     this.authorization = authorization;
@@ -77,7 +78,7 @@ public final class ClientRpcHandler {
     this.api = api;
     this.agents = agents;
     pendingResponses = new PendingResponses(scheduler);
-    polls = new LocalPolls(scheduler, catalog);
+    polls = new LocalPolls(scheduler, catalog, otherHistory);
   }
 
   /** Returns what decides on the calls of client agents. */

@@ -52,6 +52,7 @@ final class LocalPolls {
   private final Scheduler scheduler;
   private final CatalogAccess catalog;
   private final CatalogTopics topics;
+  private final Runnable otherHistory;
 
   /** Extracts and encodes topics. Its queue is bounded by the number of calls in progress. */
   private final Executor thread;
@@ -64,7 +65,8 @@ final class LocalPolls {
 
   private long owedNanos;
 
-  LocalPolls(Scheduler scheduler, CatalogAccess catalog) {
+  LocalPolls(Scheduler scheduler, CatalogAccess catalog, Runnable otherHistory) {
+ this.otherHistory = otherHistory;
     this.scheduler = scheduler;
     this.catalog = catalog;
     thread = scheduler.thread("topics");
@@ -89,6 +91,10 @@ final class LocalPolls {
     if (poll.topics().size() != 1) {
       throw new IllegalArgumentException(
           "internal error: a poll for data of this datacenter must ask for exactly one topic");
+    }
+    Version seen = poll.topics().getFirst().seen();
+    if (!seen.equals(Version.NONE) && seen.epoch() != Version.epoch(cluster)) {
+      otherHistory.run();
     }
     // A little less than the timeout, so that the response arrives in time.
     Duration hold = Duration.ofMillis(call.timeoutMillis() - call.timeoutMillis() / 10);

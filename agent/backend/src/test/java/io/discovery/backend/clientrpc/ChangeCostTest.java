@@ -46,7 +46,7 @@ class ChangeCostTest {
   private static final Topic.Subscribable WEB = new Topic.OfService("web");
 
   private final LargeCatalog catalog = new LargeCatalog();
-  private final LocalPolls server = new LocalPolls(Scheduler.SYSTEM, catalog);
+  private final LocalPolls server = new LocalPolls(Scheduler.SYSTEM, catalog, () -> {});
   private final TopicCache cache = new TopicCache(Scope.LOCAL);
   private final Poller poller = new Poller(cache);
   private final List<ResponsePart.Continuation> rests = new CopyOnWriteArrayList<>();

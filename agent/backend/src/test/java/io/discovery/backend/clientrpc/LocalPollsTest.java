@@ -38,7 +38,7 @@ class LocalPollsTest {
   private static final UUID CLUSTER = new UUID(7, 8);
 
   private final LargeCatalog catalog = new LargeCatalog();
-  private final LocalPolls polls = new LocalPolls(Scheduler.SYSTEM, catalog);
+  private final LocalPolls polls = new LocalPolls(Scheduler.SYSTEM, catalog, () -> {});
   private final List<ResponsePart.Continuation> rests = new CopyOnWriteArrayList<>();
 
   private CompletableFuture<byte[]> call(Call.Method method, int millis, byte[] body) {

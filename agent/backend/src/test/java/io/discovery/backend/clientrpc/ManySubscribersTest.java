@@ -28,7 +28,7 @@ class ManySubscribersTest {
 
   private final LargeCatalog catalog = new LargeCatalog();
   private final List<LocalPolls> servers =
-      Stream.generate(() -> new LocalPolls(Scheduler.SYSTEM, catalog)).limit(3).toList();
+      Stream.generate(() -> new LocalPolls(Scheduler.SYSTEM, catalog, () -> {})).limit(3).toList();
 
   /** Completes with whether the answer has a content. */
   private CompletableFuture<Boolean> follow(int agent, Topic.Subscribable topic, boolean atOnce) {

@@ -57,7 +57,7 @@ final class CatalogResolver {
       if (query != null) {
         Question question =
             new Question(name, type, lookup.of(queries.topic(ofQuery, query)), lookup, chain);
-        Answer answer = queries.answer(question, ofQuery, query);
+        Answer answer = certain(queries.answer(question, ofQuery, query), ofQuery.datacenter(), question);
         return answer.choices().isEmpty() ? negative(answer, ofQuery.zone(), question) : answer;
       }
     }
@@ -100,11 +100,11 @@ final class CatalogResolver {
           case QueryName.NameServers servers -> zones.nameServers(question, servers.zone());
           case QueryName.Service service ->
               exists(service.datacenter(), question.lookup())
-                  ? services.answer(question, service)
+                  ? certain(services.answer(question, service), service.datacenter(), question)
                   : ofUnknownDatacenter(question);
           case QueryName.Node node ->
               exists(node.datacenter(), question.lookup())
-                  ? nodes.answer(question, node)
+                  ? certain(nodes.answer(question, node), node.datacenter(), question)
                   : ofUnknownDatacenter(question);
           case QueryName.Address address -> ofLiteral(question, address);
           case QueryName.Branch branch ->
@@ -114,7 +114,7 @@ final class CatalogResolver {
           // A query that exists has been answered before.
           case QueryName.Query query ->
               exists(query.datacenter(), question.lookup())
-                  ? nameError()
+                  ? certain(nameError(), query.datacenter(), question)
                   : ofUnknownDatacenter(question);
           case QueryName.Unknown _ -> nameError();
         };
@@ -162,6 +162,13 @@ final class CatalogResolver {
         0,
         List.of(zones.authority(zone, question)),
         answer.dependencies());
+  }
+
+  /** Replaces a denial with a failure while this datacenter's catalog is incomplete. */
+  private Answer certain(Answer answer, String datacenter, Question question) {
+    return answer.code() == ResponseCode.NXDOMAIN && isLocal(datacenter) && !question.lookup().mayDeny()
+        ? Answer.failure(question)
+        : answer;
   }
 
   private static Answer ofUnknownDatacenter(Question question) {

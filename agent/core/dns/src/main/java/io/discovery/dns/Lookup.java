@@ -1,5 +1,6 @@
 package io.discovery.dns;
 
+import io.discovery.catalog.registry.Completeness;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
@@ -90,6 +91,15 @@ final class Lookup {
     boolean knows = source.knowsDatacenters();
     conditions.add(now -> now.knowsDatacenters() == knows);
     return knows;
+  }
+
+  /** Whether a missing name of this datacenter does not exist. */
+  boolean mayDeny() {
+    Completeness found = source.completeness();
+    if (found != Completeness.COMPLETE) {
+      conditions.add(now -> now.completeness() == found);
+    }
+    return found != Completeness.INCOMPLETE;
   }
 
   /** The other datacenters if the answer depends on them, else null. */

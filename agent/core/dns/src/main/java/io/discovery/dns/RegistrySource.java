@@ -1,5 +1,6 @@
 package io.discovery.dns;
 
+import io.discovery.catalog.registry.Completeness;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.fleet.LookupSink;
@@ -44,6 +45,11 @@ public interface RegistrySource {
   /** Takes the services that are asked for. */
   default LookupSink lookups() {
     return LookupSink.NONE;
+  }
+
+  /** Whether the registries of this datacenter have all its names. */
+  default Completeness completeness() {
+    return Completeness.COMPLETE;
   }
 
   /** The distances between nodes. Returns the same object until they change. */

@@ -1,5 +1,6 @@
 package io.discovery.federation;
 
+import io.discovery.catalog.registry.Completeness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -105,20 +106,20 @@ class SourceChoiceTest {
 
   @Test
   void aRelayIsSoughtAfterAnElectionAndOutlastsOneMissedAnswer() {
-    assertFalse(server.searchesRelay(now, false));
+    assertFalse(server.relays().searchesRelay(now, false));
     pass(2);
-    assertTrue(server.searchesRelay(now, false));
-    server.relayFound(now, List.of("b"));
+    assertTrue(server.relays().searchesRelay(now, false));
+    server.relays().relayFound(now, List.of("b"));
     pass(2);
-    server.relayFound(now, List.of("a", "b"));
-    server.relayFound(now, List.of());
-    assertEquals("b", server.relay(false));
-    assertEquals(Duration.ofSeconds(2), server.relayDuration(now, false));
-    report(server, false, server.isLagging(false, 0, true));
+    server.relays().relayFound(now, List.of("a", "b"));
+    server.relays().relayFound(now, List.of());
+    assertEquals("b", server.relays().relay(false));
+    assertEquals(Duration.ofSeconds(2), server.relays().relayDuration(now, false));
+    report(server, false, server.relays().isLagging(false, 0, true));
     assertEquals(Source.RELAY, server.freshness(now).source());
-    assertFalse(server.isLagging(true, 0, true));
-    server.relayFound(now, List.of());
-    assertEquals("", server.relay(false));
+    assertFalse(server.relays().isLagging(true, 0, true));
+    server.relays().relayFound(now, List.of());
+    assertEquals("", server.relays().relay(false));
   }
 
   @Test
@@ -255,5 +256,39 @@ class SourceChoiceTest {
       client.late(now);
     }
     assertEquals(0, client.stallingMillis(now));
+  }
+
+  private Completeness ofServerAfter(int seconds) {
+    pass(seconds);
+    report(server, true, false);
+    return server.completeness();
+  }
+
+  @Test
+  void anEmptyServerDeniesNothingUntilItsLeaderHasHadTimeForTheAgents() {
+    server.startedEmpty();
+    assertEquals(Completeness.INCOMPLETE, ofServerAfter(100));
+    assertEquals(Freshness.State.CURRENT, server.freshness(now).state());
+    assertEquals(Completeness.PRESUMED, ofServerAfter(10));
+  }
+
+  @Test
+  void anAgentWithAnotherHistoryCountsOnlyAfterTheStartOfAServer() {
+    assertEquals(Completeness.PRESUMED, ofServerAfter(0));
+    server.otherHistorySeen(now);
+    assertEquals(Completeness.INCOMPLETE, ofServerAfter(14));
+    assertEquals(Completeness.COMPLETE, ofServerAfter(31));
+    server.otherHistorySeen(now);
+    assertEquals(Completeness.COMPLETE, server.completeness());
+  }
+
+  @Test
+  void neitherTheDiskNorTheCopyOfRebuiltServersDeniesAName() {
+    client.answeredFromDisk(now, 0);
+    assertEquals(Completeness.INCOMPLETE, client.completeness());
+    report(client, true, false);
+    assertEquals(Completeness.COMPLETE, client.completeness());
+    assertEquals(10, held(WEB, OLD, new Version(2, 5)));
+    assertEquals(Completeness.INCOMPLETE, client.completeness());
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.federation.source;
 
+import io.discovery.catalog.registry.Completeness;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
@@ -22,21 +23,6 @@ public final class SourceChoice {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
   private static final long NEVER = Long.MAX_VALUE;
-
-  /** A server that is so far behind lags. A busy one is behind by milliseconds. */
-  private static final long LAG = 2 * SECOND;
-
-  /** Time before the first search for a relay, which outlasts an election, and between two. */
-  private static final long RELAY_PAUSE = 2 * SECOND;
-
-  /** An agent looks for servers every two seconds, and repeats a failed write within five. */
-  private static final long SETTLE = 10 * SECOND;
-
-  /** The limit of that time, because the servers may refuse only this agent's writes. */
-  private static final long MAX_SETTLE = 45 * SECOND;
-
-  /** From a failed write to the result of the next: the longest pause, and a timeout. */
-  private static final long NEXT_WRITE = 15 * SECOND;
 
   /** Data that is not updated for so long is a risk. A restart of the servers takes less. */
   private static final long RISK = 60 * SECOND;
@@ -72,11 +58,15 @@ public final class SourceChoice {
   private final long startedAt;
   private final Series stalls = new Series(MIN_STALLS, STALL_GAP);
   private final Series failedPolls = new Series(1, POLL_GAP);
+  private final RelayChoice relays = new RelayChoice();
+  private final Settling settling = new Settling();
 
   private volatile @Nullable Report report;
   private volatile long reportedAt;
   private volatile boolean reachable;
+  private volatile Completeness completeness;
   private boolean answeredSinceStall;
+  private long firstLedAt = NEVER;
 
   /** Time of the last report at which the data was current, or of the start. */
   private long currentAt;
@@ -92,22 +82,6 @@ public final class SourceChoice {
   /** The earliest contact with a leader among the servers since then: any may have sent a topic. */
   private long oldestLedAt = NEVER;
 
-  private volatile String relay = "";
-  private long relaySince;
-  private long relaySearchAt = NEVER;
-  private boolean relayMissed;
-
-  /** The epoch whose services are held back, and from when. */
-  private long heldEpoch;
-
-  private long heldAt = NEVER;
-
-  /** The end of that time, which failed writes postpone. */
-  private long heldUntil;
-
-  /** Whether no service of that epoch has been let through yet. */
-  private boolean holding;
-
   /** When the data from the disk was current; {@link #NEVER} while it is not used. */
   private volatile long storedAt = NEVER;
 
@@ -122,6 +96,7 @@ public final class SourceChoice {
     reportedAt = now;
     currentAt = now;
     beforeLastReport = now;
+    completeness = usual == Source.REPLICA ? Completeness.PRESUMED : Completeness.COMPLETE;
   }
 
   /**
@@ -179,13 +154,13 @@ public final class SourceChoice {
     if (last == null || !isInContact(now)) {
       return usual == Source.COPY ? Cause.NO_SERVER : Cause.NO_LEADER;
     }
-    if (!last.hasLeader() && relay.isEmpty()) {
+    if (!last.hasLeader() && relays.relay(false).isEmpty()) {
       return Cause.NO_LEADER;
     }
     if (last.lagging()) {
       return Cause.LAGGING;
     }
-    if (isSettling(now)) {
+    if (holdsBack(now)) {
       return Cause.NEW_HISTORY;
     }
     return failedPolls.lasts(now) ? Cause.NO_UPDATES : Cause.NONE;
@@ -200,13 +175,15 @@ public final class SourceChoice {
     reachable = true;
     if (state.hasLeader()) {
       storedAt = NEVER;
-      resumeSettling(now);
+      firstLedAt = Math.min(firstLedAt, now);
+settling.resume(now);
     } else {
-      interruptSettling();
+      settling.interrupt();
     }
+    judgeCompleteness(now);
     if (state.hasLeader()
         && !state.lagging()
-        && !isSettling(now)
+        && !holdsBack(now)
         && !failedPolls.lasts(now)
         && !stalls.lasts(now)) {
       if (now - currentAt > FIRST_STALL) {
@@ -222,30 +199,54 @@ public final class SourceChoice {
   /** No server has answered the request for its state, or it has refused this agent. */
   public synchronized void unreachable() {
     reachable = false;
-    interruptSettling();
-  }
-
-  /** No agent can register without a leader, so that time must not count. */
-  private void interruptSettling() {
-    if (holding) {
-      heldAt = NEVER;
-    }
-  }
-
-  private void resumeSettling(long now) {
-    if (holding && heldAt == NEVER) {
-      heldAt = now;
-      heldUntil = now + SETTLE;
-    } else if (now - heldUntil > SETTLE) {
-      holding = false;
-    }
+    settling.interrupt();
   }
 
   /** A write has failed. After a rebuild, those of the other agents probably fail, too. */
   public synchronized void writeFailed(long now) {
-    if (isSettling(now)) {
-      heldUntil = Math.min(now + NEXT_WRITE, heldAt + MAX_SETTLE);
+    settling.prolong(now);
+  }
+
+  /** This server has started without data, and cannot know whether its cluster had a predecessor. */
+  public synchronized void startedEmpty() {
+    settling.expect();
+    completeness = Completeness.INCOMPLETE;
+  }
+
+  /**
+   * A client agent has data from another history than this server's. That counts only after a start:
+   * later, the agent has come from another cluster, or has been away.
+   */
+  public synchronized void otherHistorySeen(long now) {
+    if (isYoungServer(now)) {
+      if (!settling.lasts(now)) {
+        settling.reset();
+      }
+      var _ = settling.begin(now, 0);
+      settling.prolong(now);
+      judgeCompleteness(now);
     }
+  }
+
+  private boolean isYoungServer(long now) {
+    return usual == Source.REPLICA && (firstLedAt == NEVER || now - firstLedAt < Settling.MAX_SETTLE);
+  }
+
+  private void judgeCompleteness(long now) {
+    if (settling.lasts(now) || settling.awaitsLeader()) {
+      completeness = Completeness.INCOMPLETE;
+    } else {
+      completeness = isYoungServer(now) ? Completeness.PRESUMED : Completeness.COMPLETE;
+    }
+  }
+
+  /** Returns whether DNS may deny a name that its data lacks. */
+  public Completeness completeness() {
+    return usesDisk() ? Completeness.INCOMPLETE : completeness;
+  }
+
+  public RelayChoice relays() {
+    return relays;
   }
 
   public boolean isReachable() {
@@ -309,77 +310,22 @@ public final class SourceChoice {
     }
     if (changed.version().reverts(wanted.seen())) {
       // The cache takes no content from this answer, but asks for all topics again.
-      heldAt = NEVER;
+      settling.reset();
       return Duration.ZERO;
     }
     if (!(wanted.topic() instanceof Topic.OfService
         || wanted.topic() instanceof Topic.OfBriefService)) {
       return Duration.ZERO;
     }
-    if (heldAt == NEVER
-        || changed.version().epoch() != heldEpoch
-        || (!holding && now - heldUntil > SETTLE)) {
-      heldEpoch = changed.version().epoch();
-      heldAt = now;
-      heldUntil = now + SETTLE;
+    if (settling.begin(now, changed.version().epoch())) {
       currentAt = beforeLastReport;
     }
-    holding = isSettling(now);
-    return Duration.ofNanos(holding ? heldUntil - now : 0);
+    judgeCompleteness(now);
+    return Duration.ofNanos(settling.remaining(now));
   }
 
-  private boolean isSettling(long now) {
-    return heldAt != NEVER && now < heldUntil;
-  }
-
-  /**
-   * Returns whether other servers have a state that this one should have had by now.
-   *
-   * @param lag how long a committed entry has waited to be applied
-   * @param stores false with a full disk, when it does not even learn what the others commit
-   */
-  public boolean isLagging(boolean hasLeader, long lag, boolean stores) {
-    return lag > LAG || !stores || !relay(hasLeader).isEmpty();
-  }
-
-  /** Returns the relay's address; empty if this server has a leader, or the others have none. */
-  public String relay(boolean hasLeader) {
-    return hasLeader ? "" : relay;
-  }
-
-  /** Returns for how long this server has been the only one without a leader. */
-  public synchronized Duration relayDuration(long now, boolean hasLeader) {
-    return Duration.ofNanos(relay(hasLeader).isEmpty() ? 0 : now - relaySince);
-  }
-
-  /** Returns whether to ask the other servers now. {@link #relayFound} takes the result. */
-  public synchronized boolean searchesRelay(long now, boolean hasLeader) {
-    if (hasLeader) {
-      relay = "";
-      relaySearchAt = NEVER;
-    } else if (relaySearchAt == NEVER) {
-      relaySearchAt = now + RELAY_PAUSE;
-    }
-    return now >= relaySearchAt;
-  }
-
-  /**
-   * Takes the result of a search for a relay.
-   *
-   * @param current the addresses of the servers that have a leader and do not lag
-   */
-  public synchronized void relayFound(long now, List<String> current) {
-    relaySearchAt = now + RELAY_PAUSE;
-    if (relay.isEmpty()) {
-      relaySince = now;
-    }
-    if (!current.isEmpty()) {
-      relay = current.contains(relay) ? relay : current.getFirst();
-    } else if (relayMissed) {
-      // One late answer must not end the relay, nor the risk that reports it.
-      relay = "";
-    }
-    relayMissed = current.isEmpty();
+  private boolean holdsBack(long now) {
+    return usual == Source.COPY && settling.lasts(now);
   }
 
   /** Returns how long a query waits for current data before it tries the disk. */

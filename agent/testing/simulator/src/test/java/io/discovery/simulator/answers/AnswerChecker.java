@@ -76,6 +76,9 @@ final class AnswerChecker {
     if (answer.failed()) {
       return;
     }
+    if (answer.hosts().isEmpty()) {
+      site.count("NXDOMAIN");
+    }
     require(!answer.hosts().isEmpty() || answer.inMemory(), "the disk denies a name", answer, "");
     for (ServiceInstance each : site.instances) {
       if (each.service.equals(answer.service())) {

@@ -1,5 +1,8 @@
 package io.discovery.simulator.answers;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.discovery.backend.access.AccessMode;
@@ -13,10 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Combinations of faults in which random runs have found bugs. The same rules are checked. */
 class AnswerScenariosTest {
+  private final AccessMode mode;
   private final Site site;
 
   AnswerScenariosTest(@TempDir Path directory) throws IOException {
-    site = new Site(new World(1, false), new AccessMode(true, directory), 3, 3, /* acls= */ true);
+    mode = new AccessMode(true, directory);
+    site = new Site(new World(1, false), mode, 3, 3, /* acls= */ true);
     site.run(80);
   }
 
@@ -85,5 +90,31 @@ class AnswerScenariosTest {
     site.run(100);
 
     assertFalse(site.counts.containsKey("STALLING"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void rebuiltServersDenyNoNameWhileItsAgentsRegisterAgain(int servers) {
+    Site rebuilt = new Site(new World(1, false), mode, servers, 3, /* acls= */ false);
+    rebuilt.run(80);
+    rebuilt.counts.clear();
+    rebuilt.rebuild();
+    while (rebuilt.leader() == null) {
+      rebuilt.inject(rebuilt.clients.subList(1, 3), Host.Fault.PAUSED, 8);
+      rebuilt.run(1);
+    }
+    if (servers == 1) {
+      // Until the first agent calls, it looks like a new server.
+      rebuilt.run(3);
+      rebuilt.counts.clear();
+    }
+    rebuilt.run(60);
+    assertFalse(rebuilt.counts.containsKey("NXDOMAIN"));
+
+    rebuilt.instances.forEach(rebuilt::toggle);
+    rebuilt.counts.clear();
+    rebuilt.run(20);
+    assertTrue(rebuilt.counts.containsKey("NXDOMAIN"));
+    assertFalse(rebuilt.counts.containsKey("SERVFAIL"));
   }
 }

@@ -47,6 +47,7 @@ final class Host {
   long repairedAt;
   UUID id;
   SimulatedDisk disk;
+  @Nullable UUID storedCluster;
   @Nullable AgentProcess process;
 
   Host(int number, boolean server, UUID id, SimulatedDisk disk) {

@@ -93,6 +93,10 @@ final class ServerAgent implements AgentProcess, Transport {
     self.opened(log);
     ReplicaSources sources =
         new ReplicaSources(scheduler, process.connections, scheduler.shared(), catalog, MAX_STALE);
+    if (!process.site.cluster.equals(host.storedCluster) && process.site.servers.size() > 1) {
+      sources.choice().startedEmpty();
+    }
+    host.storedCluster = process.site.cluster;
     sources.start();
     ContactExchange contacts =
         new ContactExchange(
@@ -100,7 +104,7 @@ final class ServerAgent implements AgentProcess, Transport {
     ClientRpcHandler clients =
         clients(
             new ServerStatusReporter(
-                self, catalog, sources::isLagging, DatacenterService.NONE, SERVICE));
+                self, catalog, sources::isLagging, DatacenterService.NONE, SERVICE), sources);
     calls =
         new CallDispatcher(
             self,
@@ -159,7 +163,7 @@ final class ServerAgent implements AgentProcess, Transport {
                 }));
   }
 
-  private ClientRpcHandler clients(ServerStatusReporter status) throws IOException {
+  private ClientRpcHandler clients(ServerStatusReporter status, ReplicaSources sources) throws IOException {
     AccessConfig config = process.site.access(process.host);
     AgentTokens tokens = new AgentTokens(config.acl(), Path.of(""));
     ServerIdentities identities =
@@ -174,7 +178,7 @@ final class ServerAgent implements AgentProcess, Transport {
         status,
         _ -> unused(),
         (_, _) -> unused(),
-        _ -> {});
+_ -> {}, sources::otherHistorySeen);
   }
 
   private static <T> CompletableFuture<T> unused() {
