@@ -1,5 +1,7 @@
 package io.discovery.server;
 
+import io.discovery.catalog.registry.RefusedFailure;
+import java.util.Set;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.leader.AgentContacts;
@@ -122,7 +124,11 @@ public final class ContactExchange {
   }
 
   static byte[] encode(ContactReport report) {
-    return HeardAgentsReply.newBuilder()
+    HeardAgentsReply.Builder reply = HeardAgentsReply.newBuilder();
+    for (RefusedFailure each : report.failures()) {
+      reply.addFailures(HeardAgentsReply.Failure.newBuilder().setNode(each.node()).setServiceId(each.serviceId()));
+    }
+    return reply
         .addAllNodes(report.callers())
         .addAllOutdated(Doubt.OUTDATED.among(report.doubts()))
         .addAllStalling(Doubt.STALLING.among(report.doubts()))
@@ -137,6 +143,8 @@ public final class ContactExchange {
     reply.getOutdatedList().forEach(each -> doubts.put(each, Doubt.OUTDATED));
     reply.getStallingList().forEach(each -> doubts.put(each, Doubt.STALLING));
     reply.getRefusedList().forEach(each -> doubts.put(each, Doubt.REFUSED));
-    return new ContactReport(new HashSet<>(reply.getNodesList()), doubts);
+    Set<RefusedFailure> failures = new HashSet<>();
+    reply.getFailuresList().forEach(it -> failures.add(new RefusedFailure(it.getNode(), it.getServiceId())));
+    return new ContactReport(new HashSet<>(reply.getNodesList()), doubts, failures);
   }
 }

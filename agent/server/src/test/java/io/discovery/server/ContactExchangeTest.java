@@ -1,5 +1,6 @@
 package io.discovery.server;
 
+import io.discovery.catalog.registry.RefusedFailure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.leader.ContactReport;
@@ -13,7 +14,7 @@ class ContactExchangeTest {
   void theLeaderGetsEachDoubtOfAnotherServer() {
     ContactReport report =
         new ContactReport(
-            Set.of("a", "d"), Map.of("a", Doubt.OUTDATED, "b", Doubt.STALLING, "c", Doubt.REFUSED));
+            Set.of("a", "d"), Map.of("a", Doubt.OUTDATED, "b", Doubt.STALLING, "c", Doubt.REFUSED), Set.of(new RefusedFailure("a", "web")));
     assertEquals(report, ContactExchange.decode(ContactExchange.encode(report)));
   }
 }

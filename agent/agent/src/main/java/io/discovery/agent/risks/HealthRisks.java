@@ -33,7 +33,7 @@ public final class HealthRisks {
     return switch (doubt) {
       case OUTDATED ->
           ("Services on %s have failed or were withdrawn, but the servers refuse these updates, so"
-                  + " DNS shows outdated health. Check the agent's token and state_max_mb; the"
+                  + " DNS may show outdated health. Check the agent's token and state_max_mb; the"
                   + " agent's log shows the cause.")
               .formatted(nodes);
       case REFUSED ->

@@ -124,7 +124,7 @@ final class CatalogState {
       }
       case SyncItem.OfCheck c -> {
         Check expected = desired.check(c.id());
-        boolean absent = check(c.id()) == null || c.id().equals(Check.SERF_HEALTH);
+        boolean absent = check(c.id()) == null || Check.isOfLeader(c.id());
         yield expected == null ? absent : isSynced(expected);
       }
     };

@@ -56,7 +56,7 @@ record StaleCatalogEntries(
             && desired.service(service) == null
             && undeclared.isDue(new SyncItem.OfService(service));
     return !goesWithService
-        && !found.id().equals(Check.SERF_HEALTH)
+        && !Check.isOfLeader(found.id())
         && otherChecksRegistered(found.id());
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.catalog.leader;
 
+import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Versioned;
@@ -44,6 +45,7 @@ public final class AgentContacts {
 
   private final SequencedMap<UUID, Series> calls = new LinkedHashMap<>();
   private final Map<Doubt, SequencedMap<UUID, Series>> doubts = new EnumMap<>(Doubt.class);
+  private final SequencedMap<RefusedFailure, Series> failures = new LinkedHashMap<>();
 
   /** Records the regular call of an agent. */
   public void called(long now, UUID agent, String name, boolean stalling) {
@@ -71,6 +73,11 @@ public final class AgentContacts {
     }
     if (worsens(command, node)) {
       add(series(Doubt.OUTDATED), agent, name, now, REFUSED_NANOS);
+      for (String id : node.services().keySet()) {
+        if (withdraws(command, id)) {
+          add(failures, new RefusedFailure(FoldedNames.fold(target), id), name, now, REFUSED_NANOS);
+        }
+      }
     }
     if (updates(command, node)) {
       add(series(Doubt.REFUSED), agent, name, now, REFUSED_NANOS);
@@ -93,6 +100,13 @@ public final class AgentContacts {
             && node.services().containsKey(gone.serviceId());
   }
 
+  private static boolean withdraws(Command command, String serviceId) {
+    return command instanceof Command.Register c
+        ? c.checks().stream().filter(each -> each.status() == CheckStatus.CRITICAL)
+            .anyMatch(each -> each.serviceId().isEmpty() || each.serviceId().equals(serviceId))
+        : command instanceof Command.DeregisterService gone && gone.serviceId().equals(serviceId);
+  }
+
   private static boolean isWorse(Check check, NodeEntry node) {
     Versioned<Check> known = node.checks().get(check.id());
     CheckStatus shown = known == null ? CheckStatus.PASSING : known.value().status();
@@ -112,11 +126,10 @@ public final class AgentContacts {
     return doubts.computeIfAbsent(doubt, _ -> new LinkedHashMap<>());
   }
 
-  private static void add(
-      SequencedMap<UUID, Series> all, UUID agent, String name, long now, long delay) {
-    Series old = all.get(agent);
+  private static <K> void add(SequencedMap<K, Series> all, K key, String name, long now, long delay) {
+    Series old = all.get(key);
     long from = old == null || now - old.last() > REPEAT_NANOS ? now + delay : old.countsFrom();
-    all.putLast(agent, new Series(FoldedNames.fold(name), from, now));
+    all.putLast(key, new Series(FoldedNames.fold(name), from, now));
     if (all.size() > MAX_AGENTS) {
       all.pollFirstEntry();
     }
@@ -136,7 +149,10 @@ public final class AgentContacts {
     doubts.forEach(
         (doubt, all) ->
             current(all, now - REPEAT_NANOS).forEach(it -> found.putIfAbsent(it, doubt)));
-    return new ContactReport(callers, found);
+    failures.values().removeIf(each -> each.last() < now - REPEAT_NANOS);
+    Map<RefusedFailure, Series> lasting = new HashMap<>(failures);
+    lasting.values().removeIf(each -> each.last() < each.countsFrom());
+    return new ContactReport(callers, found, lasting.keySet());
   }
 
   /** Drops the series that have ended, and returns the ids and names in those that count. */

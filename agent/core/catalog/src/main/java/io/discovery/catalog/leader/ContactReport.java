@@ -1,5 +1,6 @@
 package io.discovery.catalog.leader;
 
+import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.FoldedNames;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param callers the servers, and the client agents that have called them within the last seconds
  * @param doubts the agents whose writes do not arrive although they call
+ * @param failures the instances whose failure is among those writes
  */
-public record ContactReport(Set<String> callers, Map<String, Doubt> doubts) {
+public record ContactReport(Set<String> callers, Map<String, Doubt> doubts, Set<RefusedFailure> failures) {
   /** The report of a server that does not answer. */
-  public static final ContactReport NONE = new ContactReport(Set.of(), Map.of());
+  public static final ContactReport NONE = new ContactReport(Set.of(), Map.of(), Set.of());
 
   /** Adds the report of another server. */
   public ContactReport plus(ContactReport other) {
@@ -25,7 +27,9 @@ public record ContactReport(Set<String> callers, Map<String, Doubt> doubts) {
     Map<String, Doubt> allDoubts = new HashMap<>(doubts);
     other.doubts.forEach(
         (agent, doubt) -> allDoubts.merge(agent, doubt, (a, b) -> a.compareTo(b) < 0 ? a : b));
-    return new ContactReport(allCallers, allDoubts);
+    Set<RefusedFailure> allFailures = new HashSet<>(failures);
+ allFailures.addAll(other.failures);
+    return new ContactReport(allCallers, allDoubts, allFailures);
   }
 
   boolean hasCalled(String name, String id) {

@@ -1,5 +1,7 @@
 package io.discovery.catalog.leader;
 
+import io.discovery.catalog.registry.RefusedFailure;
+import java.util.ArrayList;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
@@ -32,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *       firewall may block its services, too. If they are many, gossip is blocked; they stay, and
  *       the calls alone decide.
  *   <li>Gossip reaches an agent whose writes do not arrive. That is a {@link Doubt}. Its node gets
- *       a warning, unless that would take too many instances from a pool.
+ *       a warning, unless that would take too many instances from a pool. An instance whose failure
+ *       is refused gets a critical check ({@link RefusedFailures}).
  * </ul>
  *
  * <p>{@link Reconciliation} writes each verdict as {@link SerfHealth}, from which the next leader
@@ -146,6 +149,7 @@ public final class HealthTrust {
     Map<String, Long> silentFrom = Map.of();
 
     SortedMap<String, Doubt> doubts = Collections.emptySortedMap();
+    Set<RefusedFailure> failures = Set.of();
     long outageUntil = Long.MIN_VALUE;
     long surveyAt;
     boolean anyFailed;
@@ -213,9 +217,13 @@ public final class HealthTrust {
       if (question != null) {
         return new Output(question, List.of(), now);
       }
+      List<Command> commands = new ArrayList<>(result.commands());
+      if (input.snapshot().featureLevel() >= FeatureLevel.UNKNOWN_HEALTH) {
+        commands.addAll(RefusedFailures.commands(registry, term.failures));
+      }
       // A warning must end as soon as a pool needs the machine.
-      long next = term.hasTimers() || warns ? now + STEP_NANOS : term.surveyAt;
-      return new Output(null, result.commands(), Math.min(next, result.wakeAt()));
+      long next = term.hasTimers() || warns || !term.failures.isEmpty() ? now + STEP_NANOS : term.surveyAt;
+      return new Output(null, commands, Math.min(next, result.wakeAt()));
     }
 
     private boolean inOutage() {
@@ -252,6 +260,7 @@ public final class HealthTrust {
       Set<String> members = names(alive);
       Map<String, Long> silentFrom = new HashMap<>();
       SortedMap<String, Doubt> doubts = new TreeMap<>();
+      Set<RefusedFailure> failures = new HashSet<>(contacts.failures());
       for (Map.Entry<String, NodeEntry> each : registry.nodes().entrySet()) {
         String name = each.getKey();
         NodeEntry node = each.getValue();
@@ -268,7 +277,13 @@ public final class HealthTrust {
         if (doubt != null) {
           doubts.put(name, doubt);
         }
+        if (doubt == Doubt.SILENT || doubt == Doubt.STALLING) {
+          // The failure is the last that is known.
+          RefusedFailure.checksOn(node).forEach(it -> failures.add(new RefusedFailure(name, it.serviceId())));
+        }
       }
+      failures.removeIf(each -> !doubts.containsKey(each.node()));
+      term.failures = failures;
       term.silentFrom = silentFrom;
       term.doubts = Collections.unmodifiableSortedMap(doubts);
     }

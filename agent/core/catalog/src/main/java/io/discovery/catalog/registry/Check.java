@@ -124,4 +124,9 @@ public record Check(
         definitionDigest,
         json);
   }
+
+  /** Whether the leader writes and removes the check with this id, and not the node's agent. */
+  public static boolean isOfLeader(String id) {
+    return id.equals(SERF_HEALTH) || RefusedFailure.isCheckId(id);
+  }
 }

@@ -62,7 +62,7 @@ class HealthTrustTest {
       Reconciliation.Input input = new Reconciliation.Input(true, state, "d", agents, true);
       stalling.forEach(name -> contacts.called(now, id(name), name, true));
       refused.forEach((name, it) -> contacts.refused(now, id(name), name, it, state.registry()));
-      ContactReport report = new ContactReport(heard, Map.of()).plus(contacts.report(now, "d", 0));
+      ContactReport report = new ContactReport(heard, Map.of(), Set.of()).plus(contacts.report(now, "d", 0));
       HealthTrust.Output output = trust.step(now, input, HealthTrust.Evidence.NONE);
       while (output.question() != null) {
         Boolean probe = output.question() == HealthTrust.Question.ISOLATION ? isolated : null;
@@ -398,5 +398,39 @@ class HealthTrustTest {
               Node.ofAgent("a", "", "192.0.2.1"), true, List.of(), List.of(each.check()));
       assertNull(new StateSizeLimit(1).refusal(write, state, StateSize.of(state)));
     }
+  }
+
+  private List<String> listedAfter(int seconds, String service) {
+    var _ = failingWithin(seconds);
+    return state.registry().instances(service).stream()
+        .filter(each -> each.status() != CheckStatus.CRITICAL)
+        .map(each -> each.node().value().name())
+        .toList();
+  }
+
+  @Test
+  void aRefusedFailureWithdrawsOnlyItsInstance_untilTheAgentReportsOtherwise() {
+    webOnAll();
+    apply(instance("a", "db", CheckStatus.PASSING));
+    refused.put("a", instance("a", "web", CheckStatus.CRITICAL));
+    refused.put("b", instance("b", "web", CheckStatus.WARNING));
+    assertEquals(List.of("b", "c", "d"), listedAfter(30, "web"));
+    assertEquals(List.of("a"), listedAfter(0, "db"));
+    trust = new HealthTrust(Duration.ofDays(3), "consul");
+    assertEquals(List.of("b", "c", "d"), listedAfter(1, "web"));
+    refused.clear();
+    heard.remove("a");
+    assertEquals(List.of("b", "c", "d"), listedAfter(100, "web"));
+    heard.add("a");
+    assertEquals(ALL, listedAfter(16, "web"));
+  }
+
+  @Test
+  void refusedFailuresLeaveHalfOfAService() {
+    webOnAll();
+    ALL.forEach(each -> refused.put(each, new Command.DeregisterService(each, "web")));
+    assertEquals(List.of("c", "d"), listedAfter(30, "web"));
+    List.of("b", "c", "d").forEach(each -> apply(instance(each, "web", CheckStatus.CRITICAL)));
+    assertEquals(List.of("a"), listedAfter(1, "web"));
   }
 }

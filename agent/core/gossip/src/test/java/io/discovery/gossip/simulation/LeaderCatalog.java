@@ -61,7 +61,7 @@ final class LeaderCatalog {
           trust.step(
               world.now(),
               input,
-              new HealthTrust.Evidence(new ContactReport(callers(), Map.of()), probe));
+              new HealthTrust.Evidence(new ContactReport(callers(), Map.of(), Set.of()), probe));
     }
     for (Command each : output.commands()) {
       state = Apply.apply(state, state.index() + 1, 0, each).next();

@@ -1,5 +1,7 @@
 package io.discovery.simulator.answers;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import io.discovery.catalog.registry.Registry;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,5 +118,17 @@ class AnswerScenariosTest {
     rebuilt.run(20);
     assertTrue(rebuilt.counts.containsKey("NXDOMAIN"));
     assertFalse(rebuilt.counts.containsKey("SERVFAIL"));
+  }
+
+  @Test
+  void anInstanceLeavesAndReturnsWhileAllAgentTokensAreRevoked() {
+    site.inject(site.clients, Host.Fault.AGENT_TOKEN_REVOKED, 200);
+    site.run(10);
+    for (int i = 0; i < 2; i++) {
+      site.toggle(site.instances.getLast());
+      site.run(60);
+      Registry shown = Objects.requireNonNull(site.leader()).catalog.published().snapshot().registry();
+      site.instances.forEach(it -> assertEquals(it.works(), it.isListed(shown), it::toString));
+    }
   }
 }
