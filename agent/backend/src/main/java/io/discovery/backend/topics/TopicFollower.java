@@ -334,8 +334,8 @@ public final class TopicFollower {
         if (cache.reverts() != reverts) {
           LOG.log(
               System.Logger.Level.WARNING,
-              "the servers have lost changes that this agent has seen, as after a return to older"
-                  + " disks; the agent reads all its data again");
+              (scope == Scope.LOCAL ? "the servers" : "the servers of another datacenter")
+ + " have lost changes that this agent has seen, as after a return to older disks; the agent reads their data again");
           restart();
         }
       } else {

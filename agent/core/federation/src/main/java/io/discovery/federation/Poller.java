@@ -127,6 +127,10 @@ public final class Poller {
     }
     inProgress = null;
     notBefore = now + cache.scope.retryNanos;
+    if (cache.scope == Scope.REMOTE) {
+      // No server there has answered, so all may return with older disks.
+      cache.verify();
+    }
     Outcome outcome = Outcome.empty();
     for (CachedTopic each : List.copyOf(order)) {
       if (each.content == null && each.polled) {

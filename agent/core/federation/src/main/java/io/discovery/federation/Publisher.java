@@ -73,7 +73,9 @@ public final class Publisher {
             ? content.version().reverted()
             : content.version();
     if (!version.replaces(seen) && !differs(content, wanted)) {
-      return new Update.Unchanged(current, content.version().equals(seen) ? content.index() : 0);
+      // An index also tells the subscriber that the contents were compared.
+      long valid = wanted.digest() == 0 ? content.index() : Math.max(content.index(), seen.index());
+      return new Update.Unchanged(current, content.version().equals(seen) ? valid : 0);
     }
     if (!hasRoom) {
       return new Update.Postponed();

@@ -200,6 +200,9 @@ public final class TopicCache {
                 version,
                 currentAt)
             : new CachedTopic.Content(view, encoded, version, currentAt);
+    if (scope == Scope.REMOTE && before != null && (version.equals(before.version()) || version.reverts(before.version()))) {
+      reverts++;
+    }
     cached.unverified = false;
     cached.receivedIndex = version.index();
     cached.bytes = encoded.bytes().length;
@@ -214,8 +217,8 @@ public final class TopicCache {
       Outcome outcome) {
     long currentAt = sentAt + same.currentMillis() * NANOS_PER_MILLI;
     Version version = before.version();
+    cached.unverified &= same.index() == 0;
     if (scope == Scope.LOCAL && same.index() > 0) {
-      cached.unverified = false;
       Snapshot view = indexes.validAt(before.view(), version.epoch(), same.index());
       cached.content = new CachedTopic.Content(view, before.encoded(), version, currentAt);
       outcome.changed().add(cached.topic);

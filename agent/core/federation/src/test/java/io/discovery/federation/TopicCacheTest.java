@@ -104,17 +104,21 @@ class TopicCacheTest {
   }
 
   @Test
-  void verifyingSendsOnlyAContentThatDiffersAtTheSameVersion() {
+  void afterAnOutageAnotherDatacenterSendsOnlyAContentThatDiffersAtTheSameVersion() {
     register("web", "lost");
     poller.add(WEB, 0);
     var _ = exchange(0, state, 1, 0);
     register("db");
-    cache.verify();
+    var _ = poller.failed(poll(SECOND), "no path", SECOND);
     assertEquals(List.of(), exchange(10 * SECOND, state, 1, 0).changed());
+    Poll next = poll(11 * SECOND);
+    assertEquals(0, next.topics().getFirst().digest(), "one comparison is enough");
 
+    var _ = poller.failed(next, "no path", 11 * SECOND);
     state = Snapshot.EMPTY;
     register("web", "new");
     assertEquals(List.of(WEB), exchange(20 * SECOND, state, 1, 0).changed());
+    assertEquals(1, cache.reverts(), "client agents get another epoch");
   }
 
   @Test

@@ -238,9 +238,10 @@ final class PollResponder {
       Permissions visible) {
     CachedTopic.Content content = copy.content(topic);
     if (content != null) {
+      // After a revert there, a client agent may have another content of the same version.
       long epoch =
           epoch(
-              content.version().epoch(),
+              content.version().epoch() + copy.cache().reverts(),
               visible,
               hidden(topic, visible),
               catalog.published().snapshot());
