@@ -135,5 +135,9 @@ class RisksTest extends Scenario {
     first.start();
     awaitAnswer(first, WEB);
     assertTrue(first.dig().full("unknown.service.consul", "A").contains("SERVFAIL"));
+    for (Agent each : List.of(client, first)) {
+      String why = each.command("why", "db").run().requireSuccess().out();
+      assertTrue(why.startsWith("db is answered"), why);
+    }
   }
 }

@@ -130,7 +130,8 @@ final class AgentStartup implements AutoCloseable {
     Gossip members = gossip(backend, tls, node, data, local);
     AgentControl control =
         new AgentControl(backend, local, definitions, members, reloading, exit, features, runs);
-    AgentParts agent = parts(backend, node, local, definitions, first, members, control);
+    DnsHost dns = DnsHost.of(Scheduler.SYSTEM, backend, node, local);
+    AgentParts agent = parts(dns, node, local, definitions, first, members, control);
     List<Feature.Running> running =
         features.open(
             new Feature.Host(config, data, agent, backend.server(), vertx, runners), parts);
@@ -139,7 +140,7 @@ final class AgentStartup implements AutoCloseable {
     metrics.add(api);
     // The first response must contain the services that were registered before the restart.
     restored.join();
-    Feature.Serving serving = listen(vertx, new DnsHost(backend, node, local), api, tls, members);
+    Feature.Serving serving = listen(vertx, dns, api, tls, members);
     first.listening();
     // A second agent fails to bind the ports above, and so leaves the first one's file unchanged.
     pid.write();
@@ -310,14 +311,14 @@ final class AgentStartup implements AutoCloseable {
     }
   }
 
-  private AgentParts parts(
-      AgentBackend backend,
+  private AgentParts parts(DnsHost dns,
       Node node,
       LocalLoop local,
       ConfigDirectories definitions,
       FirstDefinitions first,
       Gossip members,
       AgentControl control) {
+    AgentBackend backend = dns.backend();
     SelfInfo self =
         new SelfInfo(
             config,
@@ -341,7 +342,7 @@ final class AgentStartup implements AutoCloseable {
             backend.catalog(),
             local,
             () -> definitions.definitions().quarantined(),
-            self::hasLeft),
+            self::hasLeft, dns.stored()::withoutServers),
         control,
         metrics,
         lookups);

@@ -72,9 +72,6 @@ final class ClientListeners {
       "ports.server is -1, but a server of a cluster needs this port; remove ports.server from the"
           + " configuration";
 
-  /** Most queries that wait for stored data. Further ones fail at their timeout. */
-  private static final int MAX_FALLBACKS = 2_048;
-
   /** A socket on this address serves both families, so none can be bound to {@link #ANY_IPV4}. */
   private static final String ANY_IPV6 = "::";
 
@@ -254,12 +251,7 @@ final class ClientListeners {
     }
     AgentBackend backend = host.backend();
     DnsSettings settings = dnsSettings(config);
-    StoredAnswers stored =
-        new StoredAnswers(
-            Scheduler.SYSTEM,
-            Threads.droppingPool("dns-fallback", MAX_FALLBACKS),
-            backend.sources().choice(),
-            host.forStoredAnswers());
+    StoredAnswers stored = host.stored();
     metrics.add(stored);
     AgentDnsCatalog answers =
         new AgentDnsCatalog(

@@ -1,5 +1,7 @@
 package io.discovery.api;
 
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
@@ -34,6 +36,9 @@ public final class MemoryCatalog implements CatalogAccess {
 
   /** One permit for each registered watch: a test can wait until a query blocks. */
   public final Semaphore watched = new Semaphore(0);
+
+  /** The commands that {@link #failWith} has made fail. */
+  public final Queue<Command> failed = new ConcurrentLinkedQueue<>();
 
   private final class RegisteredWatch implements Watch {
     private final Topic topic;
@@ -96,6 +101,7 @@ public final class MemoryCatalog implements CatalogAccess {
   @Override
   public synchronized CompletionStage<Applied> submit(Command command) {
     if (failing != null) {
+      failed.add(command);
       return CompletableFuture.failedStage(new CommandFailure(failing, "injected by the test"));
     }
     PublishedState before = published;

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import io.discovery.backend.CommandFailure;
 import io.discovery.api.http.Route;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
@@ -267,7 +268,7 @@ public final class RunningApi implements AutoCloseable {
             TreeMap::new,
             FileFormat.BY_NAME,
             "consul",
-            _ -> false),
+_ -> false, _ -> CompletableFuture.failedFuture(CommandFailure.noLeader())),
         lifecycle,
         new MetricsCollector(),
         new RecentLookups());

@@ -1,5 +1,7 @@
 package io.discovery.agent.dns;
 
+import io.discovery.backend.CommandFailure;
+import java.util.Optional;
 import io.discovery.acl.Visibility;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Snapshot;
@@ -113,6 +115,13 @@ public final class StoredAnswers implements MetricValues.Source {
     }
     shown.put(topic, new Shown(known, local, view));
     return view;
+  }
+
+  /** Completes with the view that a query without servers would get; fails if there is none. */
+  public CompletableFuture<Snapshot> withoutServers(Topic.Subscribable topic) {
+    return unlessFetched(topic, CompletableFuture.failedFuture(CommandFailure.noLeader()))
+        .thenApply(_ -> Optional.ofNullable(view(topic)).orElseThrow(CommandFailure::noLeader))
+        .toCompletableFuture();
   }
 
   /** Completes with the fetch, or when {@link #view} has the topic in its place. */

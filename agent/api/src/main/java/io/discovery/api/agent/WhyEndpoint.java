@@ -181,7 +181,7 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
           "%s is %s old, because %s"
               .formatted(
                   data.source() == Source.DISK
-                      ? "DNS may still answer from stored data, which"
+                      ? "DNS answers from stored data, which"
                       : "this agent's data",
                   AgeText.text(TimeUnit.MILLISECONDS.toNanos(data.ageMillis())),
                   data.cause().text()),

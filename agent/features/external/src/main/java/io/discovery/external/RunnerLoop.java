@@ -58,7 +58,8 @@ final class RunnerLoop {
   private final Map<Long, CheckRun> runs = new HashMap<>();
   private final QueryFollower<ExternalAssignments> query =
       new QueryFollower<>(RETRY, MAX_BYTES, RunnerLoop::parse, ExternalAssignments::index);
-  private final WarnOnChange problem = new WarnOnChange(LOG);
+  private final WarnOnChange readProblem = new WarnOnChange(LOG);
+  private final WarnOnChange reportProblem = new WarnOnChange(LOG);
   private @Nullable ExternalAssignments last;
   private volatile long probedAt;
   private volatile long unfitUntil;
@@ -113,7 +114,7 @@ final class RunnerLoop {
     long wakeAt = apply(new Event.TimePassed());
     count = checks.count();
     if (last != null && checks.needsAssignments()) {
-      failed("");
+      readAgain();
     }
     if (!query.isOpen()) {
       read();
@@ -126,11 +127,11 @@ final class RunnerLoop {
     if (result instanceof QueryFollower.Answered<ExternalAssignments> answer) {
       ready = true;
       last = answer.value();
-      problem.clear();
+      readProblem.clear();
       apply(new Event.Assigned(answer.value()));
     } else if (result instanceof QueryFollower.Failed<ExternalAssignments> failure) {
       ready = false;
-      failed(failure.why());
+      failed(readProblem, failure.why());
     }
   }
 
@@ -156,14 +157,18 @@ final class RunnerLoop {
     return Json.read(body, ExternalAssignments.class);
   }
 
-  /** Reads the assignments anew after a pause. A conflict, which is normal, has no reason. */
-  private void failed(String why) {
+  /** A conflict, which is normal, has no reason. */
+  private void failed(WarnOnChange problem, String why) {
     if (!why.isEmpty()) {
       problem.warn(
           "cannot fetch external checks from the servers or report their results ("
               + why
               + "); the agent will retry");
     }
+    readAgain();
+  }
+
+  private void readAgain() {
     last = null;
     query.restartAfter(clock.nanos(), RETRY);
   }
@@ -176,8 +181,10 @@ final class RunnerLoop {
       runs.remove(run.run());
       unfitUntil = clock.nanos() + UNFIT.toNanos();
     } else if (event instanceof Event.Settled(CommandOutcome.Failed failure)) {
-      failed(failure.why());
-    }
+      failed(reportProblem, failure.why());
+    } else if (event instanceof Event.Settled) {
+ reportProblem.clear();
+}
     ExternalChecks.Effects effects = checks.step(clock.nanos(), event);
     effects.stop().stream().map(runs::remove).filter(Objects::nonNull).forEach(CheckRun::cancel);
     effects.start().forEach(this::start);

@@ -1,5 +1,10 @@
 package io.discovery.external;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.discovery.telemetry.log.Logging;
+import io.discovery.catalog.ExternalCommands;
+import io.discovery.backend.CommandFailure;
+import java.net.ServerSocket;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,6 +36,9 @@ class ExternalFeatureTest {
 
   @AutoClose private final FeatureAgent server;
   private final Path data;
+  private final List<String> log = new CopyOnWriteArrayList<>();
+
+  @AutoClose("run") final Runnable listener = Logging.listen("warn", false, log::add);
 
   ExternalFeatureTest(@TempDir Path data) {
     this.data = data;
@@ -120,6 +128,19 @@ class ExternalFeatureTest {
     } finally {
       target.stop(0);
     }
+  }
+
+  @Test
+  void aLastingRefusalOfResultsIsLoggedOnce() throws IOException {
+    try (ServerSocket target = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+      declare("db.json", "%s, 'run_on': ['%s'], 'check': {'tcp': '127.0.0.1:%s', 'interval': '1s'}".formatted(DB, RunningApi.NODE, target.getLocalPort()));
+      awaitInstances("db", "db1.example.lan passing");
+      server.api.catalog.failWith(CommandFailure.Kind.REFUSED);
+    }
+    Polling.await(
+        () -> server.api.catalog.failed.stream().filter(ExternalCommands.Report.class::isInstance).count(),
+        reports -> reports >= 3);
+    assertEquals(1, log.stream().filter(it -> it.contains("results (injected")).count());
   }
 
   @Test

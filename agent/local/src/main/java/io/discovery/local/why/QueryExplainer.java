@@ -72,7 +72,7 @@ public final class QueryExplainer {
       return CompletableFuture.completedFuture(
           new Resolved(null, QueryState.EMPTY, "its datacenter was removed"));
     }
-    return TopicRead.of(catalog, new Topic.OfQuery(request.query()))
+    return services.read(catalog, new Topic.OfQuery(request.query()))
         .thenApply(
             read -> {
               PublishedState published = read.published();
@@ -144,7 +144,7 @@ public final class QueryExplainer {
     Topic topic = byToken ? new Topic.OfQuery(request.query()) : service;
     CatalogAccess catalog = catalog(datacenter);
     PublishedState published =
-        catalog == null ? null : TopicRead.of(catalog, topic).join().published();
+        catalog == null ? null : services.read(catalog, topic).join().published();
     if (published == null && (catalog == null || catalog.hidden(topic) == Hidden.NO)) {
       return false;
     }

@@ -1,5 +1,7 @@
 package io.discovery.local.why;
 
+import io.discovery.catalog.Snapshot;
+import java.util.function.Function;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
 import io.discovery.backend.PublishedState;
@@ -52,6 +54,7 @@ public final class ServiceExplainer {
   private final FileFormat format;
   private final String serverService;
   private final Predicate<String> hasLeft;
+  private final Function<Topic.Subscribable, CompletableFuture<Snapshot>> stored;
 
   /**
    * Reads nothing yet.
@@ -62,6 +65,7 @@ public final class ServiceExplainer {
    * @param format of the definition files
    * @param serverService name of the servers' service
    * @param hasLeft whether the member with a name has left
+   * @param stored what DNS answers from the disk; fails if that is nothing
    */
   public ServiceExplainer(
       ExplanationInput.LocalNode here,
@@ -72,7 +76,7 @@ public final class ServiceExplainer {
       Supplier<SortedMap<String, List<Problem>>> refused,
       FileFormat format,
       String serverService,
-      Predicate<String> hasLeft) {
+      Predicate<String> hasLeft, Function<Topic.Subscribable, CompletableFuture<Snapshot>> stored) {
     this.here = here;
     this.domains = List.copyOf(domains);
     this.recursors = recursors;
@@ -82,6 +86,7 @@ public final class ServiceExplainer {
     this.format = format;
     this.serverService = serverService;
     this.hasLeft = hasLeft;
+ this.stored = stored;
   }
 
   /** For an agent with this configuration. */
@@ -90,7 +95,7 @@ public final class ServiceExplainer {
       CatalogAccess catalog,
       LocalAgent local,
       Supplier<SortedMap<String, List<Problem>>> refused,
-      Predicate<String> hasLeft) {
+      Predicate<String> hasLeft, Function<Topic.Subscribable, CompletableFuture<Snapshot>> stored) {
     ExplanationInput.LocalNode here =
         new ExplanationInput.LocalNode(
             config.nodeName(),
@@ -111,7 +116,7 @@ public final class ServiceExplainer {
         refused,
         config.format(),
         config.get(ServerKeys.SERVICE),
-        hasLeft);
+hasLeft, stored);
   }
 
   /** Parses the name of a service, or a complete DNS name. */
@@ -133,7 +138,8 @@ public final class ServiceExplainer {
   /** Explains the instances that a topic contains. */
   CompletableFuture<Explanation> explain(
       ExplanationRequest request, Topic topic, AgentDns dns, DnsRules rules, boolean showsSecrets) {
-    CompletableFuture<ExplanationInput.Catalog> known = readCatalog(request, topic);
+    CatalogReading reading = new CatalogReading();
+    CompletableFuture<ExplanationInput.Catalog> known = readCatalog(request, topic, reading);
     return local
         .serviceReport(request.service())
         .thenCombineAsync(
@@ -141,8 +147,7 @@ public final class ServiceExplainer {
             (report, inCatalog) -> {
               List<ExplanationInput.File> files =
                   DefinitionFiles.relevantTo(request.service(), report, refused.get(), format);
-              return withDnsProblems(
-                  dns,
+              return withDnsProblems(dns.awaitsPermissions() && !reading.fromDisk,
                   Explainer.explain(
                       request,
                       new ExplanationInput(
@@ -178,6 +183,15 @@ public final class ServiceExplainer {
     return catalog;
   }
 
+  /** Reads a topic of any datacenter from the source that DNS would use. */
+  CompletableFuture<TopicRead> read(CatalogAccess from, Topic topic) {
+    boolean mayBeStored = from.equals(catalog) && (topic instanceof Topic.OfService || topic instanceof Topic.OfQuery);
+    return TopicRead.of(from, topic)
+        .thenCompose(read -> mayBeStored && (read.published() == null || !from.hasCaughtUp())
+            ? read.orStored(stored.apply((Topic.Subscribable) topic))
+            : CompletableFuture.completedFuture(read));
+  }
+
   String datacenter() {
     return here.datacenter();
   }
@@ -188,9 +202,9 @@ public final class ServiceExplainer {
   }
 
   /** Adds what makes the names of all services fail. */
-  private Explanation withDnsProblems(AgentDns dns, Explanation found) {
+  private Explanation withDnsProblems(boolean awaitsPermissions, Explanation found) {
     List<ExplanationStep> steps = new ArrayList<>(found.steps());
-    if (dns.awaitsPermissions()) {
+    if (awaitsPermissions) {
       steps.add(
           new ExplanationStep(
               ExplanationStep.Link.ACCESS,
@@ -218,8 +232,7 @@ public final class ServiceExplainer {
   }
 
   private CompletableFuture<ExplanationInput.Catalog> readCatalog(
-      ExplanationRequest request, Topic topic) {
-    CatalogReading reading = new CatalogReading();
+      ExplanationRequest request, Topic topic, CatalogReading reading) {
     return read(topic, reading)
         .thenCompose(
             _ -> {
@@ -230,7 +243,7 @@ public final class ServiceExplainer {
                   reading.published.snapshot().registry().instances(request.service());
               boolean there =
                   reading.instances.stream().anyMatch(each -> isOn(each, request.node()));
-              if (there) {
+              if (there || reading.fromDisk) {
                 return CompletableFuture.completedFuture(reading);
               }
               return read(
@@ -251,6 +264,7 @@ public final class ServiceExplainer {
     @Nullable PublishedState published;
     List<Instance> instances = List.of();
     String problem = "";
+    boolean fromDisk;
 
     ExplanationInput.Catalog result(String refusal, boolean nodeLeft) {
       SortedSet<String> services = new TreeSet<>();
@@ -271,13 +285,14 @@ public final class ServiceExplainer {
 
   /** Reads a topic, from servers if it is not available here. A failure is recorded. */
   private CompletableFuture<CatalogReading> read(Topic topic, CatalogReading into) {
-    return TopicRead.of(catalog, topic)
+    return read(catalog, topic)
         .thenApply(
             read -> {
               if (!read.failure().isEmpty()) {
                 into.problem = read.failure();
               }
-              PublishedState published = read.published();
+into.fromDisk |= read.fromDisk();
+ PublishedState published = read.published();
               if (published != null) {
                 into.published = published;
                 if (catalog.ageMillis().isPresent() && !published.knownLeader()) {

@@ -1,5 +1,6 @@
 package io.discovery.local.why;
 
+import io.discovery.catalog.Snapshot;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Topic;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param published contains the topic; null if this agent does not have it
  * @param failure why it could not be fetched; else empty
  */
-record TopicRead(@Nullable PublishedState published, String failure) {
+record TopicRead(@Nullable PublishedState published, String failure, boolean fromDisk) {
   /** Longest wait for servers, s. They may be the cause of the problem that is being explained. */
   private static final long TIMEOUT_SECONDS = 3;
 
@@ -25,7 +26,7 @@ record TopicRead(@Nullable PublishedState published, String failure) {
     List<Topic> topics = List.of(topic);
     PublishedState known = catalog.published(topics);
     if (known != null) {
-      return CompletableFuture.completedFuture(new TopicRead(known, ""));
+      return CompletableFuture.completedFuture(new TopicRead(known, "", false));
     }
     return catalog
         .fetch(topics)
@@ -34,7 +35,15 @@ record TopicRead(@Nullable PublishedState published, String failure) {
         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .handle(
             (_, failure) ->
-                new TopicRead(catalog.published(topics), failure == null ? "" : reason(failure)));
+                new TopicRead(catalog.published(topics), failure == null ? "" : reason(failure), false));
+  }
+
+  /** Prefers a view from the disk. Never fails. */
+  CompletableFuture<TopicRead> orStored(CompletableFuture<Snapshot> stored) {
+    return stored
+        .thenApply(view -> new TopicRead(new PublishedState(view, 0, ""), failure, true))
+        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .exceptionally(_ -> this);
   }
 
   /** Why there is no published state. */
