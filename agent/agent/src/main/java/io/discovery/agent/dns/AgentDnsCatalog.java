@@ -211,25 +211,11 @@ public final class AgentDnsCatalog implements DnsCatalog {
             ? () -> {}
             : access.recorder(
                 query == null ? AccessControl.DNS : AccessControl.QUERY,
-                topic,
                 Visibility.lacking(topic, granted),
-                Emptied.of(source, content, granted),
-                () -> emptied(topic));
+                Emptied.of(source, content, granted));
     View view = new View(new WeakReference<>(source), query, granted, visible, onRead);
     views.put(topic, view);
     return read(view);
-  }
-
-  private @Nullable Emptied emptied(Topic topic) {
-    Snapshot view = inMemory(topic);
-    Identity token = identities.dns();
-    if (view == null || token == null) {
-      return null;
-    }
-    Versioned<PreparedQuery> query =
-        topic instanceof Topic.OfQuery named ? local.queriesOf(view).ofLabels(named.name()) : null;
-    return Emptied.of(
-        view, topic, query == null ? token.withAcls() : identities.ofQuery(query.value()));
   }
 
   @Override

@@ -86,12 +86,6 @@ public record AgentFaults(
           "The token of a prepared query is revoked or has expired; this server's log names its"
               + " service. Give the query another token, or delete it.");
     }
-    if (causes.isEmpty() && access.lookupsLackRules(System.currentTimeMillis())) {
-      causes.add(
-          "A token may read nothing of what was looked up with it. This agent's log names client"
-              + " and permission after \"access denied\". Grant that permission, or give the token"
-              + " a deny rule if that is intended.");
-    }
     return Fault.of(Risk.ACCESS, ACCESS_DELAY, !causes.isEmpty(), String.join(" ", causes));
   }
 

@@ -1,5 +1,20 @@
 package io.discovery.agent.risks;
 
+import org.junit.jupiter.api.Timeout;
+import java.util.stream.Stream;
+import java.net.http.HttpRequest;
+import java.net.http.HttpClient;
+import java.net.URI;
+import java.time.Duration;
+import io.discovery.federation.source.Source;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.api.AclApi;
+import static io.discovery.api.AclApi.ADMIN;
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.discovery.telemetry.log.Logging;
+import io.discovery.telemetry.metrics.MetricValues;
+import io.discovery.telemetry.metrics.Metric;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -48,32 +63,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who learns that permissions empty an answer. */
 class AccessRiskTest {
-  private static final String ADMIN = "11111111-1111-4111-8111-111111111111";
   private static final String UNKNOWN = "22222222-2222-4222-8222-222222222222";
   private static final String OTHER_NODE =
       "service_prefix '' { policy = 'read' } node 'other' { policy = 'read' } ";
   private static final Topic DB = new Topic.OfService("db");
 
-  @AutoClose
-  private final RunningApi api =
-      new RunningApi(
-          new AccessConfig(
-              true,
-              Set.of(),
-              List.of(),
-              Set.of(),
-              Set.of(),
-              Set.of(),
-              AccessConfig.MAX_STALE,
-              new AccessConfig.Acl(true, false, false, false, "", Map.of()),
-              null));
+  @AutoClose private final RunningApi api = AclApi.start();
+  private final List<String> log = new CopyOnWriteArrayList<>();
+
+  @AutoClose("run") final Runnable listener = Logging.listen("warn", false, AccessControl.HIDDEN_LOG::equals, log::add);
 
   private int policies;
 
   @BeforeEach
   void aService() {
-    assertEquals(
-        200, api.put("/v1/acl/bootstrap", "{\"BootstrapSecret\": \"" + ADMIN + "\"}").statusCode());
     put("catalog/register", "{'Node': 'n', 'Address': '10.0.0.9', 'Service': {'Service': 'db'}}");
   }
 
@@ -93,7 +96,7 @@ class AccessRiskTest {
     api.access.recordDnsRead(
         new Topic.OfService("db"),
         Objects.requireNonNull(api.access.identities().dns()).withAcls(),
-        () -> api.catalog.published().snapshot());
+        api.catalog.published().snapshot());
   }
 
   private boolean isRisk() {
@@ -111,11 +114,11 @@ class AccessRiskTest {
           service_prefix '' { policy = 'read' }, true, true
           node_prefix '' { policy = 'read' }, true, true
           service_prefix '' { policy = 'deny' }, true, false
-          node_prefix '' { policy = 'read' } service 'web' { policy = 'read' }, true, true
+          node_prefix '' { policy = 'read' } service 'web' { policy = 'read' }, true, false
           node_prefix '' { policy = 'read' } service 'db' { policy = 'deny' } service 'web' { policy = 'read' }, true, false
           node_prefix '' { policy = 'read' } service_prefix 'd' { policy = 'read' }, false, false
           """)
-  void theClientLearnsOnlyItsPermissions_andOnlyAnOmissionIsARisk(
+  void theClientLearnsOnlyItsPermissions_andADnsTokenWithoutRulesIsARisk(
       String rules, boolean hidden, boolean risk) {
     anonymousHas(rules);
     for (String name : List.of("db", "db", "does-not-exist")) {
@@ -127,32 +130,27 @@ class AccessRiskTest {
     assertEquals(risk, isRisk());
   }
 
-  private final class Published implements AnswerSources {
+  private record Replica(CatalogAccess catalog, SourceChoice choice) implements AnswerSources {
     @Override
     public Snapshot viewForDns(Topic topic) {
-      return api.catalog.published().snapshot();
-    }
-
-    @Override
-    public SourceChoice choice() {
-      throw new UnsupportedOperationException();
+      return catalog.published().snapshot();
     }
 
     @Override
     public Freshness freshness() {
-      throw new UnsupportedOperationException();
+      return choice.freshness(0);
     }
 
     @Override
     public CompletionStage<?> fetchForDns(Topic topic) {
-      throw new UnsupportedOperationException();
+      return catalog.fetch(List.of(topic));
     }
   }
 
   private AgentDnsCatalog dns() {
     AgentDnsCatalog dns =
         new AgentDnsCatalog(
-            new Published(), Datacenters.NONE, api.access.identities(), () -> Distances.NONE, null);
+            new Replica(api.catalog, new SourceChoice(0, Source.REPLICA, Duration.ZERO)), Datacenters.NONE, api.access.identities(), () -> Distances.NONE, null);
     dns.reportTo(api.access, "servers");
     return dns;
   }
@@ -183,64 +181,63 @@ class AccessRiskTest {
 
   @ParameterizedTest
   @CsvSource({"http", "dns", "dns query", "poll", "poll query"})
-  void hiddenNodesOfAllInstancesAreARiskUntilARuleDecides(String reader) {
+  void onlyTheLogShowsThatHiddenInstancesExist_unlessARuleDeniesThem(String reader) {
     query("db", AclToken.ANONYMOUS_SECRET);
     query("empty", AclToken.ANONYMOUS_SECRET);
-    for (String policy : List.of("read", "deny")) {
-      anonymousHas(OTHER_NODE);
-      read(reader, "empty");
-      assertFalse(isRisk());
-      read(reader, "db");
-      assertTrue(isRisk());
-      anonymousHas(OTHER_NODE + "node 'unrelated' { policy = 'deny' }");
-      assertTrue(isRisk());
-      anonymousHas(OTHER_NODE + "node_prefix 'N' { policy = '" + policy + "' }");
-      assertFalse(isRisk());
-    }
+    anonymousHas(OTHER_NODE + "node_prefix 'N' { policy = 'deny' }");
     read(reader, "db");
-    assertFalse(isRisk());
-  }
+    anonymousHas(OTHER_NODE + "node 'unrelated' { policy = 'deny' }");
+    read(reader, "empty");
+    assertEquals(List.of(), log);
+    read(reader, "db");
+    assertEquals(1, log.size());
 
-  @Test
-  void theRiskEndsWithoutLookups_orWithOneVisibleInstance() {
-    anonymousHas(OTHER_NODE);
-    read("http", "db");
-    assertFalse(api.access.lookupsLackRules(System.currentTimeMillis() + 91 * 60_000L));
-    read("http", "db");
-    assertTrue(isRisk(), "a cached answer counts");
-    put(
-        "catalog/register",
-        "{'Node': 'other', 'Address': '10.0.0.8', 'Service': {'Service': 'db'}}");
     assertFalse(isRisk());
+    MetricValues metrics = new MetricValues();
+    api.access.collect(metrics);
+    assertTrue(metrics.of(Metric.ACCESS_DENIED).isEmpty());
   }
 
   @ParameterizedTest
   @CsvSource({"kv/a/?recurse", "catalog/node/n"})
-  void keysAndNodesCount_butNotForAClientWithoutAnyPermission(String path) {
+  void hiddenKeysAndNodesAreLogged(String path) {
     put("kv/a/b", "1");
-    var _ = api.get("/v1/" + path);
-    var _ = api.get("/v1/health/service/db");
-    assertFalse(isRisk());
     anonymousHas(OTHER_NODE + "key 'other' { policy = 'read' }");
     var _ = api.get("/v1/" + path);
-    assertTrue(isRisk());
+    assertEquals(1, log.size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({ADMIN + ", true", "'', false"})
+  @Timeout(120)
+  void theMonitorHasThoseLinesOnlyForAReaderOfEverything(String token, boolean shown) throws IOException, InterruptedException {
+    anonymousHas(OTHER_NODE + "agent_prefix '' { policy = 'read' }");
+    URI monitor = URI.create("http://127.0.0.1:" + api.port() + "/v1/agent/monitor?token=" + token);
+    try (HttpClient client = HttpClient.newHttpClient();
+        Stream<String> lines = client.send(HttpRequest.newBuilder(monitor).build(), HttpResponse.BodyHandlers.ofLines()).body()) {
+      read("http", "db");
+      var _ = api.put("/v1/kv/denied", "");
+      String first = lines.filter(it -> it.contains("access denied")).findFirst().orElseThrow();
+      assertEquals(shown, first.contains("lookup of"), first);
+    }
   }
 
   @Test
-  void whatAgentsReadWithoutALookupIsNoRisk() {
+  void whatAgentsReadWithoutALookupIsNotReported() {
     put(
         "catalog/register",
         "{'Node': 'n', 'Address': '10.0.0.9', 'Service': {'Service': 'servers'}}");
     read("dns", "servers");
     read("poll", "servers");
     poll(new Topic.OfNode("n"));
+    assertEquals(List.of(), log);
     assertFalse(isRisk());
   }
 
   @Test
   void recordingACachedAnswerAllocatesNothing() {
     Emptied found = Emptied.of(api.catalog.published().snapshot(), DB, Permissions.BuiltIn.NONE);
-    Runnable hit = api.access.recorder("client", DB, null, found, () -> found);
+    Runnable hit = api.access.recorder("client", null, found);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     int hits = 20_000;
     long bytes = 0;

@@ -1,5 +1,9 @@
 package io.discovery.api.agent;
 
+import io.discovery.backend.access.AccessControl;
+import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.acl.Requirement;
+import io.discovery.acl.Permissions;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
@@ -84,9 +88,11 @@ public final class MonitorEndpoint implements Endpoints {
     // Send the headers at once, so that the client knows that the log follows.
     var _ = response.write(Buffer.buffer());
     Listener listener = new Listener(exchange);
+    Permissions granted = exchange.grant().effective();
+    boolean readsAll = granted.readsRegistry() && granted.allows(Requirement.readAll(Resource.KEY));
     Runnable end =
         Logging.listen(
-            level.isEmpty() ? "info" : level, exchange.query().flag("logjson"), listener::line);
+            level.isEmpty() ? "info" : level, exchange.query().flag("logjson"), logger -> readsAll || !logger.equals(AccessControl.HIDDEN_LOG), listener::line);
     AtomicBoolean closed = new AtomicBoolean();
     response.onClose(
         () -> {

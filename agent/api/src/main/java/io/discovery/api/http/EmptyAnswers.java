@@ -52,44 +52,9 @@ public final class EmptyAnswers {
     if (lacking != null && (anonymous || catalog.ageMillis().isPresent())) {
       mark(exchange);
     }
-    AccessControl access = exchange.access();
     String client =
         caller + (anonymous ? " without a token" : " with the token " + grant.accessor());
-    if (anonymous && lacking instanceof Requirement.Any) {
-      // No risk: whoever reaches the port, or forgets a token, could raise it in a closed cluster.
-      access.recordEmptyAnswer(client, lacking);
-      return;
-    }
-    Credential token =
-        new Credential.Token(anonymous ? AclToken.ANONYMOUS_SECRET : exchange.secret());
-    access
-        .recorder(
-            client,
-            topic,
-            lacking,
-            emptied,
-            () -> again(access.identities(), caller, token, catalog, topic))
-        .run();
-  }
-
-  private static @Nullable Emptied again(
-      IdentitySource identities,
-      Caller caller,
-      Credential secret,
-      CatalogAccess catalog,
-      Topic topic) {
-    Identity token = identities.find(secret);
-    PublishedState published = catalog.published(List.of(topic));
-    if (token == null || published == null) {
-      return null;
-    }
-    Identity machine =
-        token.isAnonymous() && caller instanceof Caller.Certificate holder
-            ? identities.find(new Credential.Certificate(holder))
-            : Identity.UNKNOWN;
-    return machine == null
-        ? null
-        : Emptied.of(published.snapshot(), topic, token.withAcls().or(machine.withAcls()));
+    exchange.access().recorder(client, lacking, emptied).run();
   }
 
   private static void mark(HttpExchange exchange) {

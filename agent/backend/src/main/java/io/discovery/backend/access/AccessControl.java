@@ -42,12 +42,18 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
   /** The client of all lookups with the token of a prepared query. */
   public static final String QUERY = "a prepared query";
 
+  /** The logger whose lines show that an entry exists, although its reader may not read it. */
+  public static final String HIDDEN_LOG = "io.discovery.hidden";
+
   private final AccessConfig config;
   private final IdentitySource identities;
   private final AgentTokens tokens;
   private final AuditLog audit;
-  private final Violations violations = new Violations();
-  private final EmptiedLookups emptied = new EmptiedLookups();
+  private final Violations violations = new Violations(System.getLogger("io.discovery.access"));
+
+  /** These show that something hidden exists, so they are neither a metric nor a risk. */
+  private final Violations emptied = new Violations(System.getLogger(HIDDEN_LOG));
+
   private final LoginLimit logins = new LoginLimit();
   private final ReservationControl reservations = new ReservationControl(this, System::nanoTime);
 
@@ -167,13 +173,13 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
    * @param lacking see {@link Visibility#lacking}
    */
   public void recordEmptyAnswer(String client, Requirement lacking) {
-    counter(client, lacking, "filtered", "lookup").accept(System.currentTimeMillis());
+    counter(violations, client, lacking, "lookup").run();
   }
 
-  private LongConsumer counter(String client, Requirement lacking, String cause, String lookup) {
+  private static Runnable counter(Violations in, String client, Requirement lacking, String lookup) {
     String shown = shortened(client);
     var key =
-        new Violations.Key(shown, lacking.kind() + " (" + cause + ")", /* tolerated= */ false);
+        new Violations.Key(shown, lacking.kind() + " (filtered)", /* tolerated= */ false);
     String details =
         shown
             + " lacks "
@@ -181,8 +187,8 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
             + ", so its "
             + shortened(lookup)
             + " finds nothing; unless that is intended, grant the permission to its token";
-    return now -> {
-      var _ = violations.add(key, details, now);
+    return () -> {
+ var _ = in.add(key, details, System.currentTimeMillis());
     };
   }
 
@@ -191,52 +197,24 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
    * it allocates only when it logs.
    *
    * @param lacking see {@link Visibility#lacking}
-   * @param again repeats the lookup with current data and permissions, on any thread, so that the
-   *     risk ends with its cause
    */
-  public Runnable recorder(
-      String client,
-      Topic topic,
-      @Nullable Requirement lacking,
-      @Nullable Emptied found,
-      Supplier<@Nullable Emptied> again) {
-    LongConsumer record;
-    if (found != null && !found.intended()) {
-      // Counted apart, so that intended denials do not keep it out of the log.
-      record =
-          counter(client, found.lacking(), "no rule", "lookup of \"" + found.name() + '"')
-              .andThen(emptied.recorder(client, topic, again));
-    } else {
-      emptied.forget(client, topic);
-      Requirement shown = found == null ? lacking : found.lacking();
-      if (shown == null) {
-        return () -> {};
-      }
-      record = counter(client, shown, "filtered", "lookup");
+  public Runnable recorder(String client, @Nullable Requirement lacking, @Nullable Emptied found) {
+    Runnable counted = lacking == null ? () -> {} : counter(violations, client, lacking, "lookup");
+    if (found == null || found.intended()) {
+      return counted;
     }
-    return () -> record.accept(System.currentTimeMillis());
+    Runnable logged = counter(emptied, client, found.lacking(), "lookup of \"" + found.name() + '"');
+    return () -> {
+      counted.run();
+      logged.run();
+    };
   }
 
   /** Records a lookup with the DNS token if that token sees nothing of the topic in that state. */
-  public void recordDnsRead(Topic topic, Permissions token, Supplier<Snapshot> state) {
-    Supplier<@Nullable Emptied> lookup =
-        () -> {
-          Identity now = identities.dns();
-          // With this token, the instances of a query are read as those of its service.
-          return now == null || topic instanceof Topic.OfQuery
-              ? null
-              : Emptied.of(state.get(), topic, now.withAcls());
-        };
-    recorder(DNS, topic, Visibility.lacking(topic, token), lookup.get(), lookup).run();
-  }
-
-  /**
-   * Whether a recent lookup would still find nothing of what exists, without a deny rule for it.
-   *
-   * @param now ms since the epoch
-   */
-  public boolean lookupsLackRules(long now) {
-    return emptied.anyRemains(now);
+  public void recordDnsRead(Topic topic, Permissions token, Snapshot state) {
+    // With this token, the instances of a query are read as those of its service.
+    Emptied found = topic instanceof Topic.OfQuery ? null : Emptied.of(state, topic, token);
+    recorder(DNS, Visibility.lacking(topic, token), found).run();
   }
 
   /**

@@ -9,8 +9,6 @@ import java.util.SequencedMap;
 
 /** The clients that lacked a permission, whether they were denied or tolerated. Any thread. */
 final class Violations {
-  private static final System.Logger LOG = System.getLogger("io.discovery.access");
-
   /** Pairs of client and permission that are named; further ones are counted together. */
   private static final int MAX_NAMED = 256;
 
@@ -35,6 +33,11 @@ final class Violations {
   }
 
   private final SequencedMap<Key, Count> counts = new LinkedHashMap<>();
+  private final System.Logger log;
+
+  Violations(System.Logger log) {
+ this.log = log;
+}
 
   /** Counts a violation; returns whether it was logged. */
   boolean add(String client, String permission, boolean tolerated, String details, long now) {
@@ -58,7 +61,7 @@ final class Violations {
     count.reportAt = now + REPORT_MILLIS;
     String event =
         key.tolerated() ? "access allowed only because access.mode is permissive" : "access denied";
-    LOG.log(System.Logger.Level.WARNING, event + " count=" + count.total + ": " + details);
+    log.log(System.Logger.Level.WARNING, event + " count=" + count.total + ": " + details);
     return true;
   }
 

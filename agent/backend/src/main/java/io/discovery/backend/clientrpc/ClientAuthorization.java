@@ -146,8 +146,7 @@ public final class ClientAuthorization {
       return;
     }
     Credential agent = credential(peer, tokens);
-    Supplier<@Nullable Emptied> lookup =
-        () ->
+    Emptied found =
             Emptied.of(
                 catalog.published().snapshot(),
                 topic,
@@ -156,7 +155,7 @@ public final class ClientAuthorization {
                     : identities.resolve(agent).withAcls());
     String client =
         topic instanceof Topic.OfQuery ? AccessControl.QUERY : "DNS of " + peer.principal();
-    access.recorder(client, topic, null, lookup.get(), lookup).run();
+    access.recorder(client, null, found).run();
   }
 
   /** What the agent may read of the catalog at this moment. */

@@ -129,7 +129,7 @@ public final class ServerDatacenters
             catalog,
             access.identities(),
             (topic, token) ->
-                access.recordDnsRead(topic, token, () -> catalog.published().snapshot()),
+                access.recordDnsRead(topic, token, catalog.published().snapshot()),
             () -> self.get().cluster());
     changes = new DatacenterChanges(ownServers, settings.address(), this);
     // A client agent may ask before use() has run, and drops its copies of unlisted datacenters.

@@ -149,24 +149,8 @@ record QueryExecution(AgentParts agent) implements Endpoints {
     if (!run.query().hasToken()) {
       EmptyAnswers.check(run.exchange(), agent.catalog(), topic, found);
     } else if (found != null) {
-      AccessControl access = run.exchange().access();
-      String id = run.query().id();
-      String name = run.exchange().tail();
-      access
-          .recorder(AccessControl.QUERY, topic, null, found, () -> emptied(access, id, name))
-          .run();
+      run.exchange().access().recorder(AccessControl.QUERY, null, found).run();
     }
-  }
-
-  private @Nullable Emptied emptied(AccessControl access, String id, String name) {
-    Snapshot state = agent.catalog().published().snapshot();
-    Versioned<PreparedQuery> query = state.queries().withId(id);
-    return query == null || !query.value().hasToken()
-        ? null
-        : Emptied.of(
-            state,
-            new Topic.OfService(query.value().rendered(name).selection().service()),
-            access.identities().ofQuery(query.value()));
   }
 
   /** A limit below 1 is none. */

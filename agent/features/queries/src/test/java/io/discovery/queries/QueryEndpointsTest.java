@@ -1,5 +1,8 @@
 package io.discovery.queries;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.discovery.telemetry.log.Logging;
+import io.discovery.backend.access.AccessControl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -152,9 +155,11 @@ class QueryEndpointsTest {
     assertTrue(finds(READER, "plain"));
     assertFalse(finds(NOBODY, "plain"));
     assertTrue(finds(NOBODY, "open"));
-    assertFalse(api.access.lookupsLackRules(System.currentTimeMillis()));
+    List<String> log = new CopyOnWriteArrayList<>();
+ Runnable end = Logging.listen("warn", false, AccessControl.HIDDEN_LOG::equals, log::add);
     assertFalse(finds(ADMIN, "closed"));
-    assertTrue(api.access.lookupsLackRules(System.currentTimeMillis()));
+    end.run();
+ assertTrue(log.toString().contains(AccessControl.QUERY), log::toString);
     assertEquals("ACL not found", expect(403, get(ADMIN, "query/revoked/execute")));
     assertFalse(expect(200, get(ADMIN, "query")).contains(READER));
   }

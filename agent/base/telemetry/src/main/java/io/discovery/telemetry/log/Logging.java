@@ -1,5 +1,6 @@
 package io.discovery.telemetry.log;
 
+import java.util.function.Predicate;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.time.Duration;
@@ -133,7 +134,13 @@ public final class Logging {
    * @return removes the listener
    */
   public static Runnable listen(String level, boolean json, Consumer<String> line) {
+    return listen(level, json, _ -> true, line);
+  }
+
+  /** The same for the loggers whose names pass a test. */
+  public static Runnable listen(String level, boolean json, Predicate<String> loggers, Consumer<String> line) {
     Listener listener = new Listener(format(json), line);
+    listener.setFilter(event -> loggers.test(String.valueOf(event.getLoggerName())));
     listener.setLevel(level(level));
     LISTENERS.add(listener);
     Logger.getLogger("").addHandler(listener);
