@@ -5,6 +5,7 @@ type Discovery::Http_config = Struct[
     Optional['block_endpoints']       => Array[Pattern[/\A\/(v1?)?\z/, /\A\/v1\//]],
     Optional['max_header_bytes']      => Any,
     Optional['response_headers']      => Hash[String[1], String],
+    Optional['translate_wan_addrs']   => Boolean,
     Optional['use_cache']             => Any,
   }
 ]

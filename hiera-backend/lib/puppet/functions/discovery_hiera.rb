@@ -168,12 +168,19 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     requests[:waited][datacenter] += now - begun
     if result.key?('answer')
       requests[:answers][id] = result['answer']
+      warn_of_hidden(id.first, options) if result['hidden']
       store(id.first, result['answer'], options) if options['on_error'] == 'stale'
     elsif result['denial'] || (result['status'] && !result['transient'])
       requests[:problems][id] = result
     else
       requests[:outages][datacenter] = result
     end
+  end
+
+  # No failure, because the empty answer is right if nothing exists there, or if it is hidden on purpose.
+  def warn_of_hidden(path, options)
+    Puppet.warning("discovery_hiera: the agent at #{agent(options)} denied access to #{path}, so this catalog has no data from it: " \
+                   "grant this host read access with discovery::policy, or set the option 'token_file'")
   end
 
   # Applies `on_error` after a failed or denied request. A denial does not fail every catalog, because the

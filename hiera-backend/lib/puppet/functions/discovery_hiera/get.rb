@@ -14,7 +14,7 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
   # @param timeout the waiting time of a whole catalog, in seconds
   # @param waited how much of it the catalog has used
   # @return [Hash] one of `answer`, which is undefined if the path does not exist, `denial` and `failure`;
-  #   `status` if the agent has responded
+  #   `status` if the agent has responded; `hidden` if permissions leave the answer empty, whatever exists
   dispatch :get do
     param 'Hash[String, Any]', :request
     param 'Numeric', :timeout
@@ -90,7 +90,7 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
 
   def outcome(request, seconds)
     answer, body = exchange(request, seconds)
-    result(answer, body).merge('status' => answer.code)
+    result(answer, body).merge('status' => answer.code, 'hidden' => answer['X-Discovery-Hidden-By-ACLs'] == 'true')
   rescue Timeout::Error
     nil
   rescue SystemCallError => e
@@ -150,7 +150,6 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
   def result(answer, body)
     return { 'denial' => "denied access (#{body.scrub[0, 400].strip})" } if answer.code == '403'
     return { 'denial' => 'denied access to a part of the answer' } if answer['X-Consul-Results-Filtered-By-ACLs'] == 'true'
-    return { 'denial' => 'denied access to the whole answer' } if answer['X-Discovery-Hidden-By-ACLs'] == 'true'
     # Agents send this header with every answer about a key, also if the key does not exist. A 404 without
     # it comes from another program.
     return { 'answer' => nil } if answer.code == '404' && answer.key?('X-Consul-Index')

@@ -196,7 +196,14 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     # that starts during the run.
     stalls[source] = { problem: result[:failure], until: now + 30 } if result[:timed_out]
     warn_of_age(name, result[:age]) if result[:age]
+    warn_of_hidden(name) if result[:hidden]
     result.fetch(:answer) { raise result[:denied] ? library::Http::Denied : Puppet::Error, result[:failure] }
+  end
+
+  # No failure, because the empty list is right if the service does not exist, or is hidden on purpose.
+  def warn_of_hidden(name)
+    Puppet.warning("discovery::endpoints('#{name}'): the agent denied access, so the list is empty: " \
+                   "grant read access to the service and its nodes in a policy, or set the option 'token'")
   end
 
   def warn_of_age(name, seconds)
@@ -270,8 +277,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     return { failure: result.problem, transient: result.transient? } if result.is_a?(library::Http::Failure)
     return { failure: "denied access (#{result.excerpt})", denied: true } if result.status == 403
     return { failure: 'denied access to a part of the answer', denied: true } if result.filtered?
-    return { failure: 'denied access to the whole answer', denied: true } if result.hidden?
-    return { answer: result.body, age: result.age } if result.status == 200
+    return { answer: result.body, age: result.age, hidden: result.hidden? } if result.status == 200
 
     { failure: result.problem(200), transient: result.transient? }
   end

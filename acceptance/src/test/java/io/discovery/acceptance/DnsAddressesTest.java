@@ -1,5 +1,7 @@
 package io.discovery.acceptance;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -122,12 +124,13 @@ class DnsAddressesTest {
     }
   }
 
-  @Test
-  void anotherDatacenterGetsTheWanAddressIfItTranslates() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anotherDatacenterGetsTheWanAddressIfItTranslates(boolean overHttp) throws IOException {
     int parisPort = Ports.free();
     int romePort = Ports.free();
-    try (Agent paris = datacenter("paris", parisPort, romePort, "127.0.1.1", true);
-        Agent rome = datacenter("rome", romePort, parisPort, "127.0.1.2", false)) {
+    try (Agent paris = datacenter("paris", parisPort, romePort, "127.0.1.1", true, overHttp);
+        Agent rome = datacenter("rome", romePort, parisPort, "127.0.1.2", false, overHttp)) {
       paris.ready();
       rome.ready();
       Eventually.await(
@@ -139,8 +142,10 @@ class DnsAddressesTest {
           () -> rome.dig().brief("a.node.paris.consul", "A"),
           List.of("127.0.0.1")::equals);
       assertEquals(List.of("127.0.0.1"), paris.dig().brief("a.node.paris.consul", "A"));
-      assertAddressOverHttp(paris, rome, "rome", "127.0.1.2");
+      assertAddressOverHttp(paris, rome, "rome", overHttp ? "127.0.1.2" : "127.0.0.1");
+ assertAddressInTemplate(paris, "127.0.1.2");
       assertAddressOverHttp(rome, paris, "paris", "127.0.0.1");
+ assertAddressInTemplate(rome, "127.0.0.1");
       assertTrue(
           paris
               .http()
@@ -172,6 +177,9 @@ class DnsAddressesTest {
           () -> from.http().get("/v1/" + each.replace("DC", name)).body(),
           body -> body.contains("\"Address\":\"" + address));
     }
+  }
+
+  private static void assertAddressInTemplate(Agent from, String address) throws IOException {
     Path file =
         Files.writeString(
             Distribution.directory("dns-template").resolve("pool.yaml"),
@@ -181,7 +189,7 @@ class DnsAddressesTest {
         address, from.command("template", "render", file.toString()).run().requireSuccess().out());
   }
 
-  private static Agent datacenter(String name, int port, int other, String wan, boolean translate)
+  private static Agent datacenter(String name, int port, int other, String wan, boolean translate, boolean overHttp)
       throws IOException {
     Path directory = Distribution.directory("dns-" + name);
     int http = Ports.free();
@@ -192,9 +200,10 @@ class DnsAddressesTest {
         {"datacenter": "%s", "node_name": "a", "server": true, "bootstrap_expect": 1,
          "data_dir": "data", "bind_addr": "127.0.0.1", "retry_join_wan": ["127.0.0.1:%d"],
          "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d},
-         "advertise_addr_wan_ipv4": "%s", "translate_wan_addrs": %s}
+         "advertise_addr_wan_ipv4": "%s", "translate_wan_addrs": %s,
+         "http_config": {%s}}
         """
-            .formatted(name, other, http, dns, port, Ports.free(), wan, translate));
+            .formatted(name, other, http, dns, port, Ports.free(), wan, translate, overHttp ? "\"translate_wan_addrs\": true" : ""));
     return Agent.of(directory, http, dns, "-config-file=agent.json");
   }
 

@@ -94,13 +94,15 @@ class LookupRetryTest extends HieraSpec {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void anAnswerThatPermissionsEmptyIsAFailure(boolean hiera) {
+  void anAnswerThatPermissionsEmptyCompilesWithAWarning(boolean hiera) {
     try (FakeAgent agent =
         FakeAgent.answering()
             .with(PATH, "[]")
             .withHeaders(PATH, "X-Discovery-Hidden-By-ACLs: true")) {
       String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "");
-      assertTrue(puppet.refuse(manifest).contains("denied access"));
+      Outcome.Compiled compiled = puppet.compile(manifest);
+ assertEquals(0L, value(compiled));
+ assertTrue(compiled.warnings().getFirst().contains("denied access"));
     }
   }
 

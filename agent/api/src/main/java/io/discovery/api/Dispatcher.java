@@ -157,11 +157,16 @@ final class Dispatcher {
     restrictions.checkWrite(request);
     String tail = row.tail(path);
     String query =
-        agent.settings().translateWan() && row.scope().ofDatacenter()
+        translatesWan(path) && row.scope().ofDatacenter()
             ? AddressTranslation.query(request, agent.datacenter())
             : request.query();
     HttpExchange exchange = bare.with(Query.parse(query), tail);
     exchange.guarded(() -> admit(row, exchange));
+  }
+
+  /** Templates have the addresses of DNS. Other clients may rely on untranslated ones. */
+  private boolean translatesWan(String path) {
+    return agent.settings().translateWan() && (agent.settings().http().translatesWan() || path.startsWith("/v1/template/"));
   }
 
   private void admit(Route row, HttpExchange exchange) {

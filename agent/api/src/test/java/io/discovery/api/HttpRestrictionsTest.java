@@ -23,7 +23,7 @@ class HttpRestrictionsTest {
     "/, /ui/, false",
   })
   void aPrefixBlocksEveryNameOfAnObject(String prefix, String path, boolean blocked) {
-    HttpConfig config = new HttpConfig(List.of(prefix), AllowedNetworks.ALL, Map.of());
+    HttpConfig config = new HttpConfig(List.of(prefix), AllowedNetworks.ALL, Map.of(), false);
     assertEquals(blocked, new HttpRestrictions(config).blocks(path));
   }
 }

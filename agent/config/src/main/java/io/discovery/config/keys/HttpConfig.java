@@ -16,10 +16,11 @@ import java.util.TreeMap;
  *
  * @param blockedEndpoints prefixes of the paths that are refused
  * @param writers from where requests other than reads may come
+ * @param translatesWan whether {@code translate_wan_addrs} applies, which it did not up to 0.4.0
  */
 public record HttpConfig(
-    List<String> blockedEndpoints, AllowedNetworks writers, Map<String, String> responseHeaders) {
-  public static final HttpConfig NONE = new HttpConfig(List.of(), AllowedNetworks.ALL, Map.of());
+    List<String> blockedEndpoints, AllowedNetworks writers, Map<String, String> responseHeaders, boolean translatesWan) {
+  public static final HttpConfig NONE = new HttpConfig(List.of(), AllowedNetworks.ALL, Map.of(), false);
 
   /** The beginning of all paths that can be blocked. */
   public static final String API = "/v1/";
@@ -55,7 +56,7 @@ public record HttpConfig(
     return new HttpConfig(
         List.copyOf(blocked),
         AllowedNetworks.read(fields, "allow_write_http_from", before.writers),
-        ConfigSection.merged(before.responseHeaders, headers(fields)));
+        ConfigSection.merged(before.responseHeaders, headers(fields)), fields.bool("translate_wan_addrs", before.translatesWan));
   }
 
   private static Map<String, String> headers(Fields fields) {
