@@ -189,36 +189,20 @@ public final class ConfigSection {
       int limit,
       Function<Fields, T> reader,
       BiFunction<T, T, String> conflict) {
-    return add(
-        new FollowedKey<>(
-            name,
-            _ -> new EntryFiles<>(name, limit, reader, conflict, /* awaitsRun= */ true),
-            /* forServers= */ true),
-        doc);
+    return entries(Readers.SERVERS, name, doc, limit, reader, conflict);
   }
 
-  /** Like {@link #entries}, for every agent. */
-  public <T> FollowedKey<Entries<T>> localEntries(
-      String name,
-      String doc,
-      int limit,
-      Function<Fields, T> reader,
-      BiFunction<T, T, String> conflict) {
-    return follow(
-        name, doc, _ -> new EntryFiles<>(name, limit, reader, conflict, /* awaitsRun= */ true));
+  /** The same for other readers. */
+  public <T> FollowedKey<Entries<T>> entries(Readers readers, String name, String doc, int limit, Function<Fields, T> reader, BiFunction<T, T, String> conflict) {
+    boolean awaitsRun = readers != Readers.AGENTS_AND_HELPER;
+    return add(new FollowedKey<>(name, _ -> new EntryFiles<>(name, limit, reader, conflict, awaitsRun), readers == Readers.SERVERS), doc);
   }
 
-  /**
-   * Like {@link #localEntries}, for files that another process reads, too. So that the two agree, a
-   * removal does not wait for the end of a Puppet run.
-   */
-  public <T> FollowedKey<Entries<T>> sharedEntries(
-      String name,
-      String doc,
-      int limit,
-      Function<Fields, T> reader,
-      BiFunction<T, T, String> conflict) {
-    return follow(
-        name, doc, _ -> new EntryFiles<>(name, limit, reader, conflict, /* awaitsRun= */ false));
+  /** Who reads the entries of a key. */
+  public enum Readers {
+    SERVERS,
+    AGENTS,
+    /** So that the two processes agree, a removal does not wait for the end of a Puppet run. */
+    AGENTS_AND_HELPER
   }
 }
