@@ -1,7 +1,5 @@
 package io.discovery.acceptance;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What dig gets for host names, tagged addresses and signed queries. */
 class DnsAddressesTest {
@@ -143,9 +143,9 @@ class DnsAddressesTest {
           List.of("127.0.0.1")::equals);
       assertEquals(List.of("127.0.0.1"), paris.dig().brief("a.node.paris.consul", "A"));
       assertAddressOverHttp(paris, rome, "rome", overHttp ? "127.0.1.2" : "127.0.0.1");
- assertAddressInTemplate(paris, "127.0.1.2");
+      assertAddressInTemplate(paris, "127.0.1.2");
       assertAddressOverHttp(rome, paris, "paris", "127.0.0.1");
- assertAddressInTemplate(rome, "127.0.0.1");
+      assertAddressInTemplate(rome, "127.0.0.1");
       assertTrue(
           paris
               .http()
@@ -189,7 +189,8 @@ class DnsAddressesTest {
         address, from.command("template", "render", file.toString()).run().requireSuccess().out());
   }
 
-  private static Agent datacenter(String name, int port, int other, String wan, boolean translate, boolean overHttp)
+  private static Agent datacenter(
+      String name, int port, int other, String wan, boolean translate, boolean overHttp)
       throws IOException {
     Path directory = Distribution.directory("dns-" + name);
     int http = Ports.free();
@@ -203,7 +204,16 @@ class DnsAddressesTest {
          "advertise_addr_wan_ipv4": "%s", "translate_wan_addrs": %s,
          "http_config": {%s}}
         """
-            .formatted(name, other, http, dns, port, Ports.free(), wan, translate, overHttp ? "\"translate_wan_addrs\": true" : ""));
+            .formatted(
+                name,
+                other,
+                http,
+                dns,
+                port,
+                Ports.free(),
+                wan,
+                translate,
+                overHttp ? "\"translate_wan_addrs\": true" : ""));
     return Agent.of(directory, http, dns, "-config-file=agent.json");
   }
 

@@ -101,8 +101,8 @@ class LookupRetryTest extends HieraSpec {
             .withHeaders(PATH, "X-Discovery-Hidden-By-ACLs: true")) {
       String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "");
       Outcome.Compiled compiled = puppet.compile(manifest);
- assertEquals(0L, value(compiled));
- assertTrue(compiled.warnings().getFirst().contains("denied access"));
+      assertEquals(0L, value(compiled));
+      assertTrue(compiled.warnings().getFirst().contains("denied access"));
     }
   }
 

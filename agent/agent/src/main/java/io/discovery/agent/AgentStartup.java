@@ -311,7 +311,8 @@ final class AgentStartup implements AutoCloseable {
     }
   }
 
-  private AgentParts parts(DnsHost dns,
+  private AgentParts parts(
+      DnsHost dns,
       Node node,
       LocalLoop local,
       ConfigDirectories definitions,
@@ -342,7 +343,8 @@ final class AgentStartup implements AutoCloseable {
             backend.catalog(),
             local,
             () -> definitions.definitions().quarantined(),
-            self::hasLeft, dns.stored()::withoutServers),
+            self::hasLeft,
+            dns.stored()::withoutServers),
         control,
         metrics,
         lookups);

@@ -27,7 +27,6 @@ import io.discovery.os.FileFailure;
 import io.discovery.os.HostPort;
 import io.discovery.os.PortHolder;
 import io.discovery.runtime.Scheduler;
-import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
 import io.discovery.server.RpcServices;
 import io.discovery.server.ServerCluster;

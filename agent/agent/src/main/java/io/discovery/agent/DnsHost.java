@@ -1,12 +1,12 @@
 package io.discovery.agent;
 
-import io.discovery.runtime.Threads;
-import io.discovery.runtime.Scheduler;
 import io.discovery.agent.dns.StoredAnswers;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Node;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.definition.ServiceDefinition;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -20,7 +20,13 @@ record DnsHost(AgentBackend backend, StoredAnswers stored) {
     for (ServiceDefinition each : backend.ownServices().services()) {
       builtIn.add(new Topic.OfService(each.service().name()));
     }
-    return new DnsHost(backend, new StoredAnswers(scheduler, Threads.droppingPool("dns-fallback", MAX_FALLBACKS), backend.sources().choice(), new StoredAnswers.Host(
-        backend.catalog(), backend::lastKnown, node, agent::view, builtIn)));
+    return new DnsHost(
+        backend,
+        new StoredAnswers(
+            scheduler,
+            Threads.droppingPool("dns-fallback", MAX_FALLBACKS),
+            backend.sources().choice(),
+            new StoredAnswers.Host(
+                backend.catalog(), backend::lastKnown, node, agent::view, builtIn)));
   }
 }

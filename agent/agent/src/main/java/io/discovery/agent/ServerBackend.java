@@ -414,7 +414,8 @@ final class ServerBackend implements AgentBackend {
             status,
             api,
             agents::answer,
-            members::connectionLost, sources::otherHistorySeen);
+            members::connectionLost,
+            sources::otherHistorySeen);
     distributor = new KeyDistributor(catalog, members);
     datacenters.start(clients);
     ClientListeners.servers(

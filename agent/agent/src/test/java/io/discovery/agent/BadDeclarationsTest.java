@@ -241,7 +241,13 @@ class BadDeclarationsTest {
   void anUnexpectedExceptionRefusesItsFileAndNamesIt() {
     ConfigSection section = new ConfigSection();
     FollowedKey<Entries<String>> key =
-        section.entries(ConfigSection.Readers.AGENTS, "things", "", 9, it -> failing(it.text("is", "")), (_, _) -> "");
+        section.entries(
+            ConfigSection.Readers.AGENTS,
+            "things",
+            "",
+            9,
+            it -> failing(it.text("is", "")),
+            (_, _) -> "");
     Readers readers = new Readers(CoreKeys.with(List.of(section)));
     String file = "{\"things\": {\"is\": \"%s\"}}";
     assertEquals(List.of(), readers.write(FILE, file.replace("%s", "good")));

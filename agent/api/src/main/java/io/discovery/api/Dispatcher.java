@@ -166,7 +166,8 @@ final class Dispatcher {
 
   /** Templates have the addresses of DNS. Other clients may rely on untranslated ones. */
   private boolean translatesWan(String path) {
-    return agent.settings().translateWan() && (agent.settings().http().translatesWan() || path.startsWith("/v1/template/"));
+    return agent.settings().translateWan()
+        && (agent.settings().http().translatesWan() || path.startsWith("/v1/template/"));
   }
 
   private void admit(Route row, HttpExchange exchange) {

@@ -1,11 +1,11 @@
 package io.discovery.api;
 
-import io.discovery.backend.CommandFailure;
 import io.discovery.api.http.Route;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
 import io.discovery.backend.Datacenters;
 import io.discovery.backend.RecentLookups;
 import io.discovery.backend.access.AccessConfig;
@@ -268,7 +268,8 @@ public final class RunningApi implements AutoCloseable {
             TreeMap::new,
             FileFormat.BY_NAME,
             "consul",
-_ -> false, _ -> CompletableFuture.failedFuture(CommandFailure.noLeader())),
+            _ -> false,
+            _ -> CompletableFuture.failedFuture(CommandFailure.noLeader())),
         lifecycle,
         new MetricsCollector(),
         new RecentLookups());

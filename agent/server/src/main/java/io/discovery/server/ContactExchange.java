@@ -1,12 +1,11 @@
 package io.discovery.server;
 
-import io.discovery.catalog.registry.RefusedFailure;
-import java.util.Set;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.leader.AgentContacts;
 import io.discovery.catalog.leader.ContactReport;
 import io.discovery.catalog.leader.Doubt;
+import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.raft.Status;
 import io.discovery.raft.Timing;
@@ -23,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -126,7 +126,10 @@ public final class ContactExchange {
   static byte[] encode(ContactReport report) {
     HeardAgentsReply.Builder reply = HeardAgentsReply.newBuilder();
     for (RefusedFailure each : report.failures()) {
-      reply.addFailures(HeardAgentsReply.Failure.newBuilder().setNode(each.node()).setServiceId(each.serviceId()));
+      reply.addFailures(
+          HeardAgentsReply.Failure.newBuilder()
+              .setNode(each.node())
+              .setServiceId(each.serviceId()));
     }
     return reply
         .addAllNodes(report.callers())
@@ -144,7 +147,9 @@ public final class ContactExchange {
     reply.getStallingList().forEach(each -> doubts.put(each, Doubt.STALLING));
     reply.getRefusedList().forEach(each -> doubts.put(each, Doubt.REFUSED));
     Set<RefusedFailure> failures = new HashSet<>();
-    reply.getFailuresList().forEach(it -> failures.add(new RefusedFailure(it.getNode(), it.getServiceId())));
+    reply
+        .getFailuresList()
+        .forEach(it -> failures.add(new RefusedFailure(it.getNode(), it.getServiceId())));
     return new ContactReport(new HashSet<>(reply.getNodesList()), doubts, failures);
   }
 }

@@ -1,6 +1,5 @@
 package io.discovery.server;
 
-import io.discovery.federation.source.RelayChoice;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
@@ -18,6 +17,7 @@ import io.discovery.federation.Poll;
 import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.federation.source.Freshness;
+import io.discovery.federation.source.RelayChoice;
 import io.discovery.federation.source.Source;
 import io.discovery.federation.source.SourceChoice;
 import io.discovery.raft.ReadConsistency;
@@ -159,8 +159,10 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
       return false;
     }
     Status status = log.status();
-    return choice.relays().isLagging(
-        status.leader() != null, log.lagNanos(), status.writable() || status.soleVoter());
+    return choice
+        .relays()
+        .isLagging(
+            status.leader() != null, log.lagNanos(), status.writable() || status.soleVoter());
   }
 
   /** See {@link RelayChoice#relayDuration}. */

@@ -1,10 +1,10 @@
 package io.discovery.server;
 
-import io.discovery.catalog.registry.RefusedFailure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.leader.ContactReport;
 import io.discovery.catalog.leader.Doubt;
+import io.discovery.catalog.registry.RefusedFailure;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,9 @@ class ContactExchangeTest {
   void theLeaderGetsEachDoubtOfAnotherServer() {
     ContactReport report =
         new ContactReport(
-            Set.of("a", "d"), Map.of("a", Doubt.OUTDATED, "b", Doubt.STALLING, "c", Doubt.REFUSED), Set.of(new RefusedFailure("a", "web")));
+            Set.of("a", "d"),
+            Map.of("a", Doubt.OUTDATED, "b", Doubt.STALLING, "c", Doubt.REFUSED),
+            Set.of(new RefusedFailure("a", "web")));
     assertEquals(report, ContactExchange.decode(ContactExchange.encode(report)));
   }
 }

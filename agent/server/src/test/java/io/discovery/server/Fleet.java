@@ -123,7 +123,9 @@ final class Fleet implements AutoCloseable {
               new ClientAuthorization(access, identities, catalog, "consul"),
               status(),
               request -> fleet.http.ask(request),
-              cluster.agents()::answer, _ -> {}, () -> {});
+              cluster.agents()::answer,
+              _ -> {},
+              () -> {});
       cluster.start();
       var _ = catalog.caughtUp();
       RpcServices services =

@@ -1,6 +1,5 @@
 package io.discovery.agent.dns;
 
-import io.discovery.catalog.registry.Completeness;
 import io.discovery.acl.Emptied;
 import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
@@ -20,6 +19,7 @@ import io.discovery.catalog.Versioned;
 import io.discovery.catalog.fleet.LookupSink;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QueryState;
+import io.discovery.catalog.registry.Completeness;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.Distances;
 import java.lang.ref.WeakReference;

@@ -1,9 +1,8 @@
 package io.discovery.agent.dns;
 
-import io.discovery.backend.CommandFailure;
-import java.util.Optional;
 import io.discovery.acl.Visibility;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Node;
@@ -15,6 +14,7 @@ import io.discovery.telemetry.metrics.MetricValues;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

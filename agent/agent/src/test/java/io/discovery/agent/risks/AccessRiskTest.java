@@ -1,20 +1,6 @@
 package io.discovery.agent.risks;
 
-import org.junit.jupiter.api.Timeout;
-import java.util.stream.Stream;
-import java.net.http.HttpRequest;
-import java.net.http.HttpClient;
-import java.net.URI;
-import java.time.Duration;
-import io.discovery.federation.source.Source;
-import io.discovery.backend.access.AccessControl;
-import io.discovery.backend.CatalogAccess;
-import io.discovery.api.AclApi;
 import static io.discovery.api.AclApi.ADMIN;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.discovery.telemetry.log.Logging;
-import io.discovery.telemetry.metrics.MetricValues;
-import io.discovery.telemetry.metrics.Metric;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -25,11 +11,13 @@ import io.discovery.acl.Caller;
 import io.discovery.acl.Emptied;
 import io.discovery.acl.Permissions;
 import io.discovery.agent.dns.AgentDnsCatalog;
+import io.discovery.api.AclApi;
 import io.discovery.api.RunningApi;
 import io.discovery.api.http.EmptyAnswers;
+import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.Datacenters;
-import io.discovery.backend.access.AccessConfig;
+import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.access.AgentTokens;
 import io.discovery.backend.access.ServerIdentities;
 import io.discovery.backend.clientrpc.ClientAuthorization;
@@ -43,21 +31,30 @@ import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.queries.QueryTemplate;
 import io.discovery.dns.Distances;
 import io.discovery.federation.source.Freshness;
+import io.discovery.federation.source.Source;
 import io.discovery.federation.source.SourceChoice;
 import io.discovery.rpc.PeerIdentity;
+import io.discovery.telemetry.log.Logging;
+import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -71,7 +68,9 @@ class AccessRiskTest {
   @AutoClose private final RunningApi api = AclApi.start();
   private final List<String> log = new CopyOnWriteArrayList<>();
 
-  @AutoClose("run") final Runnable listener = Logging.listen("warn", false, AccessControl.HIDDEN_LOG::equals, log::add);
+  @AutoClose("run")
+  final Runnable listener =
+      Logging.listen("warn", false, AccessControl.HIDDEN_LOG::equals, log::add);
 
   private int policies;
 
@@ -150,7 +149,11 @@ class AccessRiskTest {
   private AgentDnsCatalog dns() {
     AgentDnsCatalog dns =
         new AgentDnsCatalog(
-            new Replica(api.catalog, new SourceChoice(0, Source.REPLICA, Duration.ZERO)), Datacenters.NONE, api.access.identities(), () -> Distances.NONE, null);
+            new Replica(api.catalog, new SourceChoice(0, Source.REPLICA, Duration.ZERO)),
+            Datacenters.NONE,
+            api.access.identities(),
+            () -> Distances.NONE,
+            null);
     dns.reportTo(api.access, "servers");
     return dns;
   }
@@ -210,11 +213,15 @@ class AccessRiskTest {
   @ParameterizedTest
   @CsvSource({ADMIN + ", true", "'', false"})
   @Timeout(120)
-  void theMonitorHasThoseLinesOnlyForAReaderOfEverything(String token, boolean shown) throws IOException, InterruptedException {
+  void theMonitorHasThoseLinesOnlyForAReaderOfEverything(String token, boolean shown)
+      throws IOException, InterruptedException {
     anonymousHas(OTHER_NODE + "agent_prefix '' { policy = 'read' }");
     URI monitor = URI.create("http://127.0.0.1:" + api.port() + "/v1/agent/monitor?token=" + token);
     try (HttpClient client = HttpClient.newHttpClient();
-        Stream<String> lines = client.send(HttpRequest.newBuilder(monitor).build(), HttpResponse.BodyHandlers.ofLines()).body()) {
+        Stream<String> lines =
+            client
+                .send(HttpRequest.newBuilder(monitor).build(), HttpResponse.BodyHandlers.ofLines())
+                .body()) {
       read("http", "db");
       var _ = api.put("/v1/kv/denied", "");
       String first = lines.filter(it -> it.contains("access denied")).findFirst().orElseThrow();

@@ -1,9 +1,7 @@
 package io.discovery.api.agent;
 
-import io.discovery.backend.access.AccessControl;
-import io.discovery.catalog.acl.AclRule.Resource;
-import io.discovery.acl.Requirement;
 import io.discovery.acl.Permissions;
+import io.discovery.acl.Requirement;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
@@ -12,6 +10,8 @@ import io.discovery.api.http.Response;
 import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.telemetry.log.Logging;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -92,7 +92,10 @@ public final class MonitorEndpoint implements Endpoints {
     boolean readsAll = granted.readsRegistry() && granted.allows(Requirement.readAll(Resource.KEY));
     Runnable end =
         Logging.listen(
-            level.isEmpty() ? "info" : level, exchange.query().flag("logjson"), logger -> readsAll || !logger.equals(AccessControl.HIDDEN_LOG), listener::line);
+            level.isEmpty() ? "info" : level,
+            exchange.query().flag("logjson"),
+            logger -> readsAll || !logger.equals(AccessControl.HIDDEN_LOG),
+            listener::line);
     AtomicBoolean closed = new AtomicBoolean();
     response.onClose(
         () -> {

@@ -1,20 +1,14 @@
 package io.discovery.api.http;
 
 import io.discovery.acl.Caller;
-import io.discovery.acl.Credential;
 import io.discovery.acl.Emptied;
 import io.discovery.acl.Grant;
-import io.discovery.acl.Identity;
 import io.discovery.acl.Requirement;
 import io.discovery.acl.Visibility;
 import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.PublishedState;
-import io.discovery.backend.access.AccessControl;
-import io.discovery.backend.access.IdentitySource;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.acl.AclToken;
 import io.discovery.catalog.acl.Hidden;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -20,8 +20,6 @@ import io.discovery.os.Enforcement;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.net.InetAddress;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The access control of one agent, shared by its listeners. Any thread; returns at once. */
@@ -176,10 +174,10 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     counter(violations, client, lacking, "lookup").run();
   }
 
-  private static Runnable counter(Violations in, String client, Requirement lacking, String lookup) {
+  private static Runnable counter(
+      Violations in, String client, Requirement lacking, String lookup) {
     String shown = shortened(client);
-    var key =
-        new Violations.Key(shown, lacking.kind() + " (filtered)", /* tolerated= */ false);
+    var key = new Violations.Key(shown, lacking.kind() + " (filtered)", /* tolerated= */ false);
     String details =
         shown
             + " lacks "
@@ -188,7 +186,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
             + shortened(lookup)
             + " finds nothing; unless that is intended, grant the permission to its token";
     return () -> {
- var _ = in.add(key, details, System.currentTimeMillis());
+      var _ = in.add(key, details, System.currentTimeMillis());
     };
   }
 
@@ -203,7 +201,8 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (found == null || found.intended()) {
       return counted;
     }
-    Runnable logged = counter(emptied, client, found.lacking(), "lookup of \"" + found.name() + '"');
+    Runnable logged =
+        counter(emptied, client, found.lacking(), "lookup of \"" + found.name() + '"');
     return () -> {
       counted.run();
       logged.run();

@@ -36,8 +36,8 @@ final class Violations {
   private final System.Logger log;
 
   Violations(System.Logger log) {
- this.log = log;
-}
+    this.log = log;
+  }
 
   /** Counts a violation; returns whether it was logged. */
   boolean add(String client, String permission, boolean tolerated, String details, long now) {

@@ -33,7 +33,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides on a server what a client agent may do. Any thread; returns at once. */
@@ -147,12 +146,12 @@ public final class ClientAuthorization {
     }
     Credential agent = credential(peer, tokens);
     Emptied found =
-            Emptied.of(
-                catalog.published().snapshot(),
-                topic,
-                topic instanceof Topic.OfQuery query
-                    ? ofQuery(query.name())
-                    : identities.resolve(agent).withAcls());
+        Emptied.of(
+            catalog.published().snapshot(),
+            topic,
+            topic instanceof Topic.OfQuery query
+                ? ofQuery(query.name())
+                : identities.resolve(agent).withAcls());
     String client =
         topic instanceof Topic.OfQuery ? AccessControl.QUERY : "DNS of " + peer.principal();
     access.recorder(client, null, found).run();

@@ -69,7 +69,8 @@ public final class ClientRpcHandler {
       Supplier<ServerStatus> state,
       RequestForwarder api,
       BiFunction<PeerIdentity, ForwardedRequest, CompletableFuture<ForwardedResponse>> agents,
-      Consumer<UUID> disconnected, Runnable otherHistory) {
+      Consumer<UUID> disconnected,
+      Runnable otherHistory) {
     this.scheduler = scheduler;
     this.catalog = catalog;
     this.authorization = authorization;

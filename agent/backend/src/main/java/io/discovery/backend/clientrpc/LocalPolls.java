@@ -66,7 +66,7 @@ final class LocalPolls {
   private long owedNanos;
 
   LocalPolls(Scheduler scheduler, CatalogAccess catalog, Runnable otherHistory) {
- this.otherHistory = otherHistory;
+    this.otherHistory = otherHistory;
     this.scheduler = scheduler;
     this.catalog = catalog;
     thread = scheduler.thread("topics");

@@ -335,7 +335,8 @@ public final class TopicFollower {
           LOG.log(
               System.Logger.Level.WARNING,
               (scope == Scope.LOCAL ? "the servers" : "the servers of another datacenter")
- + " have lost changes that this agent has seen, as after a return to older disks; the agent reads their data again");
+                  + " have lost changes that this agent has seen, as after a return to older disks;"
+                  + " the agent reads their data again");
           restart();
         }
       } else {

@@ -19,8 +19,12 @@ import java.util.TreeMap;
  * @param translatesWan whether {@code translate_wan_addrs} applies, which it did not up to 0.4.0
  */
 public record HttpConfig(
-    List<String> blockedEndpoints, AllowedNetworks writers, Map<String, String> responseHeaders, boolean translatesWan) {
-  public static final HttpConfig NONE = new HttpConfig(List.of(), AllowedNetworks.ALL, Map.of(), false);
+    List<String> blockedEndpoints,
+    AllowedNetworks writers,
+    Map<String, String> responseHeaders,
+    boolean translatesWan) {
+  public static final HttpConfig NONE =
+      new HttpConfig(List.of(), AllowedNetworks.ALL, Map.of(), false);
 
   /** The beginning of all paths that can be blocked. */
   public static final String API = "/v1/";
@@ -56,7 +60,8 @@ public record HttpConfig(
     return new HttpConfig(
         List.copyOf(blocked),
         AllowedNetworks.read(fields, "allow_write_http_from", before.writers),
-        ConfigSection.merged(before.responseHeaders, headers(fields)), fields.bool("translate_wan_addrs", before.translatesWan));
+        ConfigSection.merged(before.responseHeaders, headers(fields)),
+        fields.bool("translate_wan_addrs", before.translatesWan));
   }
 
   private static Map<String, String> headers(Fields fields) {

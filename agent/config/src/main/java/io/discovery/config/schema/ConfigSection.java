@@ -193,9 +193,20 @@ public final class ConfigSection {
   }
 
   /** The same for other readers. */
-  public <T> FollowedKey<Entries<T>> entries(Readers readers, String name, String doc, int limit, Function<Fields, T> reader, BiFunction<T, T, String> conflict) {
+  public <T> FollowedKey<Entries<T>> entries(
+      Readers readers,
+      String name,
+      String doc,
+      int limit,
+      Function<Fields, T> reader,
+      BiFunction<T, T, String> conflict) {
     boolean awaitsRun = readers != Readers.AGENTS_AND_HELPER;
-    return add(new FollowedKey<>(name, _ -> new EntryFiles<>(name, limit, reader, conflict, awaitsRun), readers == Readers.SERVERS), doc);
+    return add(
+        new FollowedKey<>(
+            name,
+            _ -> new EntryFiles<>(name, limit, reader, conflict, awaitsRun),
+            readers == Readers.SERVERS),
+        doc);
   }
 
   /** Who reads the entries of a key. */

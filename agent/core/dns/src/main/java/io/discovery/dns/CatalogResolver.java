@@ -57,7 +57,8 @@ final class CatalogResolver {
       if (query != null) {
         Question question =
             new Question(name, type, lookup.of(queries.topic(ofQuery, query)), lookup, chain);
-        Answer answer = certain(queries.answer(question, ofQuery, query), ofQuery.datacenter(), question);
+        Answer answer =
+            certain(queries.answer(question, ofQuery, query), ofQuery.datacenter(), question);
         return answer.choices().isEmpty() ? negative(answer, ofQuery.zone(), question) : answer;
       }
     }
@@ -166,7 +167,9 @@ final class CatalogResolver {
 
   /** Replaces a denial with a failure while this datacenter's catalog is incomplete. */
   private Answer certain(Answer answer, String datacenter, Question question) {
-    return answer.code() == ResponseCode.NXDOMAIN && isLocal(datacenter) && !question.lookup().mayDeny()
+    return answer.code() == ResponseCode.NXDOMAIN
+            && isLocal(datacenter)
+            && !question.lookup().mayDeny()
         ? Answer.failure(question)
         : answer;
   }

@@ -200,7 +200,9 @@ public final class TopicCache {
                 version,
                 currentAt)
             : new CachedTopic.Content(view, encoded, version, currentAt);
-    if (scope == Scope.REMOTE && before != null && (version.equals(before.version()) || version.reverts(before.version()))) {
+    if (scope == Scope.REMOTE
+        && before != null
+        && (version.equals(before.version()) || version.reverts(before.version()))) {
       reverts++;
     }
     cached.unverified = false;

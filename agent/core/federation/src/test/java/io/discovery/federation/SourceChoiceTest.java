@@ -1,6 +1,5 @@
 package io.discovery.federation;
 
-import io.discovery.catalog.registry.Completeness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Completeness;
 import io.discovery.federation.source.Freshness;
 import io.discovery.federation.source.Freshness.Cause;
 import io.discovery.federation.source.Source;

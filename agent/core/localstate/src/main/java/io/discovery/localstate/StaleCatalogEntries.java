@@ -55,9 +55,7 @@ record StaleCatalogEntries(
         catalog.service(service) != null
             && desired.service(service) == null
             && undeclared.isDue(new SyncItem.OfService(service));
-    return !goesWithService
-        && !Check.isOfLeader(found.id())
-        && otherChecksRegistered(found.id());
+    return !goesWithService && !Check.isOfLeader(found.id()) && otherChecksRegistered(found.id());
   }
 
   /**

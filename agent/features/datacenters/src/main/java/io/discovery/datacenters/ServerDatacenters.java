@@ -128,8 +128,7 @@ public final class ServerDatacenters
             thread,
             catalog,
             access.identities(),
-            (topic, token) ->
-                access.recordDnsRead(topic, token, catalog.published().snapshot()),
+            (topic, token) -> access.recordDnsRead(topic, token, catalog.published().snapshot()),
             () -> self.get().cluster());
     changes = new DatacenterChanges(ownServers, settings.address(), this);
     // A client agent may ask before use() has run, and drops its copies of unlisted datacenters.

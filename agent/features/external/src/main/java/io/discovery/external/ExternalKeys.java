@@ -35,7 +35,8 @@ final class ExternalKeys {
       SECTION.list("external_check_targets", AllowedTargets::read);
 
   static final FollowedKey<Entries<ExternalDeclaration>> SERVICES =
-      SECTION.entries(ConfigSection.Readers.AGENTS, 
+      SECTION.entries(
+          ConfigSection.Readers.AGENTS,
           "external_services",
           "Services on machines without an agent, declared on servers. See"
               + " docs/integrate/external.md.",

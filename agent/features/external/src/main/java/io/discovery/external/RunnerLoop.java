@@ -183,8 +183,8 @@ final class RunnerLoop {
     } else if (event instanceof Event.Settled(CommandOutcome.Failed failure)) {
       failed(reportProblem, failure.why());
     } else if (event instanceof Event.Settled) {
- reportProblem.clear();
-}
+      reportProblem.clear();
+    }
     ExternalChecks.Effects effects = checks.step(clock.nanos(), event);
     effects.stop().stream().map(runs::remove).filter(Objects::nonNull).forEach(CheckRun::cancel);
     effects.start().forEach(this::start);

@@ -1,10 +1,5 @@
 package io.discovery.external;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.discovery.telemetry.log.Logging;
-import io.discovery.catalog.ExternalCommands;
-import io.discovery.backend.CommandFailure;
-import java.net.ServerSocket;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,15 +9,20 @@ import io.discovery.api.FeatureAgent;
 import io.discovery.api.Polling;
 import io.discovery.api.RunningApi;
 import io.discovery.api.json.Json;
+import io.discovery.backend.CommandFailure;
+import io.discovery.catalog.ExternalCommands;
 import io.discovery.command.VerbRun;
+import io.discovery.telemetry.log.Logging;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,8 @@ class ExternalFeatureTest {
   private final Path data;
   private final List<String> log = new CopyOnWriteArrayList<>();
 
-  @AutoClose("run") final Runnable listener = Logging.listen("warn", false, log::add);
+  @AutoClose("run")
+  final Runnable listener = Logging.listen("warn", false, log::add);
 
   ExternalFeatureTest(@TempDir Path data) {
     this.data = data;
@@ -133,12 +134,18 @@ class ExternalFeatureTest {
   @Test
   void aLastingRefusalOfResultsIsLoggedOnce() throws IOException {
     try (ServerSocket target = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-      declare("db.json", "%s, 'run_on': ['%s'], 'check': {'tcp': '127.0.0.1:%s', 'interval': '1s'}".formatted(DB, RunningApi.NODE, target.getLocalPort()));
+      declare(
+          "db.json",
+          "%s, 'run_on': ['%s'], 'check': {'tcp': '127.0.0.1:%s', 'interval': '1s'}"
+              .formatted(DB, RunningApi.NODE, target.getLocalPort()));
       awaitInstances("db", "db1.example.lan passing");
       server.api.catalog.failWith(CommandFailure.Kind.REFUSED);
     }
     Polling.await(
-        () -> server.api.catalog.failed.stream().filter(ExternalCommands.Report.class::isInstance).count(),
+        () ->
+            server.api.catalog.failed.stream()
+                .filter(ExternalCommands.Report.class::isInstance)
+                .count(),
         reports -> reports >= 3);
     assertEquals(1, log.stream().filter(it -> it.contains("results (injected")).count());
   }

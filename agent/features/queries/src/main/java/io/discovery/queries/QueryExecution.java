@@ -41,7 +41,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** {@code execute} and {@code explain} of prepared queries. As in Consul, neither blocks. */
 record QueryExecution(AgentParts agent) implements Endpoints {

@@ -1,8 +1,5 @@
 package io.discovery.queries;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.discovery.telemetry.log.Logging;
-import io.discovery.backend.access.AccessControl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,12 +8,15 @@ import io.discovery.api.RunningApi;
 import io.discovery.backend.RecentLookups;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.catalog.fleet.ServiceLookup;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.telemetry.log.Logging;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,10 +156,10 @@ class QueryEndpointsTest {
     assertFalse(finds(NOBODY, "plain"));
     assertTrue(finds(NOBODY, "open"));
     List<String> log = new CopyOnWriteArrayList<>();
- Runnable end = Logging.listen("warn", false, AccessControl.HIDDEN_LOG::equals, log::add);
+    Runnable end = Logging.listen("warn", false, AccessControl.HIDDEN_LOG::equals, log::add);
     assertFalse(finds(ADMIN, "closed"));
     end.run();
- assertTrue(log.toString().contains(AccessControl.QUERY), log::toString);
+    assertTrue(log.toString().contains(AccessControl.QUERY), log::toString);
     assertEquals("ACL not found", expect(403, get(ADMIN, "query/revoked/execute")));
     assertFalse(expect(200, get(ADMIN, "query")).contains(READER));
   }

@@ -60,7 +60,8 @@ final class TemplateKeys {
                   + " /run/discovery-templates.socket.");
 
   static final FollowedKey<Entries<Template>> TEMPLATES =
-      SECTION.entries(ConfigSection.Readers.AGENTS_AND_HELPER, 
+      SECTION.entries(
+          ConfigSection.Readers.AGENTS_AND_HELPER,
           "templates",
           "Files that are rendered from the catalog and kept up to date."
               + " See docs/integrate/templates.md.",

@@ -72,7 +72,8 @@ public final class QueryExplainer {
       return CompletableFuture.completedFuture(
           new Resolved(null, QueryState.EMPTY, "its datacenter was removed"));
     }
-    return services.read(catalog, new Topic.OfQuery(request.query()))
+    return services
+        .read(catalog, new Topic.OfQuery(request.query()))
         .thenApply(
             read -> {
               PublishedState published = read.published();

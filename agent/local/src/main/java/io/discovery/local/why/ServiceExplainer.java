@@ -1,12 +1,11 @@
 package io.discovery.local.why;
 
-import io.discovery.catalog.Snapshot;
-import java.util.function.Function;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
 import io.discovery.backend.PublishedState;
 import io.discovery.backend.access.IdentitySource;
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -36,6 +35,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,8 @@ public final class ServiceExplainer {
       Supplier<SortedMap<String, List<Problem>>> refused,
       FileFormat format,
       String serverService,
-      Predicate<String> hasLeft, Function<Topic.Subscribable, CompletableFuture<Snapshot>> stored) {
+      Predicate<String> hasLeft,
+      Function<Topic.Subscribable, CompletableFuture<Snapshot>> stored) {
     this.here = here;
     this.domains = List.copyOf(domains);
     this.recursors = recursors;
@@ -86,7 +87,7 @@ public final class ServiceExplainer {
     this.format = format;
     this.serverService = serverService;
     this.hasLeft = hasLeft;
- this.stored = stored;
+    this.stored = stored;
   }
 
   /** For an agent with this configuration. */
@@ -95,7 +96,8 @@ public final class ServiceExplainer {
       CatalogAccess catalog,
       LocalAgent local,
       Supplier<SortedMap<String, List<Problem>>> refused,
-      Predicate<String> hasLeft, Function<Topic.Subscribable, CompletableFuture<Snapshot>> stored) {
+      Predicate<String> hasLeft,
+      Function<Topic.Subscribable, CompletableFuture<Snapshot>> stored) {
     ExplanationInput.LocalNode here =
         new ExplanationInput.LocalNode(
             config.nodeName(),
@@ -116,7 +118,8 @@ public final class ServiceExplainer {
         refused,
         config.format(),
         config.get(ServerKeys.SERVICE),
-hasLeft, stored);
+        hasLeft,
+        stored);
   }
 
   /** Parses the name of a service, or a complete DNS name. */
@@ -147,7 +150,8 @@ hasLeft, stored);
             (report, inCatalog) -> {
               List<ExplanationInput.File> files =
                   DefinitionFiles.relevantTo(request.service(), report, refused.get(), format);
-              return withDnsProblems(dns.awaitsPermissions() && !reading.fromDisk,
+              return withDnsProblems(
+                  dns.awaitsPermissions() && !reading.fromDisk,
                   Explainer.explain(
                       request,
                       new ExplanationInput(
@@ -185,11 +189,15 @@ hasLeft, stored);
 
   /** Reads a topic of any datacenter from the source that DNS would use. */
   CompletableFuture<TopicRead> read(CatalogAccess from, Topic topic) {
-    boolean mayBeStored = from.equals(catalog) && (topic instanceof Topic.OfService || topic instanceof Topic.OfQuery);
+    boolean mayBeStored =
+        from.equals(catalog)
+            && (topic instanceof Topic.OfService || topic instanceof Topic.OfQuery);
     return TopicRead.of(from, topic)
-        .thenCompose(read -> mayBeStored && (read.published() == null || !from.hasCaughtUp())
-            ? read.orStored(stored.apply((Topic.Subscribable) topic))
-            : CompletableFuture.completedFuture(read));
+        .thenCompose(
+            read ->
+                mayBeStored && (read.published() == null || !from.hasCaughtUp())
+                    ? read.orStored(stored.apply((Topic.Subscribable) topic))
+                    : CompletableFuture.completedFuture(read));
   }
 
   String datacenter() {
@@ -291,8 +299,8 @@ hasLeft, stored);
               if (!read.failure().isEmpty()) {
                 into.problem = read.failure();
               }
-into.fromDisk |= read.fromDisk();
- PublishedState published = read.published();
+              into.fromDisk |= read.fromDisk();
+              PublishedState published = read.published();
               if (published != null) {
                 into.published = published;
                 if (catalog.ageMillis().isPresent() && !published.knownLeader()) {

@@ -1,8 +1,8 @@
 package io.discovery.local.why;
 
-import io.discovery.catalog.Snapshot;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,8 @@ record TopicRead(@Nullable PublishedState published, String failure, boolean fro
         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .handle(
             (_, failure) ->
-                new TopicRead(catalog.published(topics), failure == null ? "" : reason(failure), false));
+                new TopicRead(
+                    catalog.published(topics), failure == null ? "" : reason(failure), false));
   }
 
   /** Prefers a view from the disk. Never fails. */

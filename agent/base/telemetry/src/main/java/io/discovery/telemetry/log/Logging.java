@@ -1,12 +1,12 @@
 package io.discovery.telemetry.log;
 
-import java.util.function.Predicate;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -138,7 +138,8 @@ public final class Logging {
   }
 
   /** The same for the loggers whose names pass a test. */
-  public static Runnable listen(String level, boolean json, Predicate<String> loggers, Consumer<String> line) {
+  public static Runnable listen(
+      String level, boolean json, Predicate<String> loggers, Consumer<String> line) {
     Listener listener = new Listener(format(json), line);
     listener.setFilter(event -> loggers.test(String.valueOf(event.getLoggerName())));
     listener.setLevel(level(level));

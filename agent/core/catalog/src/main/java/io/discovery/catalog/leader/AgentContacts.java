@@ -1,12 +1,12 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.registry.Registry;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -102,7 +102,8 @@ public final class AgentContacts {
 
   private static boolean withdraws(Command command, String serviceId) {
     return command instanceof Command.Register c
-        ? c.checks().stream().filter(each -> each.status() == CheckStatus.CRITICAL)
+        ? c.checks().stream()
+            .filter(each -> each.status() == CheckStatus.CRITICAL)
             .anyMatch(each -> each.serviceId().isEmpty() || each.serviceId().equals(serviceId))
         : command instanceof Command.DeregisterService gone && gone.serviceId().equals(serviceId);
   }
@@ -126,7 +127,8 @@ public final class AgentContacts {
     return doubts.computeIfAbsent(doubt, _ -> new LinkedHashMap<>());
   }
 
-  private static <K> void add(SequencedMap<K, Series> all, K key, String name, long now, long delay) {
+  private static <K> void add(
+      SequencedMap<K, Series> all, K key, String name, long now, long delay) {
     Series old = all.get(key);
     long from = old == null || now - old.last() > REPEAT_NANOS ? now + delay : old.countsFrom();
     all.putLast(key, new Series(FoldedNames.fold(name), from, now));

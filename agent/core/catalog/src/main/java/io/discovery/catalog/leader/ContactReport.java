@@ -1,7 +1,7 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.registry.RefusedFailure;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param doubts the agents whose writes do not arrive although they call
  * @param failures the instances whose failure is among those writes
  */
-public record ContactReport(Set<String> callers, Map<String, Doubt> doubts, Set<RefusedFailure> failures) {
+public record ContactReport(
+    Set<String> callers, Map<String, Doubt> doubts, Set<RefusedFailure> failures) {
   /** The report of a server that does not answer. */
   public static final ContactReport NONE = new ContactReport(Set.of(), Map.of(), Set.of());
 
@@ -28,7 +29,7 @@ public record ContactReport(Set<String> callers, Map<String, Doubt> doubts, Set<
     other.doubts.forEach(
         (agent, doubt) -> allDoubts.merge(agent, doubt, (a, b) -> a.compareTo(b) < 0 ? a : b));
     Set<RefusedFailure> allFailures = new HashSet<>(failures);
- allFailures.addAll(other.failures);
+    allFailures.addAll(other.failures);
     return new ContactReport(allCallers, allDoubts, allFailures);
   }
 

@@ -1,7 +1,5 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.registry.RefusedFailure;
-import java.util.ArrayList;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
@@ -11,9 +9,11 @@ import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.SerfHealth;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -222,7 +222,8 @@ public final class HealthTrust {
         commands.addAll(RefusedFailures.commands(registry, term.failures));
       }
       // A warning must end as soon as a pool needs the machine.
-      long next = term.hasTimers() || warns || !term.failures.isEmpty() ? now + STEP_NANOS : term.surveyAt;
+      long next =
+          term.hasTimers() || warns || !term.failures.isEmpty() ? now + STEP_NANOS : term.surveyAt;
       return new Output(null, commands, Math.min(next, result.wakeAt()));
     }
 
@@ -279,7 +280,8 @@ public final class HealthTrust {
         }
         if (doubt == Doubt.SILENT || doubt == Doubt.STALLING) {
           // The failure is the last that is known.
-          RefusedFailure.checksOn(node).forEach(it -> failures.add(new RefusedFailure(name, it.serviceId())));
+          RefusedFailure.checksOn(node)
+              .forEach(it -> failures.add(new RefusedFailure(name, it.serviceId())));
         }
       }
       failures.removeIf(each -> !doubts.containsKey(each.node()));

@@ -1,22 +1,22 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.registry.RefusedFailure;
-import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.registry.Registry;
-import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.registry.InstanceSelection;
-import io.discovery.catalog.registry.Instance;
-import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.catalog.registry.Check;
-import java.util.Objects;
-import java.util.LinkedHashSet;
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.List;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.RefusedFailure;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Takes instances with a {@link RefusedFailure} out of the answers, and puts them back. */
 final class RefusedFailures {
@@ -26,23 +26,27 @@ final class RefusedFailures {
   static List<Command> commands(Registry registry, Set<RefusedFailure> failures) {
     Set<RefusedFailure> missing = withdrawn(registry, failures);
     List<Command> commands = new ArrayList<>();
-    registry.nodes().forEach((name, node) -> {
-      for (Check each : RefusedFailure.checksOn(node)) {
-        if (!missing.remove(new RefusedFailure(name, each.serviceId()))) {
-          commands.add(new Command.DeregisterCheck(node.node().value().name(), each.id()));
-        }
-      }
-    });
+    registry
+        .nodes()
+        .forEach(
+            (name, node) -> {
+              for (Check each : RefusedFailure.checksOn(node)) {
+                if (!missing.remove(new RefusedFailure(name, each.serviceId()))) {
+                  commands.add(new Command.DeregisterCheck(node.node().value().name(), each.id()));
+                }
+              }
+            });
     for (RefusedFailure each : missing) {
       NodeEntry node = Objects.requireNonNull(registry.findNode(each.node()));
-      commands.add(new Command.Register(node.node().value(), true, List.of(), List.of(each.check())));
+      commands.add(
+          new Command.Register(node.node().value(), true, List.of(), List.of(each.check())));
     }
     return commands.subList(0, Math.min(commands.size(), Reconciliation.MAX_AT_ONCE));
   }
 
   /**
-   * Each service keeps half of its instances: the reports are not authorized, and the replacement of a
-   * removed instance is refused, too.
+   * Each service keeps half of its instances: the reports are not authorized, and the replacement
+   * of a removed instance is refused, too.
    */
   private static Set<RefusedFailure> withdrawn(Registry registry, Set<RefusedFailure> failures) {
     Set<String> services = new TreeSet<>();
@@ -55,15 +59,22 @@ final class RefusedFailures {
     }
     Set<RefusedFailure> withdrawn = new LinkedHashSet<>();
     for (String name : services) {
-      List<Instance> listed = registry.instances(name).stream().filter(RefusedFailures::isOtherwiseListed).toList();
-      listed.stream().map(RefusedFailure::of).filter(failures::contains).limit(listed.size() / 2).forEach(withdrawn::add);
+      List<Instance> listed =
+          registry.instances(name).stream().filter(RefusedFailures::isOtherwiseListed).toList();
+      listed.stream()
+          .map(RefusedFailure::of)
+          .filter(failures::contains)
+          .limit(listed.size() / 2)
+          .forEach(withdrawn::add);
     }
     return withdrawn;
   }
 
   private static boolean isOtherwiseListed(Instance instance) {
     return !InstanceSelection.isOutOfService(instance)
-        && instance.checks().stream().map(Versioned::value)
-            .allMatch(it -> it.status() != CheckStatus.CRITICAL || RefusedFailure.isCheckId(it.id()));
+        && instance.checks().stream()
+            .map(Versioned::value)
+            .allMatch(
+                it -> it.status() != CheckStatus.CRITICAL || RefusedFailure.isCheckId(it.id()));
   }
 }

@@ -1,12 +1,12 @@
 package io.discovery.catalog.registry;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Versioned;
 import java.util.List;
 
 /**
- * An instance whose agent reports a failure or a removal, which the servers refuse. The leader shows
- * that in a check of its own, because the agent could not undo a change of its checks.
+ * An instance whose agent reports a failure or a removal, which the servers refuse. The leader
+ * shows that in a check of its own, because the agent could not undo a change of its checks.
  *
  * @param node folded
  */
@@ -14,7 +14,8 @@ public record RefusedFailure(String node, String serviceId) {
   private static final String PREFIX = "_refused_failure:";
 
   public static RefusedFailure of(Instance instance) {
-    return new RefusedFailure(FoldedNames.fold(instance.node().value().name()), instance.service().value().id());
+    return new RefusedFailure(
+        FoldedNames.fold(instance.node().value().name()), instance.service().value().id());
   }
 
   public static boolean isCheckId(String id) {
@@ -26,7 +27,10 @@ public record RefusedFailure(String node, String serviceId) {
     String first = node.checks().ceilingKey(PREFIX);
     return first == null || !isCheckId(first)
         ? List.of()
-        : node.checks().values().stream().map(Versioned::value).filter(it -> isCheckId(it.id())).toList();
+        : node.checks().values().stream()
+            .map(Versioned::value)
+            .filter(it -> isCheckId(it.id()))
+            .toList();
   }
 
   public Check check() {
@@ -35,7 +39,8 @@ public record RefusedFailure(String node, String serviceId) {
         "Refused update",
         CheckStatus.CRITICAL,
         "",
-        "The agent reports that this instance has failed or was withdrawn, but the servers refuse its updates; check the agent's token",
+        "The agent reports that this instance has failed or was withdrawn, but the servers refuse"
+            + " its updates; check the agent's token",
         serviceId,
         "",
         List.of(),

@@ -62,7 +62,8 @@ class HealthTrustTest {
       Reconciliation.Input input = new Reconciliation.Input(true, state, "d", agents, true);
       stalling.forEach(name -> contacts.called(now, id(name), name, true));
       refused.forEach((name, it) -> contacts.refused(now, id(name), name, it, state.registry()));
-      ContactReport report = new ContactReport(heard, Map.of(), Set.of()).plus(contacts.report(now, "d", 0));
+      ContactReport report =
+          new ContactReport(heard, Map.of(), Set.of()).plus(contacts.report(now, "d", 0));
       HealthTrust.Output output = trust.step(now, input, HealthTrust.Evidence.NONE);
       while (output.question() != null) {
         Boolean probe = output.question() == HealthTrust.Question.ISOLATION ? isolated : null;

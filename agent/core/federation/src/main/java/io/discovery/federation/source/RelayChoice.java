@@ -3,7 +3,10 @@ package io.discovery.federation.source;
 import java.time.Duration;
 import java.util.List;
 
-/** Decides whether a server lags, and which other one it uses while only it has no leader. Any thread. */
+/**
+ * Decides whether a server lags, and which other one it uses while only it has no leader. Any
+ * thread.
+ */
 public final class RelayChoice {
   private static final long SECOND = 1_000_000_000;
   private static final long NEVER = Long.MAX_VALUE;
@@ -70,5 +73,4 @@ public final class RelayChoice {
     }
     relayMissed = current.isEmpty();
   }
-
 }

@@ -1,7 +1,8 @@
 package io.discovery.federation.source;
 
 /**
- * The time that agents get to register with new, rebuilt or reverted servers. Its owner synchronizes.
+ * The time that agents get to register with new, rebuilt or reverted servers. Its owner
+ * synchronizes.
  */
 final class Settling {
   private static final long SECOND = 1_000_000_000;
@@ -15,7 +16,6 @@ final class Settling {
 
   /** From a failed write to the result of the next: the longest pause, and a timeout. */
   private static final long NEXT_WRITE = 15 * SECOND;
-
 
   private long epoch;
   private long begunAt = NEVER;

@@ -1,9 +1,9 @@
 package io.discovery.federation.source;
 
-import io.discovery.catalog.registry.Completeness;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.registry.Completeness;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.federation.Poll;
@@ -176,7 +176,7 @@ public final class SourceChoice {
     if (state.hasLeader()) {
       storedAt = NEVER;
       firstLedAt = Math.min(firstLedAt, now);
-settling.resume(now);
+      settling.resume(now);
     } else {
       settling.interrupt();
     }
@@ -207,15 +207,17 @@ settling.resume(now);
     settling.prolong(now);
   }
 
-  /** This server has started without data, and cannot know whether its cluster had a predecessor. */
+  /**
+   * This server has started without data, and cannot know whether its cluster had a predecessor.
+   */
   public synchronized void startedEmpty() {
     settling.expect();
     completeness = Completeness.INCOMPLETE;
   }
 
   /**
-   * A client agent has data from another history than this server's. That counts only after a start:
-   * later, the agent has come from another cluster, or has been away.
+   * A client agent has data from another history than this server's. That counts only after a
+   * start: later, the agent has come from another cluster, or has been away.
    */
   public synchronized void otherHistorySeen(long now) {
     if (isYoungServer(now)) {
@@ -229,7 +231,8 @@ settling.resume(now);
   }
 
   private boolean isYoungServer(long now) {
-    return usual == Source.REPLICA && (firstLedAt == NEVER || now - firstLedAt < Settling.MAX_SETTLE);
+    return usual == Source.REPLICA
+        && (firstLedAt == NEVER || now - firstLedAt < Settling.MAX_SETTLE);
   }
 
   private void judgeCompleteness(long now) {

@@ -1,13 +1,11 @@
 package io.discovery.simulator.answers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.discovery.catalog.registry.Registry;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.backend.access.AccessMode;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.simulator.world.World;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Combinations of faults in which random runs have found bugs. The same rules are checked. */
 class AnswerScenariosTest {
@@ -127,7 +127,8 @@ class AnswerScenariosTest {
     for (int i = 0; i < 2; i++) {
       site.toggle(site.instances.getLast());
       site.run(60);
-      Registry shown = Objects.requireNonNull(site.leader()).catalog.published().snapshot().registry();
+      Registry shown =
+          Objects.requireNonNull(site.leader()).catalog.published().snapshot().registry();
       site.instances.forEach(it -> assertEquals(it.works(), it.isListed(shown), it::toString));
     }
   }

@@ -104,7 +104,8 @@ final class ServerAgent implements AgentProcess, Transport {
     ClientRpcHandler clients =
         clients(
             new ServerStatusReporter(
-                self, catalog, sources::isLagging, DatacenterService.NONE, SERVICE), sources);
+                self, catalog, sources::isLagging, DatacenterService.NONE, SERVICE),
+            sources);
     calls =
         new CallDispatcher(
             self,
@@ -163,7 +164,8 @@ final class ServerAgent implements AgentProcess, Transport {
                 }));
   }
 
-  private ClientRpcHandler clients(ServerStatusReporter status, ReplicaSources sources) throws IOException {
+  private ClientRpcHandler clients(ServerStatusReporter status, ReplicaSources sources)
+      throws IOException {
     AccessConfig config = process.site.access(process.host);
     AgentTokens tokens = new AgentTokens(config.acl(), Path.of(""));
     ServerIdentities identities =
@@ -178,7 +180,8 @@ final class ServerAgent implements AgentProcess, Transport {
         status,
         _ -> unused(),
         (_, _) -> unused(),
-_ -> {}, sources::otherHistorySeen);
+        _ -> {},
+        sources::otherHistorySeen);
   }
 
   private static <T> CompletableFuture<T> unused() {
