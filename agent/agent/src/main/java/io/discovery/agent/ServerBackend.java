@@ -401,11 +401,7 @@ final class ServerBackend implements AgentBackend {
     agents.answerBy(api);
     ServerStatusReporter status =
         new ServerStatusReporter(
-            cluster.local(),
-            catalog,
-            sources::isLagging,
-            datacenters,
-            config.get(ServerKeys.SERVICE));
+            cluster.local(), catalog, sources, datacenters, config.get(ServerKeys.SERVICE));
     ClientRpcHandler clients =
         new ClientRpcHandler(
             Scheduler.SYSTEM,

@@ -211,7 +211,10 @@ public final class RemoteCatalog
     choice.reported(
         scheduler.nanos(),
         new SourceChoice.Report(
-            !status.getLeader().isEmpty(), status.getLagging(), status.getContactMillis(), valid));
+            !status.getLeader().isEmpty(),
+            status.getLagging(),
+            Math.max(status.getContactMillis(), status.getAgeMillis()),
+            valid));
     if (status.getLeader().isEmpty() && hadNoLeader && servers.mayMove()) {
       // No mere election, which must not make all agents move. Another server may know the leader.
       servers.avoid(which);

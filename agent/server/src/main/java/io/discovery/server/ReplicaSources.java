@@ -39,7 +39,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -111,13 +110,13 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
   private void report() {
     Consensus<?> log = catalog.log();
     if (log != null && catalog.hasCaughtUp()) {
-      long behind =
-          Math.max(catalog.lastContactMillis(), TimeUnit.NANOSECONDS.toMillis(log.lagNanos()));
       // After a pause, a leader that was replaced still takes itself for one.
       boolean led =
           log.status().soleVoter() || (log.status().leads() ? log.holdsLease() : hasLeader());
-      choice.reported(
-          scheduler.nanos(), new SourceChoice.Report(led, isLagging(), behind, Long.MAX_VALUE));
+      choice.replicaReported(
+          scheduler.nanos(),
+          new SourceChoice.Report(led, isLagging(), catalog.lastContactMillis(), Long.MAX_VALUE),
+          log.lagNanos());
     }
   }
 

@@ -14,19 +14,17 @@ import io.discovery.rpc.wire.ServerStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * Returns the state of this server for client agents. Any thread.
  *
- * @param lagging whether other servers have a newer state
  * @param serverService the service that servers register for themselves
  */
 public record ServerStatusReporter(
     LocalServer local,
     CatalogAccess catalog,
-    BooleanSupplier lagging,
+    ReplicaSources sources,
     DatacenterService datacenters,
     String serverService)
     implements Supplier<ServerStatus> {
@@ -45,7 +43,8 @@ public record ServerStatusReporter(
         .setCluster(Ids.encodeCluster(local.cluster()))
         .setIndex(published.snapshot().index())
         .setLeader(published.leader())
-        .setLagging(lagging.getAsBoolean())
+        .setLagging(sources.isLagging())
+        .setAgeMillis(catalog.hasCaughtUp() ? sources.freshness().ageMillis() : 0)
         .setContactMillis(catalog.lastContactMillis())
         .setNodes(published.snapshot().registry().nodes().size())
         .addAllServers(servers)

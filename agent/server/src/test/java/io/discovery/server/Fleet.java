@@ -142,7 +142,7 @@ final class Fleet implements AutoCloseable {
           new ReplicaSources(
               Scheduler.SYSTEM, cluster.connections(), Runnable::run, catalog, Duration.ofDays(1));
       return new ServerStatusReporter(
-          cluster.local(), catalog, sources::isLagging, DatacenterService.NONE, "consul");
+          cluster.local(), catalog, sources, DatacenterService.NONE, "consul");
     }
 
     void put(String key, String value) {

@@ -291,4 +291,19 @@ class SourceChoiceTest {
     assertEquals(10, held(WEB, OLD, new Version(2, 5)));
     assertEquals(Completeness.INCOMPLETE, client.completeness());
   }
+
+  @Test
+  void aReplicaIsAsOldAsItsOutageUntilItHasAppliedWhatItMissed() {
+    SourceChoice.Report led = new SourceChoice.Report(true, false, 0, Long.MAX_VALUE);
+    pass(100);
+    server.replicaReported(now, led, 1_000);
+    report(server, false, false);
+    assertEquals(100_000, server.freshness(now).ageMillis());
+
+    // On a busy server, some entry always waits.
+    pass(1);
+    server.replicaReported(now, led, 1_000);
+    report(server, false, false);
+    assertEquals(1_000, server.freshness(now).ageMillis());
+  }
 }

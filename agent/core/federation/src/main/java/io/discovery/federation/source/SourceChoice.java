@@ -48,7 +48,7 @@ public final class SourceChoice {
   /**
    * The state of the server whose catalog the agent uses: its own, or that of a client's server.
    *
-   * @param behindMillis time since that server's last message from a leader
+   * @param behindMillis the age of that server's catalog
    * @param validMillis the next report is late after this time
    */
   public record Report(boolean hasLeader, boolean lagging, long behindMillis, long validMillis) {}
@@ -73,6 +73,9 @@ public final class SourceChoice {
 
   /** Its previous value. A server reports a good state before the polls have any result. */
   private long beforeLastReport;
+
+  /** Its value once a server has applied the entries that waited at its last good report. */
+  private long currentOnceApplied = Long.MIN_VALUE;
 
   /** Its value during the last outage, to which a stall returns it until {@link #provenAt}. */
   private long beforeOutage;
@@ -164,6 +167,22 @@ public final class SourceChoice {
       return Cause.NEW_HISTORY;
     }
     return failedPolls.lasts(now) ? Cause.NO_UPDATES : Cause.NONE;
+  }
+
+  /**
+   * Takes the state of this server's replica. A short wait of a committed entry does not show that
+   * the replica is young: the server may just have learned of many old entries. Only its end shows
+   * that.
+   *
+   * @param lag how long that entry has waited to be applied
+   */
+  public synchronized void replicaReported(long now, Report state, long lag) {
+    long provenUntil = now - lag > reportedAt ? Math.max(currentAt, currentOnceApplied) : currentAt;
+    long behind = Math.max(state.behindMillis(), lag == 0 ? 0 : (now - provenUntil) / MILLI);
+    if (state.hasLeader() && !state.lagging()) {
+      currentOnceApplied = now - Math.max(state.behindMillis() * MILLI, lag);
+    }
+    reported(now, new Report(state.hasLeader(), state.lagging(), behind, state.validMillis()));
   }
 
   /** Takes the state of the server. */

@@ -132,4 +132,15 @@ class AnswerScenariosTest {
       site.instances.forEach(it -> assertEquals(it.works(), it.isListed(shown), it::toString));
     }
   }
+
+  @Test
+  void aNewCopyIsAsOldAsTheLaggingServerThatHasSentIt() {
+    Host slow = site.servers.getFirst();
+    site.inject(List.of(slow), Host.Fault.DISK_HANGS, 150);
+    site.toggle(site.instances.getLast());
+    site.run(70);
+    site.inject(site.servers.subList(1, 3), Host.Fault.AGENT_KILLED, 60);
+    site.inject(site.clients.subList(0, 1), Host.Fault.AGENT_KILLED, 1);
+    site.run(40);
+  }
 }

@@ -103,8 +103,7 @@ final class ServerAgent implements AgentProcess, Transport {
             scheduler, self, catalog, process.connections, this::silentMillis, TIMING);
     ClientRpcHandler clients =
         clients(
-            new ServerStatusReporter(
-                self, catalog, sources::isLagging, DatacenterService.NONE, SERVICE),
+            new ServerStatusReporter(self, catalog, sources, DatacenterService.NONE, SERVICE),
             sources);
     calls =
         new CallDispatcher(
