@@ -97,8 +97,7 @@ final class AgentStartup implements AutoCloseable {
     logConfigurationProblems();
     // Stopped last: a process that waits until the file is removed finds the ports free.
     parts.started(pid::remove);
-    ClientListeners.bindDnsEarly(dnsSockets, config);
-    parts.started(dnsSockets::close);
+    bindDnsEarly();
     ListenerTls tls = ListenerTls.open(config);
     parts.started(tls::close);
 
@@ -153,6 +152,11 @@ final class AgentStartup implements AutoCloseable {
     status.serving(first.loaded());
     status.startWatchdog(() -> probes(vertx, backend, members), parts);
     logStart();
+  }
+
+  private void bindDnsEarly() throws IOException {
+    ClientListeners.bindDnsEarly(dnsSockets, config);
+    parts.started(dnsSockets::close);
   }
 
   /** Starts the tasks that watch the agent's risks, its address and its configuration. */

@@ -70,9 +70,7 @@ class HealthTrustTest {
         output = trust.step(now, input, new HealthTrust.Evidence(report, probe));
       }
       wakeAt = output.wakeAt();
-      for (Command each : output.commands()) {
-        apply(each);
-      }
+      output.commands().forEach(this::apply);
       ALL.stream()
           .filter(
               name -> Reconciliation.health(state.registry().findNode(name)) != CheckStatus.PASSING)
