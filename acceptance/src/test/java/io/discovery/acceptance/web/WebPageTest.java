@@ -250,12 +250,14 @@ class WebPageTest extends Scenario {
   /** Both datacenters have a machine web2. */
   @Test
   void anotherDatacenterIsShownWithoutActionsAndWithoutTheDataOfThisOne() throws IOException {
-    String entry = "{\"datacenters\": [{\"name\": \"home\", \"servers\": [\"%s\"]}]}";
     List<String> names = List.of("-datacenter=paris", "-node=web2");
     try (Agent paris =
         Agent.server(Distribution.BUILT, Distribution.directory("web-paris"), names).ready()) {
       paris.drop("bakery.json", service("bakery", paris.httpPort()));
-      paris.drop("home.json", entry.formatted(leaderOf(server)));
+      paris.drop(
+          "home.json",
+          "{\"datacenters\": [{\"name\": \"home\", \"servers\": [\"%s\"]}]}"
+              .formatted(leaderOf(server)));
       String join = "/v1/agent/join/" + leaderOf(paris) + "?wan=1";
       Eventually.await("a join", () -> server.http().put(join, ""), it -> it.status() == 200);
       Eventually.await(
