@@ -29,6 +29,8 @@ HOUR_MS = 3_600_000
 SERVICES = 200
 MACHINES = 20
 REQUESTS = 7
+ORDINARY = ("/v1/catalog/nodes", "/v1/catalog/services", "/v1/health/state/any", "/v1/agent/self")
+ORDINARY_ROUNDS = 1_000
 SETTLE_S = 3
 ENTERED, LEFT = 0, 1
 BY_CHECK = 1
@@ -100,6 +102,13 @@ def request_ms(server: Member, path: str, member: str) -> float:
     return 1000 * (time.monotonic() - begun)
 
 
+def ordinary_reads(server: Member) -> None:
+    """Sends requests that every build answers."""
+    for path in ORDINARY * ORDINARY_ROUNDS:
+        if not server.get(path):
+            raise RuntimeError(f"{path} has no answer")
+
+
 def reads(timeline: Path, options: argparse.Namespace) -> dict[str, float]:
     """Measures a single server, beside one of the other build."""
     with summary.agents() as (home, started):
@@ -117,6 +126,11 @@ def reads(timeline: Path, options: argparse.Namespace) -> dict[str, float]:
                 figures[f"week of {name}, {what}: first, ms"] = times[0]
                 figures[f"week of {name}, {what}: median, ms"] = statistics.median(times)
             figures[f"memory above the other build after reading {name}, MiB"] = ours.rss_mib() - peer.rss_mib()
+        # Any work touches the young generation and starts the compilers. So far, the other build has done none.
+        for each in started:
+            ordinary_reads(each)
+        figures["memory above the other build once both have served ordinary reads, MiB"] = (
+            ours.rss_mib() - peer.rss_mib())
         return figures
 
 

@@ -77,6 +77,7 @@ final class TrainingRequests {
           "/v1/git/status",
           "/v1/notify/status",
           "/v1/timeline?since=2h",
+          "/v1/timeline?service=web&since=7d&limit=10",
           "/v1/timeline/availability/web",
           "/v1/timeline/last-change?node=training&id=web",
           "/v1/rolling/status",

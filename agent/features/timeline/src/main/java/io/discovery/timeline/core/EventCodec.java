@@ -1,23 +1,18 @@
 package io.discovery.timeline.core;
 
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes an event as a fixed sequence of the numbers and strings of Protocol Buffers. A later
- * version may append components, which this one ignores.
+ * version may append components, which {@link EventDecoder} ignores.
  */
 public final class EventCodec {
   /** Bytes that most events fit into. */
   private static final int USUAL_BYTES = 128;
-
-  private static final List<EventKind> KINDS = List.of(EventKind.values());
-  private static final List<Event.Cause> CAUSES = List.of(Event.Cause.values());
 
   private EventCodec() {}
 
@@ -67,55 +62,5 @@ public final class EventCodec {
       out.writeUInt32NoTag(counts.answered());
       out.writeUInt32NoTag(counts.total());
     }
-  }
-
-  /**
-   * Decodes one event; null if only a later version knows its kind.
-   *
-   * @throws IOException if the bytes are no event
-   */
-  public static @Nullable Event decode(byte[] bytes, int offset, int length) throws IOException {
-    CodedInputStream in = CodedInputStream.newInstance(bytes, offset, length);
-    int kind = in.readUInt32();
-    if (kind < 0 || kind >= KINDS.size()) {
-      return null;
-    }
-    long index = in.readUInt64();
-    int ordinal = in.readUInt32();
-    long millis = in.readUInt64();
-    return Event.of(KINDS.get(kind))
-        .at(index, ordinal, millis)
-        .node(in.readString())
-        .services(texts(in))
-        .subject(in.readString())
-        .cause(cause(in.readUInt32()))
-        .check(in.readString())
-        .text(in.readString())
-        .actor(in.readString())
-        .token(in.readString())
-        .version(in.readString())
-        .details(texts(in))
-        .durationMillis(in.readUInt64())
-        .counts(counts(in), counts(in))
-        .repeated(in.readUInt32(), millis - in.readSInt64())
-        .build();
-  }
-
-  private static Event.Cause cause(int number) {
-    return number >= 0 && number < CAUSES.size() ? CAUSES.get(number) : Event.Cause.NONE;
-  }
-
-  private static List<String> texts(CodedInputStream in) throws IOException {
-    List<String> texts = new ArrayList<>();
-    for (int left = in.readUInt32(); left > 0; left--) {
-      texts.add(in.readString());
-    }
-    return texts;
-  }
-
-  private static Event.@Nullable Counts counts(CodedInputStream in) throws IOException {
-    return in.readBool()
-        ? new Event.Counts(in.readUInt32(), in.readUInt32(), in.readUInt32())
-        : null;
   }
 }

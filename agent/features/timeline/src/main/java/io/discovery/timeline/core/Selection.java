@@ -1,5 +1,7 @@
 package io.discovery.timeline.core;
 
+import java.util.List;
+
 /**
  * The events that a reader wants. Both times are included, in ms since the epoch.
  *
@@ -7,7 +9,29 @@ package io.discovery.timeline.core;
  * @param node empty for all
  */
 public record Selection(
-    long fromMillis, long toMillis, String service, String node, boolean newestFirst) {
+    long fromMillis,
+    long toMillis,
+    String service,
+    String node,
+    boolean newestFirst,
+    Detail detail) {
+  public static final Selection EVERYTHING =
+      new Selection(Long.MIN_VALUE, Long.MAX_VALUE, "", "", false);
+
+  /** How much the reader needs. It may get more. */
+  public enum Detail {
+    /** No events. */
+    GAPS,
+    /** Of the events of instances, no texts but the service. */
+    COUNTS,
+    ALL
+  }
+
+  public Selection(
+      long fromMillis, long toMillis, String service, String node, boolean newestFirst) {
+    this(fromMillis, toMillis, service, node, newestFirst, Detail.ALL);
+  }
+
   /** Whether it includes any of that time. */
   public boolean overlaps(long first, long last) {
     return first <= toMillis && last >= fromMillis;
@@ -17,15 +41,16 @@ public record Selection(
   public boolean matches(Event event) {
     return overlaps(event.firstMillis(), event.millis())
         && (node.isEmpty() || node.equalsIgnoreCase(event.node()) || Summaries.isOfAnyNode(event))
-        && (service.isEmpty() || hasService(event) || Summaries.isOfAnyService(event));
+        && (includesAny(event.services()) || Summaries.isOfAnyService(event));
   }
 
-  private boolean hasService(Event event) {
-    for (String each : event.services()) {
-      if (each.equalsIgnoreCase(service)) {
+  boolean includesAny(List<String> services) {
+    // Without an iterator, which would be allocated for each event.
+    for (int i = 0; i < services.size(); i++) {
+      if (services.get(i).equalsIgnoreCase(service)) {
         return true;
       }
     }
-    return false;
+    return service.isEmpty();
   }
 }

@@ -75,14 +75,18 @@ final class Availability {
 
   private AvailabilityJson read(Reading source) {
     // Also after now: the leader's clock may be ahead, and the present includes those events.
-    source.scan(new Selection(range.since(), Long.MAX_VALUE, service, "", true), this::add);
+    source.scan(selection(range.since(), Long.MAX_VALUE), this::add);
     if (needsEarlierEvent()) {
-      source.scan(new Selection(0, range.since() - 1, service, "", true), this::add);
+      source.scan(selection(0, range.since() - 1), this::add);
     }
     // Without an earlier event, a service without instances did not exist yet.
     later = later == null || later.total() == 0 ? null : later;
     goBackTo(range.since(), null);
     return steps.json(service, GapJson.within(range, gaps));
+  }
+
+  private Selection selection(long from, long to) {
+    return new Selection(from, to, service, "", true, Selection.Detail.COUNTS);
   }
 
   private boolean needsEarlierEvent() {

@@ -24,8 +24,9 @@ final class EventText {
    */
   static EventJson json(Event of, int count, long first) {
     Group group = of.kind().group();
+    String time = TimelineJson.time(of.millis());
     return new EventJson(
-        TimelineJson.time(of.millis()),
+        time,
         word(group),
         group == Group.OPERATOR
             ? of.subject()
@@ -44,7 +45,7 @@ final class EventText {
         of.by(),
         of.version(),
         count,
-        TimelineJson.time(first));
+        first == of.millis() ? time : TimelineJson.time(first));
   }
 
   static String summary(Event of) {

@@ -22,7 +22,7 @@ final class Reading {
     this.source = source;
     this.now = now;
     this.cancelled = cancelled;
-    scan(new Selection(0, now, "", "", true), _ -> false);
+    scan(new Selection(0, now, "", "", true, Selection.Detail.GAPS), _ -> false);
   }
 
   long now() {

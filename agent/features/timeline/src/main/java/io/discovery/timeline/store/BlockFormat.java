@@ -4,6 +4,7 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.timeline.core.Block;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventCodec;
+import io.discovery.timeline.core.EventDecoder;
 import io.discovery.timeline.core.Position;
 import io.discovery.timeline.core.Selection;
 import io.discovery.timeline.core.Span;
@@ -126,8 +127,10 @@ final class BlockFormat {
     }
   }
 
-  /** Decodes those events of verified blocks that have all bits of the mask. */
-  static Block decode(byte[] bytes, Extent extent, long mask) throws IOException {
+  /** Decodes the selected events of verified blocks. */
+  static Block decode(byte[] bytes, Extent extent, Selection selection) throws IOException {
+    long mask = mask(selection);
+    EventDecoder decoder = new EventDecoder(bytes, selection);
     ByteBuffer in = ByteBuffer.wrap(bytes);
     List<Event> events = new ArrayList<>();
     int at = 0;
@@ -140,8 +143,8 @@ final class BlockFormat {
           throw new IOException("an event is longer than its block");
         }
         if ((in.getLong(at + Integer.BYTES) & mask) == mask) {
-          Event event = EventCodec.decode(bytes, at + PREFIX_BYTES, length);
-          if (event != null) {
+          Event event = decoder.decode(at + PREFIX_BYTES, length);
+          if (event != null && selection.matches(event)) {
             events.add(event);
           }
         }
@@ -152,7 +155,7 @@ final class BlockFormat {
   }
 
   /** The bits that every selected event has. A scan skips most others without decoding them. */
-  static long mask(Selection selection) {
+  private static long mask(Selection selection) {
     return bit(selection.node(), NODE_BITS) | bit(selection.service(), SERVICE_BITS);
   }
 

@@ -42,10 +42,13 @@ final class Scan {
     if (covered < now - Batches.SILENCE_MILLIS) {
       addGap(covered, now);
     }
+    if (selection.detail() == Selection.Detail.GAPS) {
+      return Gap.joined(gaps);
+    }
     for (Segment each : directed(all)) {
       if (selection.overlaps(each.extent().earliest(), each.extent().latest())) {
         for (Event event : directed(read(each))) {
-          if (event.millis() >= expired && selection.matches(event) && !reader.test(event)) {
+          if (event.millis() >= expired && !reader.test(event)) {
             return Gap.joined(gaps);
           }
         }
@@ -69,7 +72,7 @@ final class Scan {
           && segment.span().without(List.of(each.span())).isEmpty()) {
         block = tryRead(each);
         if (block != null) {
-          return block.within(segment.span()).events();
+          return block.within(segment.span()).events().stream().filter(selection::matches).toList();
         }
       }
     }
@@ -79,10 +82,10 @@ final class Scan {
 
   private @Nullable Block tryRead(Segment segment) {
     if (buffer.length < segment.bytes()) {
-      buffer = new byte[Math.min(2 * segment.bytes(), BlockFormat.MAX_BYTES)];
+      buffer = new byte[Math.min(segment.bytes() * 5 / 4, BlockFormat.MAX_BYTES)];
     }
     try {
-      return files.read(segment, buffer, BlockFormat.mask(selection));
+      return files.read(segment, buffer, selection);
     } catch (IOException e) {
       // The caller shows a gap, and the repair of the file reports the cause.
       files.suspect(segment);

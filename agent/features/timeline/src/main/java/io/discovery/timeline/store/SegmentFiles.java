@@ -2,6 +2,7 @@ package io.discovery.timeline.store;
 
 import io.discovery.os.PrivateFile;
 import io.discovery.timeline.core.Block;
+import io.discovery.timeline.core.Selection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -107,18 +108,18 @@ final class SegmentFiles {
 
   /** Reads all events of a segment; null if it is damaged or gone. */
   @Nullable Block read(Segment segment) throws IOException {
-    return read(segment, new byte[segment.bytes()], 0);
+    return read(segment, new byte[segment.bytes()], Selection.EVERYTHING);
   }
 
-  /** The same for the events that have all bits of a mask. */
-  @Nullable Block read(Segment segment, byte[] buffer, long mask) throws IOException {
+  /** The same for the selected events. */
+  @Nullable Block read(Segment segment, byte[] buffer, Selection selection) throws IOException {
     BlockFormat.Extent intact =
         BlockFormat.verify(buffer, fill(segment.number(), buffer, segment.bytes()));
     if (intact == null || intact.bytes() != segment.bytes()) {
       damaged.add(segment.number());
       return null;
     }
-    return BlockFormat.decode(buffer, intact, mask);
+    return BlockFormat.decode(buffer, intact, selection);
   }
 
   private int fill(long number, byte[] buffer, int length) throws IOException {
@@ -149,7 +150,9 @@ final class SegmentFiles {
           if (intact == null) {
             delete(each);
           } else {
-            replace(List.of(each), BlockFormat.encode(BlockFormat.decode(bytes, intact, 0)));
+            replace(
+                List.of(each),
+                BlockFormat.encode(BlockFormat.decode(bytes, intact, Selection.EVERYTHING)));
           }
           logDamage(number);
         }

@@ -74,8 +74,15 @@ final class TimelineStore {
     limit(now);
     Segment newest = newest(cluster);
     Position stored = newest == null ? null : newest.span().to();
+    long known = after;
+    Event reused = newest == null ? null : Rollback.find(segments(), newest, events);
+    if (reused != null) {
+      known = reused.index() - 1;
+      Rollback.truncate(files, cluster, known);
+      stored = null;
+    }
     boolean missing = false;
-    for (Block each : Batches.divide(cluster, stored, isWatched(now), after, last, events)) {
+    for (Block each : Batches.divide(cluster, stored, isWatched(now), known, last, events)) {
       missing |= !extend(each);
       limit(now);
     }
@@ -251,6 +258,7 @@ final class TimelineStore {
         Span missing = part.during(each);
         boolean coming = missing.cluster().equals(cluster) && end.isBefore(missing.to());
         if (!coming
+            && !Rollback.isOutdated(each, part)
             && !missing.isEmpty()
             && missing.to().millis() > Math.max(deleted, now - retention.keepMillis())) {
           return missing;
@@ -267,7 +275,7 @@ final class TimelineStore {
       return false;
     }
     requireSpace();
-    Block block = BlockFormat.decode(exported, extent, 0);
+    Block block = BlockFormat.decode(exported, extent, Selection.EVERYTHING);
     List<Span> missing = block.span().without(coverage());
     for (Span each : missing) {
       files.replace(List.of(), BlockFormat.encode(block.within(each), BlockFormat.MAX_BYTES));

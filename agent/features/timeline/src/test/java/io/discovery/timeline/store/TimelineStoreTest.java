@@ -182,6 +182,53 @@ class TimelineStoreTest {
   }
 
   @Test
+  void aLogThatReturnsToAnOlderCopyLeavesAGap_andItsNewEventsAreKept() throws IOException {
+    record(0, key("kept"));
+    record(5, key("lost"));
+    record(HOUR, key("lost"));
+    record(5, key("lost"));
+    StoreFixture late = new StoreFixture(home.resolve("two"), RETENTION);
+    late.append(now, log);
+    log.subList(1, log.size()).clear();
+    commit(1_000, key("new"));
+    for (StoreFixture each : List.of(server, server, late)) {
+      each.restart();
+      each.append(now, log);
+      each.copyFrom(now, late, 10);
+      assertEquals(log, each.events(now, ""));
+      assertEquals(List.of(new Gap(START, now)), each.gaps(START, now));
+    }
+  }
+
+  @Test
+  void aReplayAfterAClockWasSetBackRemovesNothing() throws IOException {
+    record(0, key("a"));
+    record(-2 * HOUR, key("b"));
+    record(-2 * HOUR, key("c"));
+    server.append(now, log.subList(0, 1));
+    assertEquals(log, server.events(START, ""));
+  }
+
+  @Test
+  void aNewServerCopiesOnceItHasAppliedTheEntryThatAddsIt() throws IOException {
+    record(0, key("a"));
+    StoreFixture added = new StoreFixture(home.resolve("two"), RETENTION);
+    assertTrue(added.store.append(now, CLUSTER, 1, new Position(2, now), List.of()));
+    added.copyFrom(now, server, 10);
+    assertEquals(log, added.events(now, ""));
+  }
+
+  @Test
+  void aReaderOfCountsGetsNoTextsOfInstances() throws IOException {
+    Event left = record(0, instance("Web", "a", 0).repeated(300, START - 5));
+    Event run = record(1, Event.of(EventKind.PUPPET_CHANGED).node("a").service("web").text("ä"));
+    List<Event> found = new ArrayList<>();
+    server.store.scan(
+        now, new Selection(0, now, "web", "", false, Selection.Detail.COUNTS), found::add);
+    assertEquals(List.of(left.toBuilder().node("").subject("").text("").build(), run), found);
+  }
+
+  @Test
   void aCopyOfPartOfASummaryHasAnUnknownState() throws IOException {
     flood(5_000, i -> instance("web", "a", i % 2));
     StoreFixture other = new StoreFixture(home.resolve("two"), RETENTION);

@@ -20,6 +20,8 @@ import io.discovery.localstate.intervention.Intervention;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.Event.Cause;
 import io.discovery.timeline.core.EventCodec;
+import io.discovery.timeline.core.EventDecoder;
+import io.discovery.timeline.core.Selection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +57,10 @@ public final class TestLog {
     assertEquals(new Derivation(onlyPassing).of(entry), events, "a restarted server agrees");
     for (Event each : events) {
       byte[] bytes = EventCodec.encode(each);
-      assertEquals(each, assertDoesNotThrow(() -> EventCodec.decode(bytes, 0, bytes.length)));
+      assertEquals(
+          each,
+          assertDoesNotThrow(
+              () -> new EventDecoder(bytes, Selection.EVERYTHING).decode(0, bytes.length)));
     }
     return events;
   }
