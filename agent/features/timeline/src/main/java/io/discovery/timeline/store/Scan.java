@@ -46,15 +46,22 @@ final class Scan {
       return Gap.joined(gaps);
     }
     for (Segment each : directed(all)) {
-      if (selection.overlaps(each.extent().earliest(), each.extent().latest())) {
-        for (Event event : directed(read(each))) {
-          if (event.millis() >= expired && !reader.test(event)) {
-            return Gap.joined(gaps);
-          }
-        }
+      if (selection.overlaps(each.extent().earliest(), each.extent().latest())
+          && !pass(read(each), expired, reader)) {
+        break;
       }
     }
     return Gap.joined(gaps);
+  }
+
+  /** The hot loop. Within its caller, the optimising compiler would need 9 MiB for it. */
+  private boolean pass(List<Event> events, long expired, Predicate<Event> reader) {
+    for (Event event : directed(events)) {
+      if (event.millis() >= expired && !reader.test(event)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private <T> List<T> directed(List<T> list) {
