@@ -1,6 +1,6 @@
 operations:
   GET /v1/fleet/puppet:
-    description: Versions are hidden from a client that may not read the machine's /v1/agent/puppet.
+    description: Versions are shown only to a client that may read the machine's /v1/agent/puppet.
     uses: [consistency]
     query:
       node: string; Only this machine.
