@@ -49,6 +49,12 @@ public final class Reconciliation {
   static final long RESTART_NANOS = Duration.ofSeconds(30).toNanos();
 
   /**
+   * How long gossip may lag behind the catalog, ns. An agent removes its node before it leaves, and
+   * registers it before it has joined again. The leader must not undo either meanwhile.
+   */
+  static final long GOSSIP_LAG_NANOS = Duration.ofSeconds(5).toNanos();
+
+  /**
    * Most commands of one step: enough for one group commit, and soon done if an agent fails
    * meanwhile.
    */
@@ -131,6 +137,18 @@ public final class Reconciliation {
   /** Agents that restart, with the time since when they are away. */
   private final Map<String, Long> restartingSince = new HashMap<>();
 
+  /** Living agents whose node this server has seen. */
+  private final Set<String> registered = new HashSet<>();
+
+  /** Those of them whose node is removed, with the time since when. */
+  private final Map<String, Long> removedSince = new HashMap<>();
+
+  /**
+   * Agents that have left, with the time of their first registration since. Later ones do not renew
+   * it, so an agent that cannot join stays out of DNS.
+   */
+  private final Map<String, Long> returnedSince = new HashMap<>();
+
   /**
    * @param reconnect how long the node of a failed agent is kept
    */
@@ -208,6 +226,9 @@ public final class Reconciliation {
       seen.keySet()
           .removeIf(name -> !agents.containsKey(name) && !registry.nodes().containsKey(name));
       restartingSince.keySet().retainAll(agents.keySet());
+      registered.removeIf(name -> !hasStatus(name, MemberStatus.ALIVE));
+      removedSince.keySet().retainAll(registered);
+      returnedSince.keySet().removeIf(name -> !hasStatus(name, MemberStatus.LEFT));
       unseen.keySet().removeIf(name -> agents.containsKey(name) || health(name) == null);
       int left = MAX_AT_ONCE - departures.size();
       departures.addAll(arrivals.subList(0, Math.min(left, arrivals.size())));
@@ -235,6 +256,9 @@ public final class Reconciliation {
       }
       switch (agent.memberStatus()) {
         case ALIVE -> {
+          if (mayBeLeaving(name, node)) {
+            return;
+          }
           SerfHealth shown = SerfHealth.of(node);
           SerfHealth verdict = verdicts.ofLiving(name);
           if (shown == null || shown == SerfHealth.FAILED) {
@@ -258,11 +282,40 @@ public final class Reconciliation {
         }
         case FAILED -> failed(name, agent, node);
         case LEFT -> {
-          if (belongsToAgent(node)) {
+          if (belongsToAgent(node) && !mayBeJoining(name)) {
             remove(agent.name());
           }
         }
       }
+    }
+
+    private boolean hasStatus(String name, MemberStatus status) {
+      Agent agent = agents.get(name);
+      return agent != null && agent.memberStatus() == status;
+    }
+
+    private boolean mayBeLeaving(String name, @Nullable NodeEntry node) {
+      if (node != null) {
+        registered.add(name);
+        removedSince.remove(name);
+        return false;
+      }
+      return registered.contains(name)
+          && !name.equals(FoldedNames.fold(input.self()))
+          && waitsForGossip(removedSince, name);
+    }
+
+    /** A node that has a health is from before its agent left. */
+    private boolean mayBeJoining(String name) {
+      return health(name) == null && waitsForGossip(returnedSince, name);
+    }
+
+    private boolean waitsForGossip(Map<String, Long> since, String name) {
+      long until = since.computeIfAbsent(name, _ -> now) + GOSSIP_LAG_NANOS;
+      if (now < until) {
+        wakeAt = Math.min(wakeAt, until);
+      }
+      return now < until;
     }
 
     /** Whether its machine runs an agent under another name. */

@@ -165,8 +165,42 @@ class ReconciliationTest {
     assertEquals("no node", shown("web2"));
     assertTrue(now.registry().service("web").isEmpty());
     registers("web1", "id-web1");
+    assertEquals(new Output(List.of(), clock + Reconciliation.GOSSIP_LAG_NANOS), step(true));
+    clock += Reconciliation.GOSSIP_LAG_NANOS;
     assertEquals(1, settle(), "a late registration by the removed agent");
+    registers("web1", "id-web1");
+    assertEquals(1, settle(), "the leader waits only once");
     assertEquals("no node", shown("web1"));
+  }
+
+  @Test
+  void whatAnAgentWritesBeforeItLeavesOrJoinsIsNotUndone() {
+    member("web1", MemberStatus.ALIVE);
+    settle();
+    for (int restarts = 0; restarts < 2; restarts++) {
+      apply(new Command.DeregisterNode("web1"));
+      assertEquals(0, settle());
+      member("web1", MemberStatus.LEFT);
+      assertEquals(0, settle());
+      clock += 60 * SECOND;
+      registers("web1", "id-web1");
+      assertEquals(0, settle());
+      member("web1", MemberStatus.ALIVE);
+      assertEquals(1, settle());
+      assertEquals("PASSING: Agent alive and reachable, services [web]", shown("web1"));
+    }
+  }
+
+  @Test
+  void theRemovedNodeOfAnAgentThatStaysIsRegisteredAgain() {
+    member("web1", MemberStatus.ALIVE);
+    settle();
+    apply(new Command.DeregisterNode("s1"));
+    apply(new Command.DeregisterNode("web1"));
+    assertEquals(1, settle(), "the leader's own");
+    clock += Reconciliation.GOSSIP_LAG_NANOS;
+    assertEquals(1, settle());
+    assertEquals("PASSING: Agent alive and reachable, services []", shown("web1"));
   }
 
   @Test
