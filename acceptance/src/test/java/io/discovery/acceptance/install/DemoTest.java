@@ -123,7 +123,8 @@ class DemoTest {
         api, "timeline web -availability", "web was available for [1-9][\\d.]+ % of the known");
     assertAnswer(
         api, "timeline -node web2", "web on web2 left DNS: check service:web.*\n.*refused");
-    assertAnswer(api, "fleet -all", "^web1 .*3c4d5e6f", "^web2 .*2b3c4d5e", "^web3 .*held");
+    assertAnswer(
+        api, "fleet -all", "^web1 .*3c4d5e6f.* failed", "^web2 .*2b3c4d5e", "^web3 .*held");
     assertAnswer(api, "timeline -key web/release", "web/release written by .*balancer");
     assertAnswer(api, "consumers web", "^balancer ");
   }

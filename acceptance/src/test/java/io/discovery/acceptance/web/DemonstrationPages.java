@@ -78,7 +78,7 @@ public final class DemonstrationPages implements AutoCloseable {
     browser.go("puppet");
     browser.await(
         ".version:first-child", GOOD + " 6 of 7", "held back: " + BAD, "web2 held web3 held");
-    browser.await(".version:last-child", BAD + " 1 of 7", "web1");
+    browser.await(".version:last-child", BAD + " 1 of 7", "web1 failed");
     review("puppet");
 
     browser.click("web2");

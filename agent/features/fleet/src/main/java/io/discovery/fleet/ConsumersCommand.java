@@ -33,7 +33,10 @@ public final class ConsumersCommand extends ApiVerb {
 
   @Override
   protected void run() {
-    Response answer = client().get(ApiClient.path("/v1/fleet/consumers/{}?stale", service));
+    Response answer =
+        client()
+            .send("GET", ApiClient.path("/v1/fleet/consumers/{}?stale", service))
+            .okSince("0.5.0");
     ServiceConsumers found = answer.as(ServiceConsumers.class);
     format.print(answer, () -> print(found));
   }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
     name = "fleet",
     description = {
       "Shows which configuration version of Puppet the machines run.",
-      "Also lists the machines that are failed, held, disabled, overdue, in noop mode or unknown."
+      "Also lists those that are failed, down, held, disabled, overdue, in noop mode or unknown."
     })
 public final class FleetCommand extends ApiVerb {
   /** Machines that are listed without {@code -all}: one screen. */
@@ -44,7 +44,9 @@ public final class FleetCommand extends ApiVerb {
   @Override
   protected void run() {
     Response answer =
-        client().get(ApiClient.path("/v1/fleet/puppet?stale&node={}&service={}", node, service));
+        client()
+            .send("GET", ApiClient.path("/v1/fleet/puppet?stale&node={}&service={}", node, service))
+            .okSince("0.5.0");
     Versions found = answer.as(Versions.class);
     format.print(answer, () -> print(found));
     failIf(found.machines().isEmpty());

@@ -23,7 +23,7 @@ public interface FleetJson {
    * @param version that of the last run that took effect; empty if it is unknown
    * @param lastRunVersion that of the last run, also if its changes were held
    * @param state the first of the flags, or ok
-   * @param flags some of failed, held, disabled, overdue, noop and unknown
+   * @param flags some of failed, down, held, disabled, overdue, noop and unknown
    * @param status passing, warning, critical or unknown
    * @param pending changes that were held, or skipped by noop
    */

@@ -5,6 +5,9 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.fleet.MachineRecord;
 import io.discovery.catalog.fleet.PuppetRun;
 import io.discovery.catalog.fleet.PuppetStatus;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.SerfHealth;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.document.Durations;
 import io.discovery.fleet.FleetJson.MachineVersion;
 import io.discovery.fleet.FleetJson.VersionGroup;
@@ -29,6 +32,7 @@ final class MachineVersions {
   static final String OK = "ok";
   static final String UNKNOWN = "unknown";
   private static final String FAILED = "failed";
+  private static final String DOWN = "down";
   private static final String DEFAULT_VERSION = "(no config_version)";
   private static final String HIDDEN = "(hidden)";
 
@@ -131,7 +135,7 @@ final class MachineVersions {
     boolean shown = showsDetails.test(node);
     PuppetRun run = record.lastRun();
     PuppetRun applied = record.applied();
-    Map<String, String> flags = flags(record, shown);
+    Map<String, String> flags = flags(node, record, shown);
     String first = flags.isEmpty() ? OK : flags.keySet().iterator().next();
     return new MachineVersion(
         node,
@@ -143,7 +147,7 @@ final class MachineVersions {
         List.copyOf(flags.keySet()),
         switch (first) {
           case OK -> "passing";
-          case FAILED -> "critical";
+          case FAILED, DOWN -> "critical";
           case UNKNOWN -> UNKNOWN;
           default -> "warning";
         },
@@ -154,12 +158,20 @@ final class MachineVersions {
   }
 
   /** The flags of a machine, the worst first, each with its explanation. */
-  private Map<String, String> flags(MachineRecord record, boolean shown) {
+  private Map<String, String> flags(String node, MachineRecord record, boolean shown) {
     Map<String, String> flags = new LinkedHashMap<>();
     PuppetStatus status = record.puppet();
     PuppetRun run = record.lastRun();
     if (run != null && run.isFailure()) {
       flags.put(FAILED, run.failure());
+    }
+    if (state.rolling().of(node).turns().stream().anyMatch(it -> it.state() == Turn.State.FAILED)) {
+      // The turn's problem quotes checks, which a reader of the node may not be allowed to see.
+      flags.merge(FAILED, "its turn has failed", (first, second) -> first + "; " + second);
+    }
+    NodeEntry entry = state.registry().findNode(node);
+    if (entry == null || SerfHealth.of(entry) == SerfHealth.FAILED) {
+      flags.put(DOWN, entry == null ? "the machine is absent" : "its agent does not answer");
     }
     if (run != null && run.held()) {
       String of = shown && !run.hasDefaultVersion() ? " of " + version(run, shown) : "";

@@ -11,12 +11,14 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.runtime.Scheduler;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** {@code /v1/fleet/puppet}: which configuration version each machine runs. */
 record VersionsEndpoint(AgentParts agent, Scheduler scheduler) implements Endpoints {
@@ -42,10 +44,18 @@ record VersionsEndpoint(AgentParts agent, Scheduler scheduler) implements Endpoi
     if (!service.isEmpty()) {
       exchange.require(Requirement.read(Resource.SERVICE, service));
     }
-    List<String> nodes =
+    Stream<String> registered =
         state.registry().nodes().values().stream()
             .filter(each -> hasAgent(state, each) && (service.isEmpty() || runs(each, service)))
-            .map(each -> each.node().value().name())
+            .map(each -> each.node().value().name());
+    Stream<String> absent =
+        (service.isEmpty() ? Expectations.absent(state) : Expectations.absent(state, service))
+            .stream()
+                .map(each -> each.node().name())
+                .filter(name -> state.registry().findNode(name) == null)
+                .distinct();
+    List<String> nodes =
+        Stream.concat(registered, absent)
             .filter(name -> node.isEmpty() || node.equalsIgnoreCase(name))
             .filter(name -> exchange.shows(Requirement.read(Resource.NODE, name)))
             .toList();

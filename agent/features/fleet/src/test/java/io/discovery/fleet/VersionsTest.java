@@ -4,11 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.FleetCommands;
+import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.fleet.PuppetRun;
 import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.fleet.ResourceChange;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.SerfHealth;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.VerbRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -85,6 +93,60 @@ class VersionsTest extends Site {
     assertEquals(
         List.of(version, "new", flags),
         List.of(own().version(), own().lastRunVersion(), own().flags().toString()));
+  }
+
+  private void registerWeb(SerfHealth health) {
+    Node node = Node.ofAgent("a", "a", "192.0.2.1");
+    var _ =
+        submit(
+            new Command.Register(
+                node, false, List.of(Service.of("web", "web", 80)), List.of(health.check())));
+  }
+
+  private void declareTurn(Turn.State state) {
+    var turn = new Turn.Request("t", List.of("web"), false, state, "puppet", "", 1000, "output");
+    long version = agent.parts().state().rolling().of("a").version();
+    var _ = submit(new RollingCommands.Declare("a", version, List.of(turn)));
+  }
+
+  private List<String> rows() {
+    return get(PATH + "?node=a&service=web", FleetJson.Versions.class).machines().stream()
+        .map(it -> String.join(" ", it.version(), it.state(), it.status(), it.message()).strip())
+        .toList();
+  }
+
+  @Test
+  void aMachineHasFailedAsLongAsItsTurnHas() {
+    other("a", "v1", 0);
+    registerWeb(SerfHealth.ALIVE);
+    declareTurn(Turn.State.WAITING);
+    declareTurn(Turn.State.FAILED);
+    assertEquals(List.of("v1 failed critical its turn has failed"), rows());
+    declareTurn(Turn.State.DONE);
+    assertEquals(List.of("v1 ok passing"), rows());
+  }
+
+  @Test
+  void aFailedOrAbsentMachineIsDownUntilItIsRetired() {
+    other("a", "v1", 0);
+    registerWeb(SerfHealth.ALIVE);
+    var _ = submit(new ExpectedCommands.Declare("a", List.of("web"), false));
+    registerWeb(SerfHealth.FAILED);
+    assertEquals(List.of("v1 down critical its agent does not answer"), rows());
+    var _ = submit(new Command.DeregisterNode("a"));
+    assertEquals(List.of("v1 down critical the machine is absent"), rows());
+    var _ = submit(new ExpectedCommands.Retire("a", "bob"));
+    assertEquals(List.of(), rows());
+  }
+
+  @Test
+  void anAgentWithoutTheRoutesIsReportedAsOld() throws IOException {
+    try (FeatureAgent old =
+        new FeatureAgent(_ -> _ -> {}, Files.createDirectory(data.resolve("old")))) {
+      for (String verb : List.of("fleet", "consumers web")) {
+        VerbRun.of(feature, verb, old.addressOption()).fails(1, "older than 0.5.0");
+      }
+    }
   }
 
   @Test

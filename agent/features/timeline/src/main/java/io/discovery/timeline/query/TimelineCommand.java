@@ -148,13 +148,9 @@ public final class TimelineCommand extends ApiVerb {
 
   private Response get(String path) {
     Response answer = client().send("GET", path);
-    return switch (answer.status()) {
-      case 400 -> throw new ApiException(answer.text().strip());
-      case 404 ->
-          throw new ApiException(
-              "This agent or its server has no timeline, because it is older than 0.5.0. Upgrade"
-                  + " it; \"discovery members\" lists the agents.");
-      default -> answer.ok();
-    };
+    if (answer.status() == 400) {
+      throw new ApiException(answer.text().strip());
+    }
+    return answer.okSince("0.5.0");
   }
 }

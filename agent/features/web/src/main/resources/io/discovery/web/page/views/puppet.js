@@ -19,6 +19,7 @@ import { Ago, Badge, Facts, Filter, MachineLink, Pending, Table, Title, Unavaila
  */
 const STATES = {
   failed: { word: 'failed', status: 'critical' },
+  down: { word: 'down', status: 'critical' },
   held: { word: 'held', status: 'maintenance' },
   disabled: { word: 'disabled', status: 'disabled' },
   overdue: { word: 'overdue', status: 'warning' },
