@@ -51,7 +51,7 @@ public final class Features {
           new RollingFeature(),
           new SnapshotsFeature(),
           new TemplatesFeature(),
-          new TimelineFeature(),
+          new TimelineFeature(NotifyFeature::isConfigured),
           new WatchesFeature(),
           new WebFeature());
 

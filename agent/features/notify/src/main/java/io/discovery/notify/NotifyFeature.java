@@ -11,6 +11,11 @@ import java.util.Map;
 
 /** Notifications, in an agent. A client agent has only the routes, which it forwards. */
 public final class NotifyFeature implements Feature {
+  /** Whether a server with these settings sends notifications. */
+  public static boolean isConfigured(FollowedValues values) {
+    return values.get(NotifyKeys.SETTINGS).only() != null;
+  }
+
   @Override
   public List<ConfigSection> sections() {
     return List.of(NotifyKeys.SECTION);

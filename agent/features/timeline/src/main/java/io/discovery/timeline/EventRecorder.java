@@ -76,6 +76,10 @@ final class EventRecorder implements AutoCloseable {
     storing = scheduler.loop("timeline-append", this::store);
   }
 
+  void deriveIncidents(boolean wanted) {
+    derivation.deriveIncidents(wanted);
+  }
+
   void start() {
     applied.readBy(deriving);
     deriving.wakeWithin(START);

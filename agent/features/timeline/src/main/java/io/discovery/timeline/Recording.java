@@ -22,6 +22,10 @@ final class Recording implements AutoCloseable {
         new LeaderTask("timeline-leader", agent.catalog(), server.leadership(), scheduler, note);
   }
 
+  void deriveIncidents(boolean wanted) {
+    recorder.deriveIncidents(wanted);
+  }
+
   void start() {
     recorder.start();
     elections.wake();

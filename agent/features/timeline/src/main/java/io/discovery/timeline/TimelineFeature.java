@@ -4,6 +4,7 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.config.schema.ConfigSection;
+import io.discovery.config.schema.FollowedValues;
 import io.discovery.runtime.Scheduler;
 import io.discovery.timeline.query.EventSource;
 import io.discovery.timeline.query.TimelineCommand;
@@ -13,9 +14,24 @@ import io.discovery.timeline.store.ServerTimeline;
 import io.discovery.timeline.store.TimelineKeys;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The timeline of events, which the servers keep on their disks. */
 public final class TimelineFeature implements Feature {
+  private final Predicate<FollowedValues> notifies;
+
+  /** For an agent without notifications. */
+  public TimelineFeature() {
+    this(_ -> false);
+  }
+
+  /**
+   * @param notifies whether a server with these settings has a notifier, which opens incidents
+   */
+  public TimelineFeature(Predicate<FollowedValues> notifies) {
+    this.notifies = notifies;
+  }
+
   @Override
   public List<ConfigSection> sections() {
     return List.of(TimelineKeys.SECTION);
@@ -37,7 +53,7 @@ public final class TimelineFeature implements Feature {
     };
   }
 
-  private static final class OnServer implements Running {
+  private final class OnServer implements Running {
     private final ServerTimeline stored;
     private final Recording recording;
     private final TimelineEndpoints questions;
@@ -54,6 +70,11 @@ public final class TimelineFeature implements Feature {
     public void addTo(Routes routes) {
       stored.addTo(routes);
       questions.addTo(routes);
+    }
+
+    @Override
+    public void use(FollowedValues values) {
+      recording.deriveIncidents(!notifies.test(values));
     }
 
     @Override

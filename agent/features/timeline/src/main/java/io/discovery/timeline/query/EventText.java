@@ -102,7 +102,8 @@ final class EventText {
       case TURN_DONE -> "is done";
       case TURN_ENDED -> "was released or withdrawn";
       case INCIDENT_OPENED -> "opened";
-      case INCIDENT_CLOSED -> "closed after " + age(of.durationMillis());
+      case INCIDENT_CLOSED ->
+          of.durationMillis() == 0 ? "closed" : "closed after " + age(of.durationMillis());
       case OPERATOR_ACTION -> action(of.subject());
       case LEADER_ELECTED -> "became the leader";
       case KEY_WRITTEN -> "written";

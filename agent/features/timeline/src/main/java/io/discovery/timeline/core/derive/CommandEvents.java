@@ -72,10 +72,21 @@ final class CommandEvents {
       case AlertCommands.EndSilences c -> silenced(event, c.target(), events);
       case ExpectedCommands.Retire c ->
           events.onMachine(events.byClient(event, c.author()), c.node());
-      case ExpectedCommands.Leave c -> events.onMachine(event, c.node());
+      case ExpectedCommands.Leave c ->
+          events.onMachine(event, c.node()).text("its agent leaves permanently");
+      case Command.Acl c -> event.details(List.of(change.object())).text(effect(c, change));
       case Command.Note c -> events.onMachine(event, c.node());
       default -> event.details(change.object().isEmpty() ? List.of() : List.of(change.object()));
     };
+  }
+
+  private static String effect(Command.Acl command, AuditedChange change) {
+    if (command instanceof Command.TokenDelete
+        || command instanceof Command.PolicyDelete
+        || command instanceof Command.RoleDelete) {
+      return "deleted";
+    }
+    return change.oldIndex() == 0 ? "created" : "updated";
   }
 
   private static Event.Builder decided(

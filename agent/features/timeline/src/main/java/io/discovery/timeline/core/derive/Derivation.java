@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Derives the events of one entry after another. They depend only on that entry, so any entries may
- * be left out. Belongs to one thread.
+ * Derives the events of one entry after another. Except for {@link Outages}, they depend only on
+ * that entry, so any entries may be left out. Belongs to one thread.
  */
 public final class Derivation {
   private final boolean onlyPassing;
@@ -19,6 +19,8 @@ public final class Derivation {
   /** By folded name of the service; valid for the state at {@link #index}. */
   private final Map<String, Tally> tallies = new HashMap<>();
 
+  private final Outages outages = new Outages();
+  private volatile boolean derivesIncidents;
   private long index;
 
   /**
@@ -26,6 +28,13 @@ public final class Derivation {
    */
   public Derivation(boolean onlyPassing) {
     this.onlyPassing = onlyPassing;
+  }
+
+  /**
+   * Sets whether incidents follow from the instances, because no notifier opens any. Any thread.
+   */
+  public void deriveIncidents(boolean wanted) {
+    derivesIncidents = wanted;
   }
 
   /** Counts the instances of a service as its events do. */
@@ -42,6 +51,7 @@ public final class Derivation {
     Snapshot after = entry.after();
     if (before.index() != index) {
       tallies.clear();
+      outages.clear();
     }
     EntryEvents events = new EntryEvents(entry);
     Command command = entry.command();
@@ -54,7 +64,7 @@ public final class Derivation {
     if (before.registry() != after.registry() || before.expected() != after.expected()) {
       List<NodeDiff> nodes = NodeDiff.of(entry);
       nodes.forEach(node -> NodeEvents.addCauses(node, events));
-      new InstanceEvents(events, tallies, onlyPassing).add(nodes);
+      new InstanceEvents(events, tallies, outages, onlyPassing).add(nodes);
       NodeEvents.addOtherResults(nodes, events);
     }
     if (before.alerts() != after.alerts()) {
@@ -62,6 +72,11 @@ public final class Derivation {
     }
     if (before.kv() != after.kv()) {
       KeyEvents.add(events);
+    }
+    // Last, so that the other events have the same ordinals on all servers.
+    List<Event.Builder> incidents = outages.take();
+    if (derivesIncidents) {
+      incidents.forEach(events::add);
     }
     index = after.index();
     return events.all();

@@ -46,21 +46,35 @@ final class InstanceEvents {
   private static final class Change {
     Side before = Side.NONE;
     Side after = Side.NONE;
+
+    Instance latest() {
+      Instance known = after.known();
+      return known != null ? known : Objects.requireNonNull(before.known());
+    }
+
+    /** False for a new instance, and for one that was taken out of service before a shutdown. */
+    boolean wasExpectedToWork() {
+      Instance was = before.known();
+      return was != null && (after.registered() != null || !InstanceSelection.isOutOfService(was));
+    }
   }
 
   private final EntryEvents events;
   private final Snapshot before;
   private final Snapshot after;
   private final Map<String, Tally> tallies;
+  private final Outages outages;
   private final boolean onlyPassing;
   private final Map<String, Map<InstanceKey, Change>> byService = new TreeMap<>();
 
   /**
    * @param tallies some of those before the entry; they are updated
    */
-  InstanceEvents(EntryEvents events, Map<String, Tally> tallies, boolean onlyPassing) {
+  InstanceEvents(
+      EntryEvents events, Map<String, Tally> tallies, Outages outages, boolean onlyPassing) {
     this.events = events;
     this.tallies = tallies;
+    this.outages = outages;
     this.onlyPassing = onlyPassing;
     before = events.entry.before();
     after = events.entry.after();
@@ -125,18 +139,30 @@ final class InstanceEvents {
             service, _ -> new Tally(before.registry().instances(service), onlyPassing));
     InstanceSelection was = tally.selection();
     Counts from = tally.counts(Expectations.absent(before, service).size());
+    long failedBefore = failed(tally, before, service);
     changes.values().forEach(it -> tally.replace(it.before.registered(), it.after.registered()));
     InstanceSelection now = tally.selection();
     Counts to = tally.counts(Expectations.absent(after, service).size());
+    outages.follow(
+        service,
+        new Outages.Step(
+            changes.values().iterator().next().latest().service().value().name(),
+            changes.values().stream()
+                .map(it -> it.latest().node().value().name())
+                .distinct()
+                .toList(),
+            failedBefore,
+            failed(tally, after, service),
+            changes.values().stream().anyMatch(Change::wasExpectedToWork),
+            to),
+        events.entry.wallMillis());
     if (tally.isEmpty()) {
       tallies.remove(service);
     }
     for (Change change : changes.values()) {
       EventKind kind = kind(change, change.before.isIn(was), change.after.isIn(now), tally);
       if (kind != null) {
-        Instance known = change.after.known();
-        Instance latest = known != null ? known : Objects.requireNonNull(change.before.known());
-        events.add(withCause(event(kind, latest).counts(from, to), change, tally));
+        events.add(withCause(event(kind, change.latest()).counts(from, to), change, tally));
       }
     }
     if (was.protects() != now.protects()) {
@@ -147,6 +173,11 @@ final class InstanceEvents {
         }
       }
     }
+  }
+
+  private static long failed(Tally tally, Snapshot state, String service) {
+    return tally.failed()
+        + Expectations.absent(state, service).stream().filter(it -> !it.inMaintenance()).count();
   }
 
   private static @Nullable EventKind kind(Change change, boolean wasIn, boolean isIn, Tally tally) {

@@ -6,9 +6,11 @@ import io.discovery.catalog.fleet.FleetChange;
 import io.discovery.catalog.fleet.PuppetRun;
 import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.fleet.ResourceChange;
+import io.discovery.localstate.explanation.AgeText;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.OperatorAction;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +32,7 @@ final class PuppetEvents {
           events
               .onMachine(Event.of(kind(run)), report.node())
               .version(run.shownVersion())
-              .text(summary(run))
+              .text(summary(run) + delay(now - report.endedMillis(now)))
               .details(report.resources().stream().map(PuppetEvents::line).toList())
               .durationMillis(now - report.startedMillis(now)));
     }
@@ -72,6 +74,14 @@ final class PuppetEvents {
       parts.add("guarded changes wait for a turn");
     }
     return String.join(", ", parts);
+  }
+
+  /** The event has the time of the report, so a late one would look like a long run. */
+  private static String delay(long millis) {
+    long minutes = Duration.ofMillis(millis).toMinutes();
+    return minutes == 0
+        ? ""
+        : ", reported " + AgeText.text(Duration.ofMinutes(minutes).toNanos()) + " after its end";
   }
 
   private static String line(ResourceChange of) {

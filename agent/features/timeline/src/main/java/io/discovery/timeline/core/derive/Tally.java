@@ -50,6 +50,11 @@ final class Tally {
     return instance != null && unprotected.selects(instance);
   }
 
+  /** The number of those that are in service, but not healthy. */
+  int failed() {
+    return inService - healthy;
+  }
+
   boolean isEmpty() {
     return registered == 0;
   }

@@ -62,12 +62,14 @@ class DerivationTest {
   @Test
   void aTokenIsNamedAsItWasAtTheTime() {
     String accessor = "1a2b3c4d-0000-0000-0000-000000000000";
-    log.expect(Command.initialManagement(accessor, "secret", 0), "operator.action acl.write");
+    log.expect(
+        Command.initialManagement(accessor, "secret", 0), "operator.action acl.write created");
     log.expect(Command.initialManagement(accessor, "secret", 0));
     log.origin = new Origin("certificate ci", accessor);
     assertEquals(
         "certificate ci with token 1a2b3c4d (Initial Management Token)",
         log.apply(put("a", "x")).getFirst().by());
+    log.expect(new Command.TokenDelete(accessor), "operator.action acl.write deleted");
   }
 
   @Test
@@ -190,7 +192,17 @@ class DerivationTest {
         "operator.action n1 web puppet.disable audit");
   }
 
-  private static Command run(long ended, int changed, PuppetRun.Outcome outcome) {
+  @Test
+  void aLateReportSaysSo() {
+    log.apply(register("n1", WEB));
+    PuppetStatus status = run(100, 1, PuppetRun.Outcome.APPLIED).status();
+    log.expect(
+        new FleetCommands.ReportPuppet("n1", status, List.of(), 530),
+        "puppet.changed n1 web 1 resource changed, reported 7m after its end");
+  }
+
+  private static FleetCommands.ReportPuppet run(
+      long ended, int changed, PuppetRun.Outcome outcome) {
     PuppetRun run =
         new PuppetRun(
             ended - 9,
