@@ -70,7 +70,7 @@ class AccessRiskTest {
 
   @AutoClose("run")
   final Runnable listener =
-      Logging.listen("warn", false, AccessControl.HIDDEN_LOG::equals, log::add);
+      Logging.listen("warn", false, AccessControl.HIDDEN_LOG.getName()::equals, log::add);
 
   private int policies;
 

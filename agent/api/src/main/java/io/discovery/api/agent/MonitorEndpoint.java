@@ -94,7 +94,7 @@ public final class MonitorEndpoint implements Endpoints {
         Logging.listen(
             level.isEmpty() ? "info" : level,
             exchange.query().flag("logjson"),
-            logger -> readsAll || !logger.equals(AccessControl.HIDDEN_LOG),
+            logger -> readsAll || !logger.equals(AccessControl.HIDDEN_LOG.getName()),
             listener::line);
     AtomicBoolean closed = new AtomicBoolean();
     response.onClose(

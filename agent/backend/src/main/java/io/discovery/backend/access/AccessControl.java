@@ -41,7 +41,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
   public static final String QUERY = "a prepared query";
 
   /** The logger whose lines show that an entry exists, although its reader may not read it. */
-  public static final String HIDDEN_LOG = "io.discovery.hidden";
+  public static final System.Logger HIDDEN_LOG = System.getLogger("io.discovery.hidden");
 
   private final AccessConfig config;
   private final IdentitySource identities;
@@ -50,7 +50,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
   private final Violations violations = new Violations(System.getLogger("io.discovery.access"));
 
   /** These show that something hidden exists, so they are neither a metric nor a risk. */
-  private final Violations emptied = new Violations(System.getLogger(HIDDEN_LOG));
+  private final Violations emptied = new Violations(HIDDEN_LOG);
 
   private final LoginLimit logins = new LoginLimit();
   private final ReservationControl reservations = new ReservationControl(this, System::nanoTime);

@@ -156,7 +156,8 @@ class QueryEndpointsTest {
     assertFalse(finds(NOBODY, "plain"));
     assertTrue(finds(NOBODY, "open"));
     List<String> log = new CopyOnWriteArrayList<>();
-    Runnable end = Logging.listen("warn", false, AccessControl.HIDDEN_LOG::equals, log::add);
+    Runnable end =
+        Logging.listen("warn", false, AccessControl.HIDDEN_LOG.getName()::equals, log::add);
     assertFalse(finds(ADMIN, "closed"));
     end.run();
     assertTrue(log.toString().contains(AccessControl.QUERY), log::toString);
