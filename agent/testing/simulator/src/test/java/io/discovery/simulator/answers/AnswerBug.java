@@ -7,8 +7,8 @@ import java.util.List;
 public enum AnswerBug {
   TAKES_THE_EMPTY_CATALOG_OF_REBUILT_SERVERS(
       Core.SOURCE,
-      "Duration.ofNanos(settling.remaining(now))",
-      "Duration.ofNanos(BUG ? 0 : settling.remaining(now))",
+      "if (settling.begin(",
+      "if (!BUG && settling.begin(",
       "REBUILT",
       "a name with a healthy instance is denied"),
   CALLS_A_COPY_WITHOUT_SERVERS_CURRENT(
