@@ -28,7 +28,10 @@ public final class AppliedEntries {
   private static final int BATCH = 256;
 
   /** Entries are collected for this time, because waking a thread costs more than applying one. */
-  private static final Duration DELAY = Duration.ofMillis(10);
+  private static final Duration DELAY = Duration.ofMillis(100);
+
+  /** With this much, the reader is woken at once: a replay would reach the limit in that time. */
+  private static final long URGENT_BYTES = MAX_BYTES / 16;
 
   private record Waiting(AppliedEntry entry, long bytes) {}
 
@@ -36,18 +39,19 @@ public final class AppliedEntries {
   private long bytes;
   private @Nullable Loop reader;
 
-  /** Wakes the loop whenever an entry arrives and no other waits. */
+  /** Wakes the loop soon after an entry has arrived. */
   public synchronized void readBy(Loop loop) {
     reader = loop;
   }
 
   /** Adds the next entry. */
   public synchronized void add(AppliedEntry entry, int payloadBytes) {
-    if (waiting.isEmpty() && reader != null) {
-      reader.wakeWithin(DELAY);
-    }
     long topics = 1L + entry.changed().size();
     long size = Math.min(MAX_ENTRY_BYTES, payloadBytes + topics * TOPIC_BYTES);
+    boolean urgent = bytes + size > URGENT_BYTES;
+    if (reader != null && (urgent || waiting.isEmpty())) {
+      reader.wakeWithin(urgent ? Duration.ZERO : DELAY);
+    }
     waiting.add(new Waiting(entry, size));
     bytes += size;
     while (bytes > MAX_BYTES) {

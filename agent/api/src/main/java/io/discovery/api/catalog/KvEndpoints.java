@@ -118,7 +118,12 @@ public record KvEndpoints(CatalogAccess catalog) implements Endpoints {
   }
 
   private static void refuseConflict(Query query) {
-    List<String> given = CONDITIONS.stream().filter(query::has).map("?"::concat).toList();
+    List<String> given = new ArrayList<>();
+    for (String condition : CONDITIONS) {
+      if (query.has(condition)) {
+        given.add("?" + condition);
+      }
+    }
     if (given.size() > 1) {
       throw HttpProblem.bad("Conflicting flags: " + String.join(" and ", given) + ", choose one");
     }

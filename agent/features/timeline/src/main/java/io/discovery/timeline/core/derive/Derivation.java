@@ -75,7 +75,7 @@ public final class Derivation {
     }
     // Last, so that the other events have the same ordinals on all servers.
     List<Event.Builder> incidents = outages.take();
-    if (derivesIncidents) {
+    if (derivesIncidents && !incidents.isEmpty()) {
       incidents.forEach(events::add);
     }
     index = after.index();

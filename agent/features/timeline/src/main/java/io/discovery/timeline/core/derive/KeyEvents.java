@@ -57,9 +57,13 @@ final class KeyEvents {
     } else {
       // The order of the topics differs between servers.
       Collections.sort(keys);
-      keys.forEach(key -> compare(key, before.find(key), after.find(key)));
+      for (String key : keys) {
+        compare(key, before.find(key), after.find(key));
+      }
     }
-    unnamed.forEach((kind, count) -> events.add(event(kind).repeated(count, entry.wallMillis())));
+    if (named > MAX_KEYS) {
+      unnamed.forEach((kind, count) -> events.add(event(kind).repeated(count, entry.wallMillis())));
+    }
   }
 
   private void compare(

@@ -54,6 +54,9 @@ final class Outages {
 
   /** Returns the events since the last call. */
   List<Event.Builder> take() {
+    if (found.isEmpty()) {
+      return List.of();
+    }
     List<Event.Builder> taken = List.copyOf(found);
     found.clear();
     return taken;
