@@ -57,14 +57,13 @@ def bit(name: str) -> int:
 
 
 @functools.cache
-def content(service: str, machine: int, kind: int) -> tuple[int, bytes]:
-    """Returns the mask of an event, and its bytes after the time."""
+def content(service: str, machine: int, kind: int) -> tuple[int, bytes, bytes, bytes]:
+    """Returns the mask of an event, and its bytes before the time, before the index, and after that."""
     node = f"{service}-{machine}.example.test"
-    counts = [bytes([1, healthy, healthy, MACHINES]) for healthy in (MACHINES - 1 + kind, MACHINES - kind)]
+    counts = [bytes([healthy + 1, healthy, MACHINES]) for healthy in (MACHINES - 1 + kind, MACHINES - kind)]
     output = "TCP connect 10.0.0.1:80: " + ("connection refused" if kind == LEFT else "success")
-    return bit(node) | bit(service) << 32, (
-        texts(node) + b"\1" + texts(service, service) + bytes([BY_CHECK])
-        + texts("service:" + service, output, "", "", "") + b"\0\0" + b"".join(counts) + b"\1\0")
+    return (bit(node) | bit(service) << 32, bytes([kind, 1]) + texts(service), b"\1" + b"".join(counts),
+            bytes([0, BY_CHECK, 0, 0]) + texts(node, service, "service:" + service, output, "", "", "") + b"\0")
 
 
 def write_timeline(directory: Path, events: int) -> None:
@@ -77,9 +76,10 @@ def write_timeline(directory: Path, events: int) -> None:
         body = bytearray()
         for number in range(after, last):
             pair, kind = number // 2, (LEFT, ENTERED)[number % 2]
-            mask, rest = content("large" if pair % 2 else f"s{pair // 2 % SERVICES}", pair // 14 % MACHINES, kind)
+            service = "large" if pair % 2 else f"s{pair // 2 % SERVICES}"
+            mask, head, counts, rest = content(service, pair // 14 % MACHINES, kind)
             millis = start + (number - after + 1) * HOUR_MS // (last - after)
-            event = bytes([kind]) + varint(number + 1) + b"\0" + varint(millis) + rest
+            event = head + varint(millis) + counts + varint(number + 1) + rest
             body += struct.pack(">IQ", len(event), mask) + event
         header = struct.pack(">4sI16s6qI", b"DTL1", 80 + len(body), cluster, after, start, last, end, start, end,
                              zlib.crc32(body))

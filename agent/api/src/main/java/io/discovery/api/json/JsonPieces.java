@@ -1,14 +1,17 @@
 package io.discovery.api.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +27,7 @@ public final class JsonPieces {
   /** The rest of each list and object that has begun, the innermost first. */
   private final Deque<Iterator<?>> open = new ArrayDeque<>(2);
 
-  private ByteArrayOutputStream piece = new ByteArrayOutputStream();
+  private final CurrentPiece piece = new CurrentPiece();
 
   /**
    * @param value must not change until the last piece is taken
@@ -33,7 +36,7 @@ public final class JsonPieces {
   public JsonPieces(@Nullable Object value, boolean pretty) {
     this.pretty = pretty;
     try {
-      out = Json.generator(new CurrentPiece(), pretty);
+      out = Json.generator(piece, pretty);
       begin(
           value instanceof Record record && !(value instanceof Json.Raw) ? members(record) : value);
     } catch (IOException e) {
@@ -49,7 +52,7 @@ public final class JsonPieces {
   /** Returns the next piece. Unless it is the last one, it has at least that many bytes. */
   public byte[] next(int bytes) {
     try {
-      while (!open.isEmpty() && piece.size() < bytes) {
+      while (!open.isEmpty() && piece.size < bytes) {
         advance(open.getFirst());
       }
       if (open.isEmpty()) {
@@ -61,9 +64,7 @@ public final class JsonPieces {
     } catch (IOException e) {
       throw new UncheckedIOException("writing to memory failed", e);
     }
-    byte[] taken = piece.toByteArray();
-    piece = new ByteArrayOutputStream(0);
-    return taken;
+    return piece.take();
   }
 
   private void advance(Iterator<?> rest) throws IOException {
@@ -105,15 +106,35 @@ public final class JsonPieces {
     return Json.nullIfEmpty(record, "");
   }
 
-  private final class CurrentPiece extends OutputStream {
+  /** Keeps the generator's buffers apart: an array that grows would allocate twice as much. */
+  private static final class CurrentPiece extends OutputStream {
+    private final List<byte[]> parts = new ArrayList<>(1);
+    private int size;
+
     @Override
     public void write(int one) {
-      piece.write(one);
+      write(new byte[] {(byte) one}, 0, 1);
     }
 
     @Override
     public void write(byte[] bytes, int from, int length) {
-      piece.write(bytes, from, length);
+      parts.add(Arrays.copyOfRange(bytes, from, from + length));
+      size += length;
+    }
+
+    byte[] take() {
+      byte[] taken = parts.size() == 1 ? parts.getFirst() : joined();
+      parts.clear();
+      size = 0;
+      return taken;
+    }
+
+    private byte[] joined() {
+      ByteBuffer all = ByteBuffer.allocate(size);
+      for (byte[] each : parts) {
+        all.put(each);
+      }
+      return all.array();
     }
   }
 }

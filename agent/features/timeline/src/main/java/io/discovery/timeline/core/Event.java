@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     machine
  * @param subject the id of an instance, a key, and so on
  * @param check id of the check that has caused it
- * @param text the output of a check, a reason, or a summary
+ * @param text the output of a check, a reason, or a summary; one line
  * @param actor who has made the change; empty if discovery itself has, or if that is unknown
  * @param token description of the actor's ACL token
  * @param version Puppet's configuration version, or a commit of Git

@@ -7,8 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes an event as a fixed sequence of the numbers and strings of Protocol Buffers. A later
- * version may append components, which {@link EventDecoder} ignores.
+ * Encodes an event as a fixed sequence of the numbers and strings of Protocol Buffers. What a scan
+ * needs of most events comes first. A later version may append components, which {@link
+ * EventDecoder} ignores.
  */
 public final class EventCodec {
   /** Bytes that most events fit into. */
@@ -22,24 +23,24 @@ public final class EventCodec {
     CodedOutputStream out = CodedOutputStream.newInstance(bytes, USUAL_BYTES);
     try {
       out.writeUInt32NoTag(event.kind().ordinal());
+      write(event.services(), out);
+      out.writeUInt64NoTag(event.millis());
+      out.writeUInt32NoTag(event.count());
+      write(event.before(), out);
+      write(event.after(), out);
       out.writeUInt64NoTag(event.index());
       out.writeUInt32NoTag(event.ordinal());
-      out.writeUInt64NoTag(event.millis());
-      out.writeStringNoTag(event.node());
-      write(event.services(), out);
-      out.writeStringNoTag(event.subject());
       out.writeUInt32NoTag(event.cause().ordinal());
+      out.writeUInt64NoTag(event.durationMillis());
+      out.writeUInt64NoTag(event.millis() - event.firstMillis());
+      out.writeStringNoTag(event.node());
+      out.writeStringNoTag(event.subject());
       out.writeStringNoTag(event.check());
       out.writeStringNoTag(event.text());
       out.writeStringNoTag(event.actor());
       out.writeStringNoTag(event.token());
       out.writeStringNoTag(event.version());
       write(event.details(), out);
-      out.writeUInt64NoTag(event.durationMillis());
-      write(event.before(), out);
-      write(event.after(), out);
-      out.writeUInt32NoTag(event.count());
-      out.writeSInt64NoTag(event.millis() - event.firstMillis());
       out.flush();
     } catch (IOException e) {
       throw new IllegalStateException("writing to memory failed", e);
@@ -54,13 +55,11 @@ public final class EventCodec {
     }
   }
 
+  /** Always three numbers, of which the first is 0 without counts. */
   private static void write(Event.@Nullable Counts counts, CodedOutputStream out)
       throws IOException {
-    out.writeBoolNoTag(counts != null);
-    if (counts != null) {
-      out.writeUInt32NoTag(counts.healthy());
-      out.writeUInt32NoTag(counts.answered());
-      out.writeUInt32NoTag(counts.total());
-    }
+    out.writeUInt32NoTag(counts == null ? 0 : counts.healthy() + 1);
+    out.writeUInt32NoTag(counts == null ? 0 : counts.answered());
+    out.writeUInt32NoTag(counts == null ? 0 : counts.total());
   }
 }

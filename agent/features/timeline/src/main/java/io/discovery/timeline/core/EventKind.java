@@ -66,9 +66,11 @@ public enum EventKind {
   }
 
   private final Group group;
+  private final String label;
 
   EventKind(Group group) {
     this.group = group;
+    label = name().toLowerCase(Locale.ROOT).replace('_', '.');
   }
 
   public Group group() {
@@ -77,6 +79,6 @@ public enum EventKind {
 
   /** Its name for users, such as {@code instance.left}. */
   public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '.');
+    return label;
   }
 }

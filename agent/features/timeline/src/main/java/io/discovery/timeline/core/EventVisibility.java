@@ -52,6 +52,9 @@ public final class EventVisibility {
     if (!shows(event)) {
       return null;
     }
+    if (registry && diagnostics && (acls || event.token().isEmpty())) {
+      return event;
+    }
     Event.Builder shown = event.toBuilder();
     if (!registry) {
       shown.services(event.services().stream().filter(it -> reads(Resource.SERVICE, it)).toList());
@@ -111,7 +114,8 @@ public final class EventVisibility {
   }
 
   private boolean readsInstance(Event event) {
-    return reads(Resource.NODE, event.node()) && reads(Resource.SERVICE, event.service());
+    return registry
+        || (reads(Resource.NODE, event.node()) && reads(Resource.SERVICE, event.service()));
   }
 
   private boolean reads(Resource resource, String name) {

@@ -1,12 +1,15 @@
 package io.discovery.timeline.core;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The events that a reader wants. Both times are included, in ms since the epoch.
  *
  * @param service empty for all
  * @param node empty for all
+ * @param kinds empty if only the gaps are wanted
  */
 public record Selection(
     long fromMillis,
@@ -14,22 +17,13 @@ public record Selection(
     String service,
     String node,
     boolean newestFirst,
-    Detail detail) {
+    Set<EventKind> kinds) {
   public static final Selection EVERYTHING =
       new Selection(Long.MIN_VALUE, Long.MAX_VALUE, "", "", false);
 
-  /** How much the reader needs. It may get more. */
-  public enum Detail {
-    /** No events. */
-    GAPS,
-    /** Of the events of instances, no texts but the service. */
-    COUNTS,
-    ALL
-  }
-
   public Selection(
       long fromMillis, long toMillis, String service, String node, boolean newestFirst) {
-    this(fromMillis, toMillis, service, node, newestFirst, Detail.ALL);
+    this(fromMillis, toMillis, service, node, newestFirst, EnumSet.allOf(EventKind.class));
   }
 
   /** Whether it includes any of that time. */
@@ -39,12 +33,13 @@ public record Selection(
 
   /** Whether it includes the event, or may include one for which that stands. */
   public boolean matches(Event event) {
-    return overlaps(event.firstMillis(), event.millis())
+    return kinds.contains(event.kind())
+        && overlaps(event.firstMillis(), event.millis())
         && (node.isEmpty() || node.equalsIgnoreCase(event.node()) || Summaries.isOfAnyNode(event))
         && (includesAny(event.services()) || Summaries.isOfAnyService(event));
   }
 
-  boolean includesAny(List<String> services) {
+  private boolean includesAny(List<String> services) {
     // Without an iterator, which would be allocated for each event.
     for (int i = 0; i < services.size(); i++) {
       if (services.get(i).equalsIgnoreCase(service)) {

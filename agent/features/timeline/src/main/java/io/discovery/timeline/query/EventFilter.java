@@ -19,12 +19,21 @@ import java.util.stream.Stream;
  */
 record EventFilter(String service, String node, String key, Set<EventKind> kinds) {
   static EventFilter of(Query query) {
+    String service = query.text("service");
+    String node = query.text("node");
+    String key = query.text("key");
     Set<EventKind> kinds = EnumSet.noneOf(EventKind.class);
     query.all("kind").stream()
         .flatMap(each -> Stream.of(each.split(",", -1)))
         .filter(each -> !each.isBlank())
         .forEach(each -> kinds.addAll(named(each.strip().toLowerCase(Locale.ROOT))));
-    return new EventFilter(query.text("service"), query.text("node"), query.text("key"), kinds);
+    if (kinds.isEmpty()) {
+      kinds.addAll(EnumSet.allOf(EventKind.class));
+    }
+    if (!key.isEmpty() && service.isEmpty() && node.isEmpty()) {
+      kinds.removeIf(each -> each.group() != Group.KEY);
+    }
+    return new EventFilter(service, node, key, kinds);
   }
 
   private static List<EventKind> named(String name) {
@@ -44,21 +53,19 @@ record EventFilter(String service, String node, String key, Set<EventKind> kinds
   /** What to read, the newest first. Keys belong to no service and no machine. */
   Selection selection(long from, long to) {
     return key.isEmpty()
-        ? new Selection(from, to, service, node, true)
-        : new Selection(from, to, "", "", true);
+        ? new Selection(from, to, service, node, true, kinds)
+        : new Selection(from, to, "", "", true, kinds);
   }
 
-  /** With a key and a service or machine, the events of both are selected. */
+  /**
+   * Selects among the events of {@link #selection}. With a key and a service or machine, the events
+   * of both are selected.
+   */
   boolean selects(Event event) {
-    if (!kinds.isEmpty() && !kinds.contains(event.kind())) {
-      return false;
-    }
     if (!key.isEmpty() && event.kind().group() == Group.KEY) {
       // A summary without a name may include the key.
       return event.subject().startsWith(key) || event.subject().isEmpty();
     }
-    return (service.isEmpty() && node.isEmpty())
-        ? key.isEmpty()
-        : new Selection(0, Long.MAX_VALUE, service, node, true).matches(event);
+    return new Selection(0, Long.MAX_VALUE, service, node, true, kinds).matches(event);
   }
 }

@@ -24,18 +24,16 @@ final class EventText {
    */
   static EventJson json(Event of, int count, long first) {
     Group group = of.kind().group();
+    String kind = word(group);
     String time = TimelineJson.time(of.millis());
     return new EventJson(
         time,
-        word(group),
-        group == Group.OPERATOR
-            ? of.subject()
-            : of.kind().label().substring(word(group).length() + 1),
+        kind,
+        group == Group.OPERATOR ? of.subject() : of.kind().label().substring(kind.length() + 1),
         status(of),
-        summary(of)
-            + (group == Group.PUPPET && of.durationMillis() >= 1_000
-                ? "; began " + age(of.durationMillis()) + " earlier"
-                : ""),
+        group == Group.PUPPET && of.durationMillis() >= 1_000
+            ? join(summary(of), "; began ", age(of.durationMillis()), " earlier")
+            : summary(of),
         details(of),
         of.node(),
         of.service(),
@@ -51,32 +49,34 @@ final class EventText {
   static String summary(Event of) {
     String node = of.node().isEmpty() ? "several machines" : of.node();
     String by = prefixed(" by ", of.by());
-    String text = prefixed(": ", of.text().lines().findFirst().orElse(""));
-    String version = of.version().isEmpty() ? "" : " (" + of.version() + ")";
+    String text = prefixed(": ", of.text());
+    String version = of.version().isEmpty() ? "" : join(" (", of.version(), ")");
     String verb = verb(of);
     return switch (of.kind().group()) {
-      case INSTANCE -> instance(of) + " on " + node + " " + verb + cause(of) + by + counts(of);
-      case CHECK -> "check" + prefixed(" ", of.check()) + " on " + node + " " + verb;
-      case MACHINE, LEADER -> node + " " + verb + prefixed(", removed", by) + text;
-      case PUPPET -> "Puppet on " + node + version + (text.isEmpty() ? " " + verb : text);
+      case INSTANCE -> join(instance(of), " on ", node, " ", verb, cause(of), by, counts(of));
+      case CHECK -> join("check", prefixed(" ", of.check()), " on ", node, " ", verb);
+      case MACHINE, LEADER -> join(node, " ", verb, prefixed(", removed", by), text);
+      case PUPPET -> join("Puppet on ", node, version, text.isEmpty() ? prefixed(" ", verb) : text);
       case TURN ->
-          "turn of "
-              + node
-              + prefixed(" for ", list(of.services(), SERVICES_NAMED))
-              + " "
-              + verb
-              + (of.kind() == EventKind.TURN_STARTED ? by : "")
-              + text;
-      case INCIDENT -> "incident " + verb + text;
-      case OPERATOR -> verb + target(of) + by + text;
+          join(
+              "turn of ",
+              node,
+              prefixed(" for ", list(of.services(), SERVICES_NAMED)),
+              " ",
+              verb,
+              of.kind() == EventKind.TURN_STARTED ? by : "",
+              text);
+      case INCIDENT -> join("incident ", verb, text);
+      case OPERATOR -> join(verb, target(of), by, text);
       case KEY ->
-          (of.subject().isEmpty() ? "several keys" : of.subject())
-              + " "
-              + verb
-              + by
-              + text
-              + version;
+          join(
+              of.subject().isEmpty() ? "several keys" : of.subject(), " ", verb, by, text, version);
     };
+  }
+
+  /** Each {@code +} is compiled in place, for which {@link #summary} would need 5 MiB. */
+  private static String join(String... parts) {
+    return String.join("", parts);
   }
 
   private static String verb(Event of) {
@@ -161,7 +161,7 @@ final class EventText {
   private static List<String> details(Event of) {
     return switch (of.kind().group()) {
       case INSTANCE, CHECK ->
-          of.cause() == Cause.TURN ? List.of() : of.text().strip().lines().toList();
+          of.cause() == Cause.TURN || of.text().isEmpty() ? List.of() : List.of(of.text());
       case PUPPET, TURN -> of.details();
       case INCIDENT -> of.node().isEmpty() ? of.details() : List.of();
       case MACHINE, OPERATOR, LEADER, KEY -> List.of();
@@ -191,7 +191,7 @@ final class EventText {
   }
 
   private static String prefixed(String prefix, String text) {
-    return text.isEmpty() ? "" : prefix + text;
+    return text.isEmpty() ? "" : prefix.concat(text);
   }
 
   static String list(List<String> names, int most) {

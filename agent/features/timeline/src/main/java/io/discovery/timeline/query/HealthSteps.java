@@ -7,6 +7,7 @@ import io.discovery.timeline.query.TimelineJson.AvailabilityJson;
 import io.discovery.timeline.query.TimelineJson.GapJson;
 import io.discovery.timeline.query.TimelineJson.MarkJson;
 import io.discovery.timeline.query.TimelineJson.StepJson;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,11 @@ final class HealthSteps {
   private long up;
   private long degraded;
   private long down;
+
+  // What was counted from the first healthy moment on.
+  private long downSinceHealthy;
+  private int firstHealthyStep;
+  private @Nullable Counts worstSinceHealthy;
 
   private static final class Mark {
     final String version;
@@ -74,7 +80,8 @@ final class HealthSteps {
       up += end - start;
       degraded += counts.healthy() < counts.total() ? end - start : 0;
     }
-    for (int i = step(start); i <= step(end - 1); i++) {
+    int last = step(end - 1);
+    for (int i = step(start); i <= last; i++) {
       Counts known = worst[i];
       if (known == null
           || counts.healthy() < known.healthy()
@@ -82,6 +89,20 @@ final class HealthSteps {
         worst[i] = counts;
       }
     }
+  }
+
+  /** Notes that the service has become healthy. Only later time must have been counted. */
+  void firstHealthy(long time) {
+    downSinceHealthy = down;
+    firstHealthyStep = step(Math.clamp(time, range.since(), range.until() - 1));
+    worstSinceHealthy = worst[firstHealthyStep];
+  }
+
+  /** Makes the time before the last {@link #firstHealthy} unknown. */
+  void forgetBeforeFirstHealthy() {
+    down = downSinceHealthy;
+    Arrays.fill(worst, 0, firstHealthyStep, null);
+    worst[firstHealthyStep] = worstSinceHealthy;
   }
 
   /** Takes the runs of Puppet, the newest first. */

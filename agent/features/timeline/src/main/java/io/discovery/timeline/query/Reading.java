@@ -5,6 +5,7 @@ import io.discovery.timeline.core.Gap;
 import io.discovery.timeline.core.Selection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -22,7 +23,7 @@ final class Reading {
     this.source = source;
     this.now = now;
     this.cancelled = cancelled;
-    scan(new Selection(0, now, "", "", true, Selection.Detail.GAPS), _ -> false);
+    scan(new Selection(0, now, "", "", true, Set.of()), _ -> false);
   }
 
   long now() {
@@ -31,7 +32,7 @@ final class Reading {
 
   /** Passes the selected events to the reader until it returns false. */
   void scan(Selection selection, Predicate<Event> reader) {
-    gaps.addAll(source.scan().apply(selection, it -> !cancelled.getAsBoolean() && reader.test(it)));
+    gaps.addAll(source.scanner().scan(selection, reader, cancelled));
   }
 
   /** All known gaps, the oldest first. One that begins at 0 is the time before the timeline. */

@@ -2,6 +2,8 @@ package io.discovery.timeline.query;
 
 import io.discovery.timeline.core.Gap;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +80,7 @@ public final class TimelineJson {
    * @param percent share of the known time with a healthy instance, rounded down; null if no time
    *     is known
    * @param degradedSeconds the part of the time up in which not all instances were healthy
-   * @param unknownSeconds gaps, and the time before the service's first instance
+   * @param unknownSeconds gaps, and the time before a new service was first healthy
    */
   public record AvailabilityJson(
       String service,
@@ -114,7 +116,14 @@ public final class TimelineJson {
   public record MarkJson(
       String time, String version, List<String> nodes, int runs, boolean failed) {}
 
+  /** Like {@link Instant#toString}, whose formatter takes much of the time of a page. */
   static String time(long millis) {
-    return Instant.ofEpochMilli(millis).toString();
+    String local =
+        LocalDateTime.ofEpochSecond(
+                Math.floorDiv(millis, 1_000),
+                Math.floorMod(millis, 1_000) * 1_000_000,
+                ZoneOffset.UTC)
+            .toString();
+    return local.concat(millis % 60_000 == 0 ? ":00Z" : "Z");
   }
 }

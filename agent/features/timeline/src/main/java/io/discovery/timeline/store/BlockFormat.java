@@ -4,7 +4,6 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.timeline.core.Block;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventCodec;
-import io.discovery.timeline.core.EventDecoder;
 import io.discovery.timeline.core.Position;
 import io.discovery.timeline.core.Selection;
 import io.discovery.timeline.core.Span;
@@ -29,7 +28,7 @@ final class BlockFormat {
   private static final int MAGIC = 0x44544c31;
 
   /** The length of an event, and the mask of its names. */
-  private static final int PREFIX_BYTES = Integer.BYTES + Long.BYTES;
+  static final int PREFIX_BYTES = Integer.BYTES + Long.BYTES;
 
   private static final int NODE_BITS = 0;
   private static final int SERVICE_BITS = 32;
@@ -127,35 +126,17 @@ final class BlockFormat {
     }
   }
 
-  /** Decodes the selected events of verified blocks. */
-  static Block decode(byte[] bytes, Extent extent, Selection selection) throws IOException {
-    long mask = mask(selection);
-    EventDecoder decoder = new EventDecoder(bytes, selection);
-    ByteBuffer in = ByteBuffer.wrap(bytes);
+  /** Decodes verified blocks. */
+  static Block decode(byte[] bytes, Extent extent) throws IOException {
     List<Event> events = new ArrayList<>();
-    int at = 0;
-    while (at < extent.bytes()) {
-      int end = at + in.getInt(at + Integer.BYTES);
-      at += HEADER_BYTES;
-      while (at < end) {
-        int length = end - at < PREFIX_BYTES ? -1 : in.getInt(at);
-        if (length < 0 || length > end - at - PREFIX_BYTES) {
-          throw new IOException("an event is longer than its block");
-        }
-        if ((in.getLong(at + Integer.BYTES) & mask) == mask) {
-          Event event = decoder.decode(at + PREFIX_BYTES, length);
-          if (event != null && selection.matches(event)) {
-            events.add(event);
-          }
-        }
-        at += PREFIX_BYTES + length;
-      }
-    }
+    var _ =
+        new BlockReader(bytes, Selection.EVERYTHING, Long.MIN_VALUE, events::add)
+            .pass(extent.bytes());
     return new Block(extent.span(), events);
   }
 
   /** The bits that every selected event has. A scan skips most others without decoding them. */
-  private static long mask(Selection selection) {
+  static long mask(Selection selection) {
     return bit(selection.node(), NODE_BITS) | bit(selection.service(), SERVICE_BITS);
   }
 

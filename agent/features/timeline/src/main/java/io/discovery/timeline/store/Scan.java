@@ -9,28 +9,42 @@ import io.discovery.timeline.core.Span;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
-/** One reading of a selection. It holds the events of one file at a time, and takes no lock. */
+/** One reading of a selection. It holds one file at a time, and takes no lock. */
 final class Scan {
   private final SegmentFiles files;
   private final Selection selection;
   private final List<Gap> gaps = new ArrayList<>();
-  private byte[] buffer = {};
+  private final byte[] buffer;
+  private final long expired;
+  private final BlockReader blocks;
 
-  Scan(SegmentFiles files, Selection selection) {
+  /**
+   * @param buffer has room for any file
+   * @param expired the time before which nothing is shown
+   */
+  Scan(
+      SegmentFiles files,
+      byte[] buffer,
+      Selection selection,
+      long expired,
+      Predicate<Event> reader) {
     this.files = files;
+    this.buffer = buffer;
     this.selection = selection;
+    this.expired = expired;
+    blocks = new BlockReader(buffer, selection, expired, reader);
   }
 
   /**
-   * Passes events to a reader until that returns false.
+   * Passes events to the reader until that returns false.
    *
-   * @param expired the time before which nothing is shown
+   * @param cancelled is asked before each file
    * @return the gaps, oldest first
    */
-  List<Gap> run(long expired, long now, Predicate<Event> reader) {
+  List<Gap> run(long now, BooleanSupplier cancelled) {
     List<Segment> all = files.all();
     long covered = Long.MIN_VALUE;
     addGap(covered, expired);
@@ -42,62 +56,48 @@ final class Scan {
     if (covered < now - Batches.SILENCE_MILLIS) {
       addGap(covered, now);
     }
-    if (selection.detail() == Selection.Detail.GAPS) {
+    if (selection.kinds().isEmpty()) {
       return Gap.joined(gaps);
     }
-    for (Segment each : directed(all)) {
+    for (Segment each : selection.newestFirst() ? all.reversed() : all) {
       if (selection.overlaps(each.extent().earliest(), each.extent().latest())
-          && !pass(read(each), expired, reader)) {
+          && (cancelled.getAsBoolean() || !pass(each))) {
         break;
       }
     }
     return Gap.joined(gaps);
   }
 
-  /** The hot loop. Within its caller, the optimising compiler would need 9 MiB for it. */
-  private boolean pass(List<Event> events, long expired, Predicate<Event> reader) {
-    for (Event event : directed(events)) {
-      if (event.millis() >= expired && !reader.test(event)) {
-        return false;
+  /** Returns whether the reader wants more. */
+  private boolean pass(Segment segment) {
+    try {
+      int length =
+          files.readInto(buffer, segment) == null ? readReplacement(segment) : segment.bytes();
+      if (length > 0) {
+        return blocks.pass(length);
       }
+    } catch (IOException e) {
+      // The repair of the file reports the cause.
+      files.suspect(segment);
     }
+    addGap(segment.extent().earliest() - 1, segment.extent().latest());
     return true;
   }
 
-  private <T> List<T> directed(List<T> list) {
-    return selection.newestFirst() ? list.reversed() : list;
-  }
-
-  private List<Event> read(Segment segment) {
-    Block block = tryRead(segment);
-    if (block != null) {
-      return block.events();
-    }
-    // The writer may have replaced the file since the scan began.
+  /** The writer may have replaced the file since the scan began. Returns the length, or 0. */
+  private int readReplacement(Segment segment) throws IOException {
     for (Segment each : files.all()) {
-      if (each.number() != segment.number()
-          && segment.span().without(List.of(each.span())).isEmpty()) {
-        block = tryRead(each);
-        if (block != null) {
-          return block.within(segment.span()).events().stream().filter(selection::matches).toList();
-        }
+      boolean covers =
+          each.number() != segment.number()
+              && segment.span().without(List.of(each.span())).isEmpty();
+      Block block = covers ? files.read(each) : null;
+      if (block != null) {
+        byte[] part = BlockFormat.encode(block.within(segment.span()), buffer.length);
+        System.arraycopy(part, 0, buffer, 0, part.length);
+        return part.length;
       }
     }
-    addGap(segment.extent().earliest() - 1, segment.extent().latest());
-    return List.of();
-  }
-
-  private @Nullable Block tryRead(Segment segment) {
-    if (buffer.length < segment.bytes()) {
-      buffer = new byte[Math.min(segment.bytes() * 5 / 4, BlockFormat.MAX_BYTES)];
-    }
-    try {
-      return files.read(segment, buffer, selection);
-    } catch (IOException e) {
-      // The caller shows a gap, and the repair of the file reports the cause.
-      files.suspect(segment);
-      return null;
-    }
+    return 0;
   }
 
   private void addGap(long from, long to) {

@@ -2,7 +2,7 @@ package io.discovery.timeline.store;
 
 import io.discovery.os.PrivateFile;
 import io.discovery.timeline.core.Block;
-import io.discovery.timeline.core.Selection;
+import io.discovery.timeline.core.Span;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -12,8 +12,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SegmentFiles {
   private static final System.Logger LOG = System.getLogger("io.discovery.timeline");
   private static final String SUFFIX = ".events";
+  private static final Pattern NAME = Pattern.compile("[1-9]\\d{0,17}\\" + SUFFIX);
 
   private final Path directory;
   private final Set<Long> damaged = ConcurrentHashMap.newKeySet();
@@ -53,7 +57,7 @@ final class SegmentFiles {
         String name = each.getFileName().toString();
         if (name.endsWith(SUFFIX + ".new")) {
           Files.delete(each);
-        } else if (name.matches("[1-9]\\d{0,17}\\" + SUFFIX)) {
+        } else if (NAME.matcher(name).matches()) {
           numbers.add(Long.parseLong(name.substring(0, name.indexOf('.'))));
         }
       }
@@ -62,14 +66,16 @@ final class SegmentFiles {
     numbers.sort(Comparator.reverseOrder());
     lastNumber = numbers.isEmpty() ? 0 : numbers.getFirst();
     List<Segment> found = new ArrayList<>();
+    NavigableSet<Span> spans = new TreeSet<>(SegmentFiles::compare);
     int failed = 0;
     for (long number : numbers) {
       try {
         Segment next = describe(number);
-        if (next == null || found.stream().anyMatch(it -> it.span().overlaps(next.span()))) {
+        if (next == null || overlaps(spans, next.span())) {
           Files.delete(path(number));
         } else {
           found.add(next);
+          spans.add(next.span());
         }
       } catch (IOException e) {
         if (failed++ == 0) {
@@ -85,6 +91,18 @@ final class SegmentFiles {
     }
     unreadable = failed;
     all = Segment.inOrder(found);
+  }
+
+  private static int compare(Span one, Span other) {
+    int order = one.cluster().compareTo(other.cluster());
+    order = order == 0 ? one.from().compareTo(other.from()) : order;
+    return order == 0 ? one.to().compareTo(other.to()) : order;
+  }
+
+  private static boolean overlaps(NavigableSet<Span> disjoint, Span span) {
+    Span before = disjoint.floor(span);
+    Span after = disjoint.higher(span);
+    return (before != null && before.overlaps(span)) || (after != null && after.overlaps(span));
   }
 
   private @Nullable Segment describe(long number) throws IOException {
@@ -108,18 +126,20 @@ final class SegmentFiles {
 
   /** Reads all events of a segment; null if it is damaged or gone. */
   @Nullable Block read(Segment segment) throws IOException {
-    return read(segment, new byte[segment.bytes()], Selection.EVERYTHING);
+    byte[] bytes = new byte[segment.bytes()];
+    BlockFormat.Extent intact = readInto(bytes, segment);
+    return intact == null ? null : BlockFormat.decode(bytes, intact);
   }
 
-  /** The same for the selected events. */
-  @Nullable Block read(Segment segment, byte[] buffer, Selection selection) throws IOException {
+  /** Reads and verifies its bytes; null if it is damaged or gone. */
+  BlockFormat.@Nullable Extent readInto(byte[] buffer, Segment segment) throws IOException {
     BlockFormat.Extent intact =
         BlockFormat.verify(buffer, fill(segment.number(), buffer, segment.bytes()));
     if (intact == null || intact.bytes() != segment.bytes()) {
       damaged.add(segment.number());
       return null;
     }
-    return BlockFormat.decode(buffer, intact, selection);
+    return intact;
   }
 
   private int fill(long number, byte[] buffer, int length) throws IOException {
@@ -150,9 +170,7 @@ final class SegmentFiles {
           if (intact == null) {
             delete(each);
           } else {
-            replace(
-                List.of(each),
-                BlockFormat.encode(BlockFormat.decode(bytes, intact, Selection.EVERYTHING)));
+            replace(List.of(each), BlockFormat.encode(BlockFormat.decode(bytes, intact)));
           }
           logDamage(number);
         }

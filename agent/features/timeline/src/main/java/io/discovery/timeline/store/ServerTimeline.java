@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** The stored timeline in a running server. A failure of its disk is reported, and leaves a gap. */
@@ -99,9 +100,9 @@ public final class ServerTimeline implements Feature.Running {
    *
    * @return the gaps in the selected time, oldest first
    */
-  public List<Gap> scan(Selection selection, Predicate<Event> reader) {
+  public List<Gap> scan(Selection selection, Predicate<Event> reader, BooleanSupplier cancelled) {
     try {
-      List<Gap> gaps = store.scan(scheduler.millis(), selection, reader);
+      List<Gap> gaps = store.scan(scheduler.millis(), selection, reader, cancelled);
       if (store.hasBadFiles()) {
         lookForMissing();
       }

@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ final class TimelineStore {
   private final SegmentFiles files;
   private final Retention retention;
   private final LongSupplier freeBytes;
+  private final AtomicReference<byte @Nullable []> spareBuffer = new AtomicReference<>();
   private volatile boolean loaded;
 
   /** When this server was last known to follow a leader. */
@@ -223,9 +226,16 @@ final class TimelineStore {
   }
 
   /** Passes the selected events to a reader until that returns false, and returns the gaps. */
-  List<Gap> scan(long now, Selection selection, Predicate<Event> reader) throws IOException {
+  List<Gap> scan(long now, Selection selection, Predicate<Event> reader, BooleanSupplier cancelled)
+      throws IOException {
     segments();
-    return new Scan(files, selection).run(now - retention.keepMillis(), now, reader);
+    byte[] spare = spareBuffer.getAndSet(null);
+    byte[] buffer = spare == null ? new byte[BlockFormat.MAX_BYTES] : spare;
+    List<Gap> gaps =
+        new Scan(files, buffer, selection, now - retention.keepMillis(), reader)
+            .run(now, cancelled);
+    spareBuffer.set(buffer);
+    return gaps;
   }
 
   /** What it has, oldest first. */
@@ -275,7 +285,7 @@ final class TimelineStore {
       return false;
     }
     requireSpace();
-    Block block = BlockFormat.decode(exported, extent, Selection.EVERYTHING);
+    Block block = BlockFormat.decode(exported, extent);
     List<Span> missing = block.span().without(coverage());
     for (Span each : missing) {
       files.replace(List.of(), BlockFormat.encode(block.within(each), BlockFormat.MAX_BYTES));

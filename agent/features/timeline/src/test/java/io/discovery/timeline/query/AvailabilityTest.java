@@ -5,11 +5,14 @@ import static io.discovery.timeline.query.RecordedEvents.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.acl.Permissions;
+import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.Event.Counts;
+import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.EventVisibility;
 import io.discovery.timeline.core.Gap;
 import io.discovery.timeline.query.TimelineJson.AvailabilityJson;
 import io.discovery.timeline.query.TimelineJson.MarkJson;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The minutes 100 to 200 in ten steps, asked in minute 300. */
 class AvailabilityTest {
   private static final Counts HEALTHY = new Counts(2, 2, 2);
+  private static final Counts DOWN = new Counts(0, 0, 2);
   private static final Counts NONE = new Counts(0, 0, 0);
 
   private final RecordedEvents events = new RecordedEvents(1_800_000_000_000L);
@@ -95,6 +99,55 @@ class AvailabilityTest {
     events.add(150, web("a", 0, 2).counts(NONE, HEALTHY));
     events.add(190, web("a", 2, 0).counts(HEALTHY, NONE));
     check(NONE, "?????22220", 80.0);
+  }
+
+  private void register(int minute) {
+    events.add(minute, Event.of(EventKind.INSTANCE_ADDED).service("web").counts(NONE, DOWN));
+  }
+
+  @Test
+  void aNewServiceCountsFromItsFirstHealthyMoment() {
+    register(121);
+    check(DOWN, "??00000000", 0.0);
+    events.add(136, web("a", 0, 2));
+    check(HEALTHY, "???2222222", 100.0);
+    events.add(160, web("a", 2, 0));
+    events.add(176, web("a", 0, 2));
+    check(HEALTHY, "???2220022", 75.0);
+  }
+
+  @Test
+  void theStartOfAServiceMayExceedTheSelectedTime() {
+    register(20);
+    events.add(50, puppet("a", "v1"));
+    events.add(60, web("b", 0, 0));
+    events.add(250, web("a", 0, 2));
+    check(HEALTHY, "??????????", null);
+  }
+
+  @Test
+  void aServiceThatMayHaveBeenHealthyInAGapIsNotNew() {
+    register(20);
+    events.add(150, web("a", 0, 2));
+    check(HEALTHY, "?????22222", 100.0);
+    events.gaps.add(gap(30, 40));
+    check(HEALTHY, "0000022222", 50.0);
+  }
+
+  @Test
+  void aServiceThatIsRegisteredAgainIsNotNew() {
+    events.add(10, web("a", 0, 2).counts(NONE, HEALTHY));
+    events.add(20, web("a", 2, 0).counts(HEALTHY, NONE));
+    register(120);
+    events.add(150, web("a", 0, 2));
+    check(HEALTHY, "0000022222", 50.0);
+  }
+
+  @Test
+  void timesAreWrittenLikeInstants() {
+    for (long millis : List.of(-1L, 0L, 10L, 1_000L, 60_000L, events.at(1) + 123)) {
+      assertEquals(Instant.ofEpochMilli(millis).toString(), TimelineJson.time(millis));
+    }
   }
 
   @Test

@@ -56,7 +56,7 @@ final class RecordedEvents {
   }
 
   EventSource source() {
-    return new EventSource(this::scan, () -> Long.MAX_VALUE);
+    return new EventSource((selection, reader, _) -> scan(selection, reader), () -> Long.MAX_VALUE);
   }
 
   private List<Gap> scan(Selection selection, Predicate<Event> reader) {

@@ -36,7 +36,8 @@ class ServerTimelineTest {
         new FeatureAgent(feature, data, FeatureAgent.Role.SERVER, RunningApi.ACCESS, "")) {
       ServerTimeline timeline = (ServerTimeline) agent.feature();
       assertEquals(
-          List.of(new Gap(1, 2)), timeline.scan(new Selection(1, 2, "", "", true), _ -> true));
+          List.of(new Gap(1, 2)),
+          timeline.scan(new Selection(1, 2, "", "", true), _ -> true, () -> false));
       assertEquals(List.of("timeline"), timeline.faults().getFirst().names());
       assertEquals(500, agent.api.get("/v1/timeline/stored").statusCode());
 

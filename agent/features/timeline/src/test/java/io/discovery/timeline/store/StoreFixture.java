@@ -58,12 +58,12 @@ final class StoreFixture {
 
   List<Event> events(long now, String service) throws IOException {
     List<Event> found = new ArrayList<>();
-    store.scan(now, new Selection(0, Long.MAX_VALUE, service, "", false), found::add);
+    store.scan(now, new Selection(0, Long.MAX_VALUE, service, "", false), found::add, () -> false);
     return found;
   }
 
   List<Gap> gaps(long from, long now) throws IOException {
-    return store.scan(now, new Selection(from, now, "", "", true), _ -> true);
+    return store.scan(now, new Selection(from, now, "", "", true), _ -> true, () -> false);
   }
 
   List<Path> files() throws IOException {

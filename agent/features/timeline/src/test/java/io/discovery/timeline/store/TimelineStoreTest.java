@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.runtime.StorageFull;
+import io.discovery.timeline.core.CountsReader;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.Gap;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,7 +86,8 @@ class TimelineStoreTest {
     record(1, instance("web", "b", 0));
     record(1, instance("db", "a", 0));
     List<Event> found = new ArrayList<>();
-    server.store.scan(now, new Selection(0, now, "WEB", "A", true), each -> !found.add(each));
+    server.store.scan(
+        now, new Selection(0, now, "WEB", "A", true), each -> !found.add(each), () -> false);
     assertEquals(List.of(run), found);
   }
 
@@ -219,13 +222,48 @@ class TimelineStoreTest {
   }
 
   @Test
-  void aReaderOfCountsGetsNoTextsOfInstances() throws IOException {
-    Event left = record(0, instance("Web", "a", 0).repeated(300, START - 5));
+  void aReaderOfCountsGetsEventsOnlyForSummariesAndOtherKinds() throws IOException {
+    record(0, instance("web", "a", 0));
+    Event entered = record(10, instance("wEb", "a", 1));
+    // It has the same bit in the mask.
+    record(1, instance("bew", "a", 1));
+    Event summary = record(1, instance("Web", "a", 0).repeated(300, START - 5));
     Event run = record(1, Event.of(EventKind.PUPPET_CHANGED).node("a").service("web").text("ä"));
-    List<Event> found = new ArrayList<>();
+    List<Object> found = new ArrayList<>();
+    CountsReader reader =
+        new CountsReader() {
+          @Override
+          public boolean test(Event event) {
+            return found.add(event);
+          }
+
+          @Override
+          public boolean counts(
+              long millis, Event.@Nullable Counts before, Event.@Nullable Counts after) {
+            return found.add(entered.toBuilder().at(0, 0, millis).counts(before, after).build());
+          }
+        };
     server.store.scan(
-        now, new Selection(0, now, "web", "", false, Selection.Detail.COUNTS), found::add);
-    assertEquals(List.of(left.toBuilder().node("").subject("").text("").build(), run), found);
+        now, new Selection(entered.millis(), now, "WEB", "", true), reader, () -> false);
+    assertEquals(
+        List.of(run, summary, entered.toBuilder().at(0, 0, entered.millis()).build()), found);
+  }
+
+  @Test
+  void aCancelledScanReadsNoFurtherFile() throws IOException {
+    Event first = record(0, key("a"));
+    record(2 * HOUR, key("b"));
+    List<Event> found = new ArrayList<>();
+    server.store.scan(now, Selection.EVERYTHING, found::add, () -> !found.isEmpty());
+    assertEquals(List.of(first), found);
+  }
+
+  @Test
+  void textsWithOneHashCodeAndNamesBeyondAsciiAreReadAsWritten() throws IOException {
+    for (String text : List.of("Aa", "BB", "Aa", "ä", "ä", "x".repeat(300))) {
+      record(1, instance("bär", "a", 0).text(text));
+    }
+    assertEquals(log, server.events(now, "Bär"));
   }
 
   @Test
@@ -252,7 +290,8 @@ class TimelineStoreTest {
         each -> {
           assertDoesNotThrow(() -> record(HOUR, key("later")));
           return found.add(each);
-        });
+        },
+        () -> false);
     assertEquals(log.subList(0, 3), found);
   }
 

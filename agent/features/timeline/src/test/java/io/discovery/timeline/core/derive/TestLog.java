@@ -23,6 +23,7 @@ import io.discovery.timeline.core.EventCodec;
 import io.discovery.timeline.core.EventDecoder;
 import io.discovery.timeline.core.Selection;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -57,10 +58,11 @@ public final class TestLog {
     assertEquals(new Derivation(onlyPassing).of(entry), events, "a restarted server agrees");
     for (Event each : events) {
       byte[] bytes = EventCodec.encode(each);
-      assertEquals(
-          each,
-          assertDoesNotThrow(
-              () -> new EventDecoder(bytes, Selection.EVERYTHING).decode(0, bytes.length)));
+      List<Event> decoded = new ArrayList<>();
+      assertDoesNotThrow(
+          () ->
+              new EventDecoder(bytes, Selection.EVERYTHING, 0, decoded::add).pass(0, bytes.length));
+      assertEquals(List.of(each), decoded);
     }
     return events;
   }
