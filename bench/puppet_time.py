@@ -1,12 +1,16 @@
 #!/usr/bin/env python3
 """Measures what the Puppet modules add to a run: `puppet apply` with them, and with plain files in their place.
 
-The times are those that Puppet reports, without the start of Ruby. Needs Puppet.
+The times are those that Puppet reports, without the start of Ruby. The CPU time is that of the whole process,
+which also converts the catalog and writes the report. Needs Puppet.
+
+    bench/puppet_time.py [--peer COMMIT] [--only PATTERN] [--rounds 5]
 """
 import argparse
 import json
 import os
 import re
+import resource
 import shutil
 import statistics
 import subprocess
@@ -14,6 +18,7 @@ import sys
 import tempfile
 from collections.abc import Callable
 from pathlib import Path
+from typing import NamedTuple
 
 sys.dont_write_bytecode = True
 from agents import Agent  # noqa: E402
@@ -21,49 +26,65 @@ from agents import Agent  # noqa: E402
 ROOT = Path(__file__).resolve().parent.parent
 SERVICES = 50
 LOOKUPS = 20
+MODULES = {"discovery": "puppet-module", "discovery_hiera": "hiera-backend"}
+
+
+class Times(NamedTuple):
+    """The seconds of one run."""
+
+    reported: float
+    cpu: float
+
+
+def children_cpu() -> float:
+    """Returns the CPU time of the processes that have ended."""
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
 
 
 class Puppet:
     """Puppet with its own directories, and without Facter's cloud facts."""
 
-    def __init__(self, home: Path, command: str, port: int) -> None:
+    def __init__(self, home: Path, tree: Path, command: str, port: int) -> None:
         self.home, self.command, self.port = home, command, port
-        (home / "modules").mkdir()
-        for name, directory in (("discovery", "puppet-module"), ("discovery_hiera", "hiera-backend")):
-            (home / "modules" / name).symlink_to(ROOT / directory)
+        (home / "modules").mkdir(parents=True)
+        for name, directory in MODULES.items():
+            (home / "modules" / name).symlink_to(tree / directory)
 
-    def apply(self, manifest: str, *options: str) -> float:
+    def apply(self, manifest: str, *options: str) -> Times:
         """Returns the time to compile and to apply the catalog."""
         line = ["puppet", "apply", "--detailed-exitcodes", *options, "-e", manifest,
                 f"--modulepath={self.home}/modules",
                 *(f"--{each}={self.home / each}" for each in ("confdir", "vardir", "publicdir", "codedir"))]
         facter = {"RUBYLIB": str(ROOT / "spec/facter"), "RUBYOPT": "-rtest_configuration"}
+        before = children_cpu()
         run = subprocess.run(line, env=os.environ | facter, capture_output=True, text=True, check=False)
         if run.returncode not in (0, 2):
             raise RuntimeError(run.stderr)
-        return sum(float(each) for each in re.findall(r"in ([\d.]+) seconds", run.stdout))
+        reported = sum(float(each) for each in re.findall(r"in ([\d.]+) seconds", run.stdout))
+        return Times(reported, children_cpu() - before)
 
-    def services(self, validate: bool) -> float:
+    def services(self, validate: bool) -> Times:
         """Declares services with the module."""
         return self.apply(f"""
             class {{ 'discovery': install_method => 'none', config_dir => '{self.home}/etc',
                      command => '{self.command}', validate => {json.dumps(validate)} }}
             {SERVICES}.each |$n| {{ discovery::service {{ "web${{n}}": port => 80 }} }}""")
 
-    def files(self) -> float:
+    def files(self) -> Times:
         """Declares as many plain files."""
         return self.apply(f"{SERVICES}.each |$n| {{ file {{ \"{self.home}/web${{n}}\": content => '80' }} }}")
 
-    def first_run(self, ours: bool) -> float:
+    def first_run(self, ours: bool) -> Times:
         """Writes all services, with or without validation."""
         shutil.rmtree(self.home / "etc", ignore_errors=True)
         return self.services(ours)
 
-    def unchanged_run(self, ours: bool) -> float:
+    def unchanged_run(self, ours: bool) -> Times:
         """Finds all services, or all plain files, as they should be."""
         return self.services(True) if ours else self.files()
 
-    def lookups(self, ours: bool) -> float:
+    def lookups(self, ours: bool) -> Times:
         """Looks up different services, from the agent or from a file."""
         values = {f"discovery::host_ports::web{n}": ["127.0.0.1:80"] for n in range(LOOKUPS)}
         (self.home / "common.yaml").write_text(json.dumps(values))
@@ -74,17 +95,43 @@ class Puppet:
                           f"--hiera_config={self.home}/hiera.yaml")
 
 
-def print_row(name: str, run: Callable[[bool], float], rounds: int) -> None:
-    """Measures both ways in turn, and prints the medians."""
-    pairs = [(run(True), run(False)) for _ in range(rounds)]
-    ours, plain = (statistics.median(each) for each in zip(*pairs, strict=True))
-    print(f"| {name} | {ours:.2f} | {plain:.2f} | {ours - plain:.2f} |", flush=True)
+ROWS = {
+    f"validation in the first run with {SERVICES} services": Puppet.first_run,
+    f"an unchanged run with {SERVICES} services": Puppet.unchanged_run,
+    f"a catalog with {LOOKUPS} lookups": Puppet.lookups,
+}
+
+
+def export(commit: str, tree: Path) -> Path:
+    """Writes the modules of a commit to a new directory, and returns it."""
+    tree.mkdir()
+    archive = subprocess.check_output(["git", "archive", commit, *MODULES.values()], cwd=ROOT)
+    subprocess.run(["tar", "-x"], input=archive, cwd=tree, check=True)
+    return tree
+
+
+def print_rows(name: str, run: Callable[[Puppet, bool], Times], puppets: dict[str, Puppet], rounds: int) -> None:
+    """Measures both ways with each tree, and prints the medians. The order alternates, which cancels a steady drift."""
+    times: dict[tuple[str, bool], list[Times]] = {(tree, ours): [] for tree in puppets for ours in (True, False)}
+    # These runs create the files that the others find unchanged.
+    for tree, ours in times:
+        run(puppets[tree], ours)
+    for number in range(rounds):
+        for tree, ours in reversed(times) if number % 2 else times:
+            times[tree, ours].append(run(puppets[tree], ours))
+    medians = {key: Times(*map(statistics.median, zip(*runs, strict=True))) for key, runs in times.items()}
+    for tree in puppets:
+        full, plain = medians[tree, True], medians[tree, False]
+        print(f"| {name} | {tree} | {full.reported:.2f} | {plain.reported:.2f} | {full.reported - plain.reported:.2f} "
+              f"| {full.cpu - plain.cpu:.2f} |", flush=True)
 
 
 def main() -> None:
     """Prints a table."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--ours", default=str(ROOT / "agent/dist/target/discovery/bin/discovery"))
+    parser.add_argument("--peer", help="a commit whose modules are measured, too, with the same agent")
+    parser.add_argument("--only", default="", help="a regular expression for the names of the runs, such as unchanged")
     parser.add_argument("--rounds", type=int, default=5)
     options = parser.parse_args()
     agent = Agent(options.ours)
@@ -94,12 +141,13 @@ def main() -> None:
         for number in range(LOOKUPS):
             agent.put("/v1/agent/service/register", json.dumps({"Name": f"web{number}", "Port": 80}))
         with tempfile.TemporaryDirectory(prefix="puppet-time-") as home:
-            puppet = Puppet(Path(home), options.ours, agent.ports["http"])
-            puppet.files()
-            print("| run | with, s | without, s | added, s |\n| --- | --- | --- | --- |")
-            print_row(f"validation in the first run with {SERVICES} services", puppet.first_run, options.rounds)
-            print_row(f"an unchanged run with {SERVICES} services", puppet.unchanged_run, options.rounds)
-            print_row(f"a catalog with {LOOKUPS} lookups", puppet.lookups, options.rounds)
+            trees = {"ours": ROOT} | ({"peer": export(options.peer, Path(home, "tree"))} if options.peer else {})
+            puppets = {name: Puppet(Path(home, name), tree, options.ours, agent.ports["http"])
+                       for name, tree in trees.items()}
+            print("| run | modules | with, s | without, s | added, s | added CPU, s |\n|" + " --- |" * 6)
+            for name, run in ROWS.items():
+                if re.search(options.only, name):
+                    print_rows(name, run, puppets, options.rounds)
     finally:
         agent.stop()
         shutil.rmtree(agent.home)
