@@ -19,7 +19,7 @@ function discovery::check_definition(
   Discovery::Check_definition $given,
   String[1] $what,
 ) >> Hash[String[1], NotUndef] {
-  $check = $given.filter |$_key, $value| { $value =~ NotUndef }
+  $check = $given.discovery::without_undef
 
   if $check['id'] =~ Pattern[/\AserfHealth\z/] {
     fail("discovery: ${what} has the id serfHealth, which is reserved for the cluster's own check: choose another id")
@@ -29,7 +29,8 @@ function discovery::check_definition(
     'args', 'script', 'http', 'tcp', 'ttl', 'puppet', 'resolver', 'grpc', 'h2ping', 'udp', 'os_service', 'docker_container_id',
     'alias_service',
   ]
-  $given_kinds = $all_kinds.filter |$kind| { $kind in $check }
+  # An intersection; filter would create a scope for each kind of each check.
+  $given_kinds = $all_kinds - ($all_kinds - $check.keys)
   # With docker_container_id, args is the program in the container and no type of its own. alias_node
   # alone mirrors a node.
   $kinds = $given_kinds ? {
@@ -75,10 +76,9 @@ function discovery::check_definition(
     Enum['grpc', 'h2ping', 'tcp']         => $http_keys,
     default                               => $http_keys + $tls_keys,
   }
-  $foreign.each |$key| {
-    if $key in $check {
-      fail("discovery: ${what} sets '${key}', which does not apply to a check with '${kind}': remove '${key}' or use 'http'")
-    }
+  $given_foreign = $foreign - ($foreign - $check.keys)
+  $given_foreign.each |$key| {
+    fail("discovery: ${what} sets '${key}', which does not apply to a check with '${kind}': remove '${key}' or use 'http'")
   }
 
   if 'token' in $check {

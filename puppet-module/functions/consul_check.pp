@@ -11,7 +11,7 @@
 # @example
 #   discovery::consul_check({ 'ttl' => '1m', 'timeout' => '5s' }) # => { 'ttl' => '1m' }
 function discovery::consul_check(Hash $check) >> Hash {
-  $given = $check.filter |$_key, $value| { $value =~ NotUndef }
+  $given = $check.discovery::without_undef
   $ignored = {
     ['timeout']                                       => ['ttl', 'alias_service', 'alias_node'].any |$key| { $key in $given },
     ['method', 'header', 'body', 'disable_redirects'] => ! ('http' in $given),

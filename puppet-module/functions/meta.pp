@@ -11,6 +11,6 @@
 # @example
 #   discovery::meta({ 'release' => 42, 'colour' => undef }) # => { 'release' => '42' }
 function discovery::meta(Discovery::Meta $values) >> Hash[String[1], String] {
-  $defined = $values.filter |$_name, $value| { $value =~ NotUndef }
+  $defined = $values.discovery::without_undef
   Hash($defined.map |$name, $value| { [$name, String($value)] })
 }

@@ -244,7 +244,7 @@ define discovery::check (
       'low_flap_threshold'                => $low_flap_threshold,
       'high_flap_threshold'               => $high_flap_threshold,
       'hold_while_flapping'               => $hold_while_flapping,
-    }.filter |$_key, $value| { $value =~ NotUndef }
+    }.discovery::without_undef
     $of_service = $service_id ? {
       undef   => {},
       default => { 'service_id' => $service_id },

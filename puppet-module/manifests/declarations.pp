@@ -16,7 +16,7 @@ class discovery::declarations {
 
   # Since Puppet 8 a report omits unchanged resources, but not skipped ones. So the report processor
   # discovery_expected reads resources that do nothing and are never scheduled: this one, and one for each service.
-  if discovery::reports_services() {
+  if $discovery::reports_services {
     schedule { 'discovery: services':
       period   => never,
       schedule => 'discovery: services',

@@ -32,6 +32,10 @@ define discovery::definition (
       Sensitive => $discovery::config_mode,
       default   => $discovery::chosen['definition_mode'],
     }
+    $validation = case $kind {
+      'service', 'check': { $discovery::definition_validation }
+      default:            { discovery::validation($discovery::validate, $discovery::command, $kind) }
+    }
     # The report processor discovery_expected finds the services by this tag if a report has all resources.
     tag("discovery_${kind}")
     file { $path:
@@ -41,10 +45,10 @@ define discovery::definition (
       mode      => $mode,
       content   => $content,
       show_diff => $content !~ Sensitive,
-      *         => discovery::validation($discovery::validate, $discovery::command, $kind),
+      *         => $validation,
     }
     # For the report processor discovery_expected; see discovery::declarations.
-    if $kind == 'service' and discovery::reports_services() {
+    if $kind == 'service' and $discovery::reports_services {
       schedule { "discovery: service ${id}":
         schedule => 'discovery: services',
       }

@@ -80,7 +80,7 @@ define discovery::external_service (
       'protect_threshold' => $protect_threshold,
       'contact'           => $contact,
       'checks'            => $checks,
-    }.filter |$_key, $value| { $value =~ NotUndef }
+    }.discovery::without_undef
     $placement = { 'node' => $node, 'run_on' => $run_on, 'confirm' => $confirm }.filter |$_key, $value| { $value and $value != [] }
     $content = discovery::content({ 'external_services' => [discovery::service_definition($parameters, $what) + $placement] })
   }

@@ -84,7 +84,7 @@ define discovery::git_sync (
     if $source =~ Undef {
       fail("${what} has no source: set the URL of the repository")
     }
-    $given = { 'password' => $password, 'webhook_secret' => $webhook_secret }.filter |$_key, $value| { $value =~ NotUndef }
+    $given = { 'password' => $password, 'webhook_secret' => $webhook_secret }.discovery::without_undef
     if ! $given.empty and $discovery::config_mode =~ /[4-7]\z/ {
       fail("${what} has a ${given.keys[0]}, and with config_mode ${discovery::config_mode} all users could read it: use 0640")
     }
@@ -107,7 +107,7 @@ define discovery::git_sync (
       'ssh_key_file'       => $ssh_key_file,
       'known_hosts_file'   => $known_hosts_file,
       'username'           => $username,
-    }.filter |$_key, $value| { $value =~ NotUndef }
+    }.discovery::without_undef
     $content = discovery::content({ 'git_sync' => [$settings + $secrets] })
   }
 

@@ -359,11 +359,11 @@ class discovery (
     'puppet_state_dir'           => $puppet_state_dir,
     'enable_script_checks'       => $enable_script_checks,
     'enable_local_script_checks' => $enable_local_script_checks,
-  }.filter |$_key, $value| { $value =~ NotUndef }
+  }.discovery::without_undef
 
   $of_consul = if $consul_data { discovery::consul_config() } else { {} }
   $layers = [$config_defaults, $of_consul.unwrap, $config_hash.unwrap].map |$layer| {
-    discovery::known_keys($layer.filter |$_key, $value| { $value =~ NotUndef }, Discovery::Agent_config)
+    discovery::known_keys($layer.discovery::without_undef, Discovery::Agent_config)
   }
   $merged = discovery::overlay($layers + [$parameters])
   # The package copies Puppet's certificates to this directory, whatever config_dir is.
@@ -400,10 +400,13 @@ class discovery (
     'directory_mode'  => $directory_mode,
     'manage_data_dir' => $manage_data_dir,
     'manage_service'  => $manage_service,
-  }.filter |$_key, $value| { $value =~ NotUndef }
+  }.discovery::without_undef
   $snapshots_dir = discovery::snapshots_dir($config)
   # The settings that the private classes and defines use.
   $chosen = discovery::install_defaults($packaged, $config['data_dir'], $config_owner, $group) + $given
+  # Computed once, because a catalog may have hundreds of services and checks.
+  $reports_services = discovery::reports_services()
+  $definition_validation = discovery::validation($validate, $command, 'service')
 
   if $ensure == 'present' {
     contain discovery::install

@@ -78,7 +78,7 @@ define discovery::remote_datacenter (
       'dial'             => $dial,
       'read_only'        => $read_only,
       'tls'              => $tls,
-    }.filter |$_key, $value| { $value =~ NotUndef }
+    }.discovery::without_undef
     $content = discovery::json({ 'datacenters' => [$settings] })
   }
 

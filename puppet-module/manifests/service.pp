@@ -106,7 +106,7 @@ define discovery::service (
 ) {
   include discovery
 
-  $given = $service_config_hash.unwrap.filter |$_key, $value| { $value =~ NotUndef }
+  $given = $service_config_hash.unwrap.discovery::without_undef
   if $ensure == 'present' {
     $chosen_announce = $announce ? {
       undef   => $discovery::announce,
@@ -128,7 +128,7 @@ define discovery::service (
       'checks'              => $checks,
       'announce'            => $chosen_announce,
       'token'               => $token,
-    }.filter |$_key, $value| { $value =~ NotUndef }
+    }.discovery::without_undef
     # Agents of all versions accept it as metadata.
     $role = $rolling['primary_only'] ? {
       true    => { 'meta' => ($parameters + $given).get('meta', {}) + { 'primary_only' => 'true' } }, # lint:ignore:quoted_booleans

@@ -168,7 +168,7 @@ define discovery::template (
       'validate_cmd'   => $validate_cmd,
       'reload'         => $reload,
       'interval'       => $interval.then |$length| { discovery::duration($length) },
-    }.filter |$_key, $value| { $value =~ NotUndef }
+    }.discovery::without_undef
     $declaration = discovery::content({ 'templates' => [$template] })
     $agent = discovery::agent_address($discovery::config)
     if $discovery::ensure == 'present' and $discovery::packaged and $agent {

@@ -110,7 +110,7 @@ define discovery::watch (
       'passingonly' => $passingonly,
       'state'       => $state,
       'event_name'  => $event_name,
-    }.filter |$_key, $value| { $value =~ NotUndef }
+    }.discovery::without_undef
     ($view.keys - $parameters_of_type).each |$foreign| {
       fail("${what} sets '${foreign}', which does not apply to the type '${type}': remove '${foreign}'")
     }
@@ -121,7 +121,7 @@ define discovery::watch (
       fail("${what} sets both 'service' and 'state', but a watch of checks accepts only one of them: remove one")
     }
 
-    $handlers = { 'args' => $args, 'handler' => $handler, 'http' => $http }.filter |$_key, $value| { $value =~ NotUndef }
+    $handlers = { 'args' => $args, 'handler' => $handler, 'http' => $http }.discovery::without_undef
     if $handlers.length != 1 {
       $problem = $handlers.empty ? {
         true    => 'none of them: add one',
@@ -138,7 +138,7 @@ define discovery::watch (
       'method'          => $method,
       'header'          => $headers,
       'tls_skip_verify' => $tls_skip_verify,
-    }.filter |$_key, $value| { $value =~ NotUndef }
+    }.discovery::without_undef
     if $http =~ Undef and ! $request.empty {
       fail("${what} sets '${request.keys[0]}', which applies only with 'http': remove '${request.keys[0]}' or set 'http'")
     }
@@ -169,7 +169,7 @@ define discovery::watch (
       'stale'      => $stale,
       'scope'      => $scope,
       'token'      => $secret,
-    }.filter |$_key, $value| { $value =~ NotUndef }
+    }.discovery::without_undef
     $content = discovery::content({ 'watches' => [$common + $viewed + $handling] })
   } else {
     $content = undef

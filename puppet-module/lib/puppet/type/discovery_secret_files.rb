@@ -1,7 +1,8 @@
 # frozen_string_literal: true
 
-require 'digest'
-require 'json'
+# After Puppet has loaded a plugin, even a needless require makes Ruby 3.1 resolve the paths of all loaded files.
+require 'digest' unless defined?(Digest)
+require 'json' unless defined?(JSON.parse)
 
 Puppet::Type.newtype(:discovery_secret_files) do
   @doc = <<-TEXT

@@ -1,7 +1,8 @@
 # frozen_string_literal: true
 
-require 'fileutils'
-require 'json'
+# After Puppet has loaded a plugin, even a needless require makes Ruby 3.1 resolve the paths of all loaded files.
+require 'fileutils' unless defined?(FileUtils.rm_f)
+require 'json' unless defined?(JSON.parse)
 
 Puppet::Type.newtype(:discovery_template_successors) do
   @doc = <<-TEXT

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
-require 'digest'
+# After Puppet has loaded a plugin, even a needless require makes Ruby 3.1 resolve the paths of all loaded files.
+require 'digest' unless defined?(Digest)
 
 # @summary Returns the part of a file name for an id; different ids have different names.
 #

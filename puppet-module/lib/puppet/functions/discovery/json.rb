@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
-require 'json'
+# After Puppet has loaded a plugin, even a needless require makes Ruby 3.1 resolve the paths of all loaded files.
+require 'json' unless defined?(JSON.parse)
 
 # @summary Renders data as JSON with sorted keys, so that equal data give equal files.
 #
