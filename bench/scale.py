@@ -2,6 +2,7 @@
 """Measures three servers with mutual TLS and the audit log under thousands of client agents.
 
     bench/scale.py [--agents 500 2000 5000] [--bits 4096] [--steady 30] [--soak MINUTES] [--ours COMMAND]
+    bench/scale.py --agents 2000 --only-restarts --peer COMMAND
 
 One process runs the agents' own code for TLS, calls, subscriptions and anti-entropy, each agent with a certificate
 and an address of its own. They take no part in gossip, which the simulations cover. Needs python3-cryptography
@@ -28,6 +29,8 @@ from soak import soak  # noqa: E402
 ROOT = Path(__file__).resolve().parent.parent
 SERVERS = 3
 RATE = 50
+# Seconds of changes before the first restart, in which all agents learn the size of the datacenter.
+WARM_S = 5
 # A collection stops all agents at once, and the compiler takes the servers' cores; real agents cause neither.
 GENERATOR_OPTIONS = ["-XX:+UseParallelGC", "-Xms10g", "-Xmx10g", "-Xmn5g", "-XX:+AlwaysPreTouch",
                      "-XX:+UseTransparentHugePages", "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=60",
@@ -43,14 +46,14 @@ echo "$JAVA25_HOME/bin/java" bench/generator/target/classes:"$(cat bench/generat
 class Fleet:
     """The servers and the generator of one run, and its figures."""
 
-    def __init__(self, options: argparse.Namespace, agents: int, home: Path) -> None:
+    def __init__(self, options: argparse.Namespace, command: str, agents: int, home: Path) -> None:
         self.agents, self.home = agents, home
         self.figures: dict[str, float] = {}
         self.authority = Authority(ROOT / f"target/certificates-{options.bits}", options.bits)
         for number in range(agents):
             self.authority.certificate(f"agent{number}")
         ports = free_ports()
-        self.servers = [Member(options.ours, home, number, ports, SERVERS, keys=self.keys(number, ports))
+        self.servers = [Member(command, home, number, ports, SERVERS, keys=self.keys(number, ports))
                         for number in range(SERVERS)]
         java, classes = options.generator.split()
         addresses = [f"{each.address}:{ports['server']}" for each in self.servers]
@@ -168,6 +171,13 @@ def restart(fleet: Fleet, name: str, victims: list[Member]) -> None:
     time.sleep(5)
 
 
+def restarts(fleet: Fleet) -> None:
+    """Restarts the leader, then all servers."""
+    restart(fleet, "leader killed", [fleet.leader()])
+    restart(fleet, "all restarted", fleet.servers)
+    fleet.note("agents with a gap in DNS", fleet.ask("gaps"))
+
+
 def access(fleet: Fleet) -> None:
     """Changes a policy, then revokes the certificate of the last agent."""
     fleet.ask("note-identities")
@@ -191,15 +201,19 @@ def measure(fleet: Fleet, options: argparse.Namespace) -> None:
         fleet.change_common()
         wait("all agents are registered", lambda: fleet.ask("unready") == 0, pause=1)
     fleet.ask("scan")
+    if options.only_restarts:
+        fleet.ask(f"rate {RATE}")
+        time.sleep(WARM_S)
+        fleet.settle()
+        restarts(fleet)
+        return
     steady(fleet, options.steady)
     if options.soak:
         soak(fleet.servers, fleet.home, options.soak)
         return
     leader = fleet.leader()
     restart(fleet, "follower restarted", [next(each for each in fleet.servers if each is not leader)])
-    restart(fleet, "leader killed", [fleet.leader()])
-    restart(fleet, "all restarted", fleet.servers)
-    fleet.note("agents with a gap in DNS", fleet.ask("gaps"))
+    restarts(fleet)
     access(fleet)
 
 
@@ -211,14 +225,18 @@ def main() -> None:
     parser.add_argument("--steady", type=int, default=30, help="seconds of the steady state that are measured")
     parser.add_argument("--soak", type=float, default=0, help="minutes of heavy load, instead of the restarts")
     parser.add_argument("--ours", default=str(ROOT / "agent/dist/target/discovery/bin/discovery"))
+    parser.add_argument("--peer", help="the command of another build, whose servers get the same agents")
+    parser.add_argument("--only-restarts", action="store_true", help="only those of the leader and of all servers")
     parser.add_argument("--generator", help="'JAVA CLASS-PATH' of a generator that is built already")
     options = parser.parse_args()
     options.generator = options.generator or subprocess.check_output(["bash", "-ec", BUILD], cwd=ROOT, text=True)
     columns = []
-    for agents in options.agents:
+    builds = {"": options.ours, **({", peer": options.peer} if options.peer else {})}
+    runs = [(f"{agents}{label}", command, agents) for agents in options.agents for label, command in builds.items()]
+    for _, command, agents in runs:
         home = Path(tempfile.mkdtemp(prefix="scale-"))
         print(f"the logs are in {home}", file=sys.stderr)
-        fleet = Fleet(options, agents, home)
+        fleet = Fleet(options, command, agents, home)
         try:
             measure(fleet, options)
         except TimeoutError as late:
@@ -227,7 +245,7 @@ def main() -> None:
         finally:
             fleet.close()
         columns.append(fleet.figures)
-    print("| agents | " + " | ".join(map(str, options.agents)) + " |\n| --- " + "| --- " * len(columns) + "|")
+    print("| agents | " + " | ".join(title for title, _, _ in runs) + " |\n| --- " + "| --- " * len(columns) + "|")
     for name in dict.fromkeys(name for each in columns for name in each):
         print(f"| {name} | " + " | ".join(f"{each[name]:.4g}" if name in each else "" for each in columns) + " |")
     sys.exit(any("failed" in each for each in columns))
