@@ -4,6 +4,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
@@ -57,6 +58,15 @@ public final class CFunction {
           "the C library has no function " + name + "; use a host with glibc 2.28 or newer");
     }
     address = found.get();
+  }
+
+  /**
+   * Finds a function of another library, which must stay loaded.
+   *
+   * @throws java.util.NoSuchElementException if the library lacks it
+   */
+  public CFunction(SymbolLookup library, String name) {
+    address = library.findOrThrow(name);
   }
 
   /** Finds a function that only some hosts have; null if this one lacks it. */

@@ -63,7 +63,11 @@ public final class Credentials {
   private final List<X509CRL> revocations;
   private final String revokedDigest;
 
-  Credentials(TlsSettings settings, TlsFiles.Contents contents, RevocationLists downloaded)
+  Credentials(
+      TlsSettings settings,
+      TlsFiles.Contents contents,
+      RevocationLists downloaded,
+      @Nullable RsaSigner signer)
       throws IOException {
     this.settings = settings;
     TlsFiles files = settings.files();
@@ -72,7 +76,8 @@ public final class Credentials {
           files.certificate().isEmpty()
               ? List.of()
               : certificates("cert_file", files.certificate(), contents.certificate());
-      keys = own.isEmpty() ? new KeyManager[0] : keys(files, contents, own);
+      KeyManager[] ofJdk = own.isEmpty() ? new KeyManager[0] : keys(files, contents, own);
+      keys = signer == null ? ofJdk : SignerKeyManager.wrap(ofJdk, signer);
       List<X509Certificate> listed = new ArrayList<>();
       for (Buffer each : contents.authorities()) {
         listed.addAll(certificates("ca_file", files.authorities(), each));
@@ -104,7 +109,7 @@ public final class Credentials {
    * @throws IOException with the problem and its remedy
    */
   public static Credentials read(TlsSettings settings) throws IOException {
-    return new Credentials(settings, settings.files().read(), RevocationLists.NONE);
+    return new Credentials(settings, settings.files().read(), RevocationLists.NONE, null);
   }
 
   private static SSLContext context(KeyManager[] keys, @Nullable PeerVerifier verifier)

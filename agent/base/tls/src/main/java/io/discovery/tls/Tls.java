@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /**
  * TLS on one port, with the certificates that are currently in effect. Any thread, unless stated
@@ -56,6 +57,7 @@ public final class Tls {
 
   private final String port;
   private final TlsSettings settings;
+  private final @Nullable RsaSigner signer;
   private final Set<Channel> open = ConcurrentHashMap.newKeySet();
   private final HandshakeQueue handshakes = new HandshakeQueue();
   private volatile Credentials inEffect;
@@ -70,12 +72,13 @@ public final class Tls {
   private Set<String> furtherNames = Set.of();
   private volatile String revokedDigest;
 
-  private Tls(String port, TlsSettings settings) throws IOException {
+  Tls(String port, TlsSettings settings, @Nullable RsaSigner signer) throws IOException {
+    this.signer = signer;
     this.port = port;
     this.settings = settings;
     lastRead = settings.files().read();
     lastValid = lastRead;
-    inEffect = new Credentials(settings, lastRead, downloaded);
+    inEffect = new Credentials(settings, lastRead, downloaded, signer);
     revokedDigest = inEffect.revokedDigest();
   }
 
@@ -86,7 +89,16 @@ public final class Tls {
    * @throws IOException with the problem and its remedy
    */
   public static Tls read(String port, TlsSettings settings) throws IOException {
-    return new Tls(port, settings);
+    return new Tls(port, settings, null);
+  }
+
+  /**
+   * The same for the port to which all agents connect. It signs with the host's OpenSSL, which
+   * takes some MiB of memory, unless the property {@code discovery.openssl} is false.
+   */
+  public static Tls readOnServer(String port, TlsSettings settings) throws IOException {
+    boolean off = "false".equals(System.getProperty("discovery.openssl"));
+    return new Tls(port, settings, off ? null : new RsaSigner(Libcrypto.NAMES));
   }
 
   /** Returns the settings of the port. */
@@ -268,7 +280,7 @@ public final class Tls {
 
   private void use(TlsFiles.Contents files, RevocationLists lists) throws IOException {
     Credentials before = inEffect;
-    inEffect = new Credentials(settings.withFurtherNames(furtherNames), files, lists);
+    inEffect = new Credentials(settings.withFurtherNames(furtherNames), files, lists, signer);
     lastValid = files;
     downloaded = lists;
     open.stream().filter(each -> !hasOnlyExpired(each, before)).forEach(this::verifyAgain);

@@ -13,13 +13,16 @@
  * one port and adds TLS to its connections (the JDK's engine in Netty's handler); each connection
  * uses the credentials that are in effect when it begins. {@link io.discovery.tls.CertificateWatch}
  * reads the files again when they change. Handshakes wait for one thread in a {@link
- * io.discovery.tls.HandshakeQueue}.
+ * io.discovery.tls.HandshakeQueue}. Most of their time on a server is one signature, which {@link
+ * io.discovery.tls.RsaSigner} leaves to OpenSSL.
  *
  * <p><b>Invariants.</b> No event loop reads a file, signs or verifies. Sessions are never resumed
  * across a change of certificates. After each change every open connection is checked again, and
  * closed if its certificate would be refused now.
  *
- * <p>Deliberately absent: online certificate status requests (OCSP), issuing certificates.
+ * <p>Deliberately absent: online certificate status requests (OCSP), issuing certificates, and
+ * sessions that outlast a server's process. Whoever read the stored key of their tickets could pose
+ * as any agent.
  */
 @NullMarked
 package io.discovery.tls;

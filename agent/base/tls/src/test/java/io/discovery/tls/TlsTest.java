@@ -1,6 +1,7 @@
 package io.discovery.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +16,7 @@ import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +46,7 @@ class TlsTest {
   private final NetClient sockets = vertx.createNetClient();
 
   private final BlockingQueue<String> refused = new LinkedBlockingQueue<>();
+  private RsaSigner signer = new RsaSigner(Libcrypto.NAMES);
   private TestAuthority authority;
   private @Nullable CertificateWatch watch;
   private int port;
@@ -50,7 +54,7 @@ class TlsTest {
   @BeforeEach
   void createAuthority() {
     authority = new TestAuthority(directory);
-    authority.issue("server.test");
+    authority.issue("server.test", RsaSignerTest.KEYS);
   }
 
   @AfterEach
@@ -62,7 +66,7 @@ class TlsTest {
   }
 
   private void listen(TlsSettings settings) throws IOException {
-    Tls tls = Tls.read("test", settings);
+    Tls tls = new Tls("test", settings, signer);
     watch = CertificateWatch.start(List.of(tls));
     port =
         get(vertx
@@ -163,6 +167,38 @@ class TlsTest {
   void aClientIsIdentifiedByItsCertificate() throws IOException {
     listen(server());
     assertEquals("you are a.test", new Client(client("a.test")).send("hello"));
+  }
+
+  @Test
+  @Tag("tools")
+  void serversSignWithOpenSslOnBothSidesAlsoAfterARenewal() throws IOException {
+    listen(server());
+    RsaSigner ofCaller = new RsaSigner(Libcrypto.NAMES);
+    Tls caller = new Tls("caller", client("a.test"), ofCaller);
+    assertEquals("you are a.test", new Client(caller).send("hello"));
+    assertFalse(ofCaller.usesLibrary(), "the JDK signs with an EC key");
+    for (KeyPair keys : List.of(RsaSignerTest.KEYS, RsaSignerTest.RENEWED)) {
+      assertTrue(caller.renew(authority.issue("a.test", keys).read()));
+      assertEquals("you are a.test", new Client(caller).send("hello"));
+      assertTrue(signer.usesLibrary() && ofCaller.usesLibrary());
+    }
+  }
+
+  @Test
+  void aServerWorksWithoutOpenSsl() throws IOException {
+    signer = new RsaSigner(List.of("libabsent.so"));
+    listen(server());
+    assertEquals("you are a.test", new Client(client("a.test")).send("hello"));
+  }
+
+  @Test
+  void theJdkSignsForTls12() throws IOException {
+    listen(server());
+    TlsFiles files = authority.issue("a.test", RsaSignerTest.KEYS);
+    TlsSettings older =
+        new TlsSettings(files, true, true, true, Set.of(), List.of("TLSv1.2"), List.of());
+    assertEquals("you are a.test", new Client(older).send("hello"));
+    assertFalse(signer.usesLibrary());
   }
 
   @Test
