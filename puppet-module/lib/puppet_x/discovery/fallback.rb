@@ -5,6 +5,7 @@ require 'puppet/transaction'
 require_relative 'fallback/files'
 require_relative 'fallback/forwarding'
 require_relative 'fallback/lookups'
+require_relative 'fallback/revert'
 
 module PuppetX
   module Discovery
@@ -25,7 +26,8 @@ module PuppetX
         @forwarding = Forwarding.new(resource.catalog)
         @content = Forwarding.content(resource.catalog.resource(:file, resource[:name]))
         @digest = Digest::SHA256.hexdigest([@content, @forwarding.contents].inspect)
-        @held = @files.held? && @files.run.fetch('Digest', @digest) == @digest
+        @revert = Revert.new(@files.run)
+        @held = held?
         @cause = @held ? @files.run['Cause'].to_s : ''
       end
 
@@ -51,6 +53,12 @@ module PuppetX
 
       private
 
+      def held?
+        return false if @resource[:enabled] && @revert.retry? && agent_cause
+
+        @files.held? && @files.run.fetch('Digest', @digest) == @digest
+      end
+
       # A full disk must not stop the run that would repair it.
       def safely
         yield
@@ -64,13 +72,25 @@ module PuppetX
         return unless @cause.empty?
 
         if @resource[:enabled] && changes?
-          @lookups = Lookups.new(Array(@resource[:domains]) | Array(@files.state['Domains']))
-          @before = @lookups.working
-          @saved = @forwarding.read
-          record(running: true)
+          begin_change
         elsif @files.run['Running'] || !@files.run['Cause'].to_s.empty?
           record(running: false)
         end
+      end
+
+      def begin_change
+        @lookups = Lookups.new(Array(@resource[:domains]) | Array(@files.state['Domains']))
+        @before = @lookups.working
+        @saved = @forwarding.read
+        count_attempt
+        record(running: true)
+      end
+
+      def count_attempt
+        present = File.binread(@resource[:name])
+        return @revert.retried if present == @content
+
+        @revert.change(from: present, to: @content, confirmed: agent_state['Status'] == 'confirmed')
       end
 
       # The first run has nothing to return to.
@@ -83,7 +103,7 @@ module PuppetX
       def record(running:)
         found = Array(@before)
         @files.store('Running' => running, 'Resolver' => found.include?(:resolver), 'Puppet' => found.include?(:puppet),
-                     'Servers' => @lookups&.servers.to_s, 'Digest' => @digest, 'Cause' => @cause)
+                     'Servers' => @lookups&.servers.to_s, 'Digest' => @digest, 'Cause' => @cause, **@revert.to_h)
       end
 
       # A child process concludes the change if Puppet is killed, or aborts its run.
