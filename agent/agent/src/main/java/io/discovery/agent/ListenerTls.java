@@ -39,17 +39,16 @@ record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable Certifi
     if (serverSettings == null && httpsSettings == null) {
       return new ListenerTls(null, null, null);
     }
-    Tls servers = serverSettings == null ? null : readForServers(serverSettings, config.server());
+    Tls servers = serverSettings == null ? null : readForServers(serverSettings);
     Tls https = httpsSettings == null ? null : Tls.read("https", httpsSettings);
     List<Tls> all = Stream.of(servers, https).filter(Objects::nonNull).toList();
     return new ListenerTls(servers, https, CertificateWatch.start(all));
   }
 
   /** Certificates that are only negotiated must not stop an agent that has worked without them. */
-  private static @Nullable Tls readForServers(TlsSettings settings, boolean server)
-      throws IOException {
+  private static @Nullable Tls readForServers(TlsSettings settings) throws IOException {
     try {
-      return server ? Tls.readOnServer("server", settings) : Tls.read("server", settings);
+      return Tls.readForAgents("server", settings);
     } catch (IOException e) {
       if (!settings.negotiate() || settings.outgoing()) {
         throw e;

@@ -8,8 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
@@ -38,8 +36,6 @@ import org.jspecify.annotations.Nullable;
  * moment. Immutable; any thread.
  */
 public final class Credentials {
-  private static final byte[] SAMPLE = {'d', 'i', 's', 'c', 'o', 'v', 'e', 'r', 'y'};
-
   private static final char[] NO_PASSWORD = {};
 
   /** Beginning of a PEM block (RFC 7468). */
@@ -188,7 +184,7 @@ public final class Credentials {
               .formatted(files.key(), e.getMessage()),
           e);
     }
-    if (!matches(key, own.getFirst().getPublicKey())) {
+    if (!PrivateKeys.matches(key, own.getFirst().getPublicKey())) {
       throw new IOException(
           "key_file %s does not belong to the certificate in cert_file %s; replace both files"
               .formatted(files.key(), files.certificate()));
@@ -201,26 +197,6 @@ public final class Credentials {
     KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
     factory.init(store, NO_PASSWORD);
     return factory.getKeyManagers();
-  }
-
-  private static boolean matches(PrivateKey key, PublicKey certified) {
-    String algorithm =
-        switch (key.getAlgorithm()) {
-          case "RSA" -> "SHA256withRSA";
-          case "EC" -> "SHA256withECDSA";
-          default -> key.getAlgorithm();
-        };
-    try {
-      Signature signature = Signature.getInstance(algorithm);
-      signature.initSign(key);
-      signature.update(SAMPLE);
-      byte[] signed = signature.sign();
-      signature.initVerify(certified);
-      signature.update(SAMPLE);
-      return signature.verify(signed);
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
   }
 
   /**
@@ -329,6 +305,11 @@ public final class Credentials {
       List<String> suites = new ArrayList<>(TLS_1_3_SUITES);
       suites.addAll(settings.cipherSuites());
       parameters.setCipherSuites(suites.toArray(String[]::new));
+    }
+    if (client && settings.protocols().contains("TLSv1.3")) {
+      // The peer is an agent, and prefers the same group, X25519. The JDK would also offer a key
+      // of P-256, whose tables take a fifth of a client agent's start.
+      parameters.setNamedGroups(new String[] {parameters.getNamedGroups()[0]});
     }
     if (!client && verifier != null) {
       if (settings.verifyIncoming()) {

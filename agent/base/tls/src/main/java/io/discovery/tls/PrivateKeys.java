@@ -1,9 +1,14 @@
 package io.discovery.tls;
 
 import io.vertx.core.net.impl.pkcs1.PrivateKeyParser;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.interfaces.RSAPublicKey;
 import java.security.spec.KeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
@@ -17,6 +22,8 @@ import java.util.regex.Pattern;
 final class PrivateKeys {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ((?:RSA |EC )?PRIVATE KEY)-----([^-]*)-----END \\1-----");
+
+  private static final byte[] SAMPLE = {'d', 'i', 's', 'c', 'o', 'v', 'e', 'r', 'y'};
 
   private PrivateKeys() {}
 
@@ -39,6 +46,50 @@ final class PrivateKeys {
       default ->
           key(PrivateKeyParser.getPKCS8EncodedKeyAlgorithm(der), new PKCS8EncodedKeySpec(der));
     };
+  }
+
+  /** Returns whether the key can sign for a certificate with this public key. */
+  static boolean matches(PrivateKey key, PublicKey certified) {
+    return key instanceof RSAPrivateCrtKey rsa && certified instanceof RSAPublicKey other
+        ? isPair(rsa, other)
+        : signsFor(key, certified);
+  }
+
+  /** The conditions of RFC 8017 §3.2. A signature would add a tenth to a client agent's start. */
+  private static boolean isPair(RSAPrivateCrtKey key, RSAPublicKey certified) {
+    BigInteger p = key.getPrimeP();
+    BigInteger q = key.getPrimeQ();
+    BigInteger e = key.getPublicExponent();
+    return key.getModulus().equals(certified.getModulus())
+        && e.equals(certified.getPublicExponent())
+        && p.multiply(q).equals(key.getModulus())
+        && isInverse(e, key.getPrimeExponentP(), p.subtract(BigInteger.ONE))
+        && isInverse(e, key.getPrimeExponentQ(), q.subtract(BigInteger.ONE))
+        && isInverse(q, key.getCrtCoefficient(), p);
+  }
+
+  private static boolean isInverse(BigInteger a, BigInteger b, BigInteger modulus) {
+    return modulus.signum() > 0 && a.multiply(b).mod(modulus).equals(BigInteger.ONE);
+  }
+
+  private static boolean signsFor(PrivateKey key, PublicKey certified) {
+    String algorithm =
+        switch (key.getAlgorithm()) {
+          case "RSA" -> "SHA256withRSA";
+          case "EC" -> "SHA256withECDSA";
+          default -> key.getAlgorithm();
+        };
+    try {
+      Signature signature = Signature.getInstance(algorithm);
+      signature.initSign(key);
+      signature.update(SAMPLE);
+      byte[] signed = signature.sign();
+      signature.initVerify(certified);
+      signature.update(SAMPLE);
+      return signature.verify(signed);
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
   }
 
   private static PrivateKey key(String algorithm, KeySpec spec) throws GeneralSecurityException {

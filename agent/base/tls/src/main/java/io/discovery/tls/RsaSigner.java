@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs a server's handshakes with OpenSSL, which takes half the time of the JDK and needs no
- * compiler. From its first failure on, the JDK signs. Any thread that may block.
+ * Signs handshakes with OpenSSL, which takes half the time of the JDK and needs no compiler. From
+ * its first failure on, the JDK signs. Any thread that may block.
  */
 final class RsaSigner {
   /** The only algorithm with which TLS 1.3 uses an RSA key (RFC 8446 §4.4.3). */
@@ -66,7 +66,7 @@ final class RsaSigner {
     }
     byte[] signed = library.sign(keys.getPrivate(), parameters, message);
     if (!keys.getPublic().equals(verified)) {
-      // A build of OpenSSL that behaves differently must not make all peers refuse this server.
+      // A build of OpenSSL that behaves differently must not make all peers refuse this agent.
       Signature signature = ofJdk(parameters);
       signature.initVerify(keys.getPublic());
       signature.update(message);

@@ -93,10 +93,10 @@ public final class Tls {
   }
 
   /**
-   * The same for the port to which all agents connect. It signs with the host's OpenSSL, which
-   * takes some MiB of memory, unless the property {@code discovery.openssl} is false.
+   * The same for the connections between agents. It signs with the host's OpenSSL, which takes some
+   * MiB of memory, unless the property {@code discovery.openssl} is false.
    */
-  public static Tls readOnServer(String port, TlsSettings settings) throws IOException {
+  public static Tls readForAgents(String port, TlsSettings settings) throws IOException {
     boolean off = "false".equals(System.getProperty("discovery.openssl"));
     return new Tls(port, settings, off ? null : new RsaSigner(Libcrypto.NAMES));
   }

@@ -13,7 +13,7 @@
  * one port and adds TLS to its connections (the JDK's engine in Netty's handler); each connection
  * uses the credentials that are in effect when it begins. {@link io.discovery.tls.CertificateWatch}
  * reads the files again when they change. Handshakes wait for one thread in a {@link
- * io.discovery.tls.HandshakeQueue}. Most of their time on a server is one signature, which {@link
+ * io.discovery.tls.HandshakeQueue}. Most of their time is one signature, which {@link
  * io.discovery.tls.RsaSigner} leaves to OpenSSL.
  *
  * <p><b>Invariants.</b> No event loop reads a file, signs or verifies. Sessions are never resumed
