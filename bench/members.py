@@ -99,7 +99,7 @@ class Member:
         gauges = (self.get("/v1/agent/metrics") or {}).get("Gauges", [])
         return float(next((each["Value"] for each in gauges if each["Name"] == name), 0))
 
-    def cpu(self):
+    def cpu(self) -> float:
         """Returns the CPU time used so far, in seconds."""
         with open(f"/proc/{self.process.pid}/stat", encoding="ascii") as file:
             fields = file.read().rsplit(")", 1)[1].split()
