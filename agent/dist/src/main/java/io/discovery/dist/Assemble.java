@@ -62,6 +62,7 @@ public final class Assemble {
         new Fingerprint()
             .text(runtime.inputs())
             .files(gitJars)
+            .files(Folders.files(javaOptions(), ".options"))
             .files(List.of(launcher, licence, overviewPage()))
             .toString();
     boolean complete = needsCaches ? Training.isDone(finished) : Files.isDirectory(finished);
@@ -92,6 +93,7 @@ public final class Assemble {
     for (Path each : gitJars) {
       Files.copy(each, git.resolve(each.getFileName()));
     }
+    Folders.copy(javaOptions(), next.resolve("lib/options"));
     Path bin = Files.createDirectories(next.resolve("bin"));
     Path command = Files.copy(launcher, bin.resolve("discovery"));
     Files.setPosixFilePermissions(command, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -110,6 +112,10 @@ public final class Assemble {
     Path manual = distribution.resolve(Manual.DIRECTORY);
     Files.createDirectories(manual.getParent());
     replace(manual, next);
+  }
+
+  private Path javaOptions() {
+    return project.resolve("agent/dist/src/main/options");
   }
 
   private static Path overviewPage() {

@@ -19,7 +19,10 @@ class LauncherTest {
   @Test
   void methodsThatAreExcludedFromCompilationExist() throws IOException {
     List<MatchResult> excluded =
-        EXCLUDED.matcher(Files.readString(Path.of("src/main/sh/discovery"))).results().toList();
+        EXCLUDED
+            .matcher(Files.readString(Path.of("src/main/options/server.options")))
+            .results()
+            .toList();
     assertFalse(excluded.isEmpty());
     for (MatchResult each : excluded) {
       assertDoesNotThrow(() -> Class.forName(each.group(1)).getDeclaredMethod(each.group(2)));
