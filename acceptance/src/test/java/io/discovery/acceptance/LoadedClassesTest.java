@@ -27,6 +27,9 @@ class LoadedClassesTest {
   private static final Pattern LAZY =
       Pattern.compile("org\\.(xbill|slf4j|eclipse\\.(jgit|angus))\\.");
 
+  private static final String HANDSHAKE =
+      "sun.security.ssl.CertificateVerify$T13CertificateVerifyMessage ";
+
   /** The JDK generates a class for each type switch that runs, and no cache keeps it. */
   private static final int MOST_TYPE_SWITCHES = 70;
 
@@ -41,6 +44,8 @@ class LoadedClassesTest {
     Loaded loaded = startBoth();
     for (List<String> all : List.of(loaded.server(), loaded.client())) {
       assertTrue(uncached(all).size() < all.size() / 2, "the cache is not in use");
+      // A start loads all classes of its cache, whether it uses them or not.
+      assertTrue(all.stream().anyMatch(line -> line.startsWith(HANDSHAKE)), "the cache lacks TLS");
       assertEquals(
           List.of(),
           all.stream().filter(line -> LAZY.matcher(line).lookingAt()).toList(),

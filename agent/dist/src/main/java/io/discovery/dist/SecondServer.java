@@ -19,21 +19,27 @@ final class SecondServer {
    * @param directory for all files of the server; is created
    * @param serverPort of both servers, which have different addresses
    * @param gossipPort of both servers
+   * @param tls from {@link TrainingCertificates}, or empty
    */
-  SecondServer(Path directory, int serverPort, int gossipPort) throws IOException {
+  SecondServer(Path directory, int serverPort, int gossipPort, String tls) throws IOException {
     Files.createDirectories(directory);
     configuration =
         Files.writeString(
             directory.resolve("agent.json"),
             """
-            {
+            {%s
               "node_name": "second", "server": true, "bootstrap_expect": 2, "bind_addr": "127.0.0.3",
               "retry_join": ["127.0.0.1"], "data_dir": "%s",
               "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d}
             }
             """
                 .formatted(
-                    directory.resolve("data"), httpPort, Ports.free(), serverPort, gossipPort));
+                    tls,
+                    directory.resolve("data"),
+                    httpPort,
+                    Ports.free(),
+                    serverPort,
+                    gossipPort));
   }
 
   Path configuration() {

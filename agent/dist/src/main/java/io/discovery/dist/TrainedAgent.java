@@ -70,12 +70,19 @@ final class TrainedAgent implements AutoCloseable {
     this.launcher = home.toAbsolutePath().resolve("bin").resolve("discovery");
     this.directory = directory.toAbsolutePath();
     Files.createDirectories(directory);
+    // Every agent that Puppet installs loads certificates, unless its site opts out.
+    TrainingCertificates issuer =
+        recorded == null ? null : new TrainingCertificates(directory.resolve("certificates"));
+    Path configuration =
+        Files.writeString(
+            this.directory.resolve("agent.json"),
+            "{" + tls(issuer, "training") + "\"node_name\": \"training\"}");
     List<String> arguments =
         List.of(
             "agent",
             "-server",
             "-bootstrap-expect=1",
-            "-node=training",
+            "-config-file=" + configuration,
             "-bind=127.0.0.1",
             "-data-dir=" + directory.toAbsolutePath().resolve("data"),
             "-config-dir=" + definitions.directory(),
@@ -84,8 +91,11 @@ final class TrainedAgent implements AutoCloseable {
             "-server-port=" + serverPort,
             "-serf-lan-port=" + gossipPort);
     clientAgent =
-        new TrainedClientAgent(this.directory.resolve("companion"), serverPort, gossipPort);
-    second = new SecondServer(this.directory.resolve("second"), serverPort, gossipPort);
+        new TrainedClientAgent(
+            this.directory.resolve("companion"), serverPort, gossipPort, tls(issuer, "companion"));
+    second =
+        new SecondServer(
+            this.directory.resolve("second"), serverPort, gossipPort, tls(issuer, "second"));
     Map<String, String> environment =
         recorded == null
             ? Map.of()
@@ -98,6 +108,10 @@ final class TrainedAgent implements AutoCloseable {
       clientAgent.started(
           start(clientAgent.arguments(), clientEnvironment, directory.resolve("companion.log")));
     }
+  }
+
+  private static String tls(@Nullable TrainingCertificates issuer, String node) throws IOException {
+    return issuer == null ? "" : issuer.configuration(node);
   }
 
   /** Runtime options that start both servers instead of this one alone. */

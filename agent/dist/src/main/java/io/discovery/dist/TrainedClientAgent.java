@@ -40,8 +40,10 @@ final class TrainedClientAgent implements AutoCloseable {
    * @param directory for the configuration and the data of the agent; is created
    * @param serverPort port of the server on 127.0.0.1
    * @param gossipPort of both agents, which have different addresses
+   * @param tls from {@link TrainingCertificates}, or empty
    */
-  TrainedClientAgent(Path directory, int serverPort, int gossipPort) throws IOException {
+  TrainedClientAgent(Path directory, int serverPort, int gossipPort, String tls)
+      throws IOException {
     Files.createDirectories(directory);
     definitions.write(
         "near.json",
@@ -56,13 +58,14 @@ final class TrainedClientAgent implements AutoCloseable {
         Files.writeString(
             directory.resolve("agent.json"),
             """
-            {
+            {%s
               "node_name": "companion", "bind_addr": "127.0.0.2", "retry_join": ["127.0.0.1"],
               "data_dir": "%s",
               "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d}
             }
             """
-                .formatted(directory.resolve("data"), httpPort, dnsPort, serverPort, gossipPort));
+                .formatted(
+                    tls, directory.resolve("data"), httpPort, dnsPort, serverPort, gossipPort));
   }
 
   List<String> arguments() {
