@@ -52,6 +52,13 @@ describe 'the attempts of a refused configuration' do
     expect(%w[refused confirmed confirmed].map { |status| apply('first', status) }).to eq [true, true, false]
   end
 
+  it 'restarts an agent that fell back just before its file was replaced' do
+    apply('second', 'refused')
+    apply('third', 'refused')
+    File.write("#{directory}/configuration-state.json", JSON.generate('Status' => 'refused', 'Since' => 1))
+    expect(attempts('third')).to eq 1
+  end
+
   it 'does not take the return of a refused one for a revert' do
     apply('second', 'refused')
     apply('first', 'confirmed')

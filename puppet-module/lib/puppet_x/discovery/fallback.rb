@@ -27,13 +27,14 @@ module PuppetX
         @content = Forwarding.content(resource.catalog.resource(:file, resource[:name]))
         @digest = Digest::SHA256.hexdigest([@content, @forwarding.contents].inspect)
         @revert = Revert.new(@files.run)
-        @held = held?
+        @unread = unread?
+        @held = !@unread && held?
         @cause = @held ? @files.run['Cause'].to_s : ''
       end
 
       # Whether the agent must restart for another attempt.
       def retry?
-        !@held && !agent_cause.nil?
+        @unread || (!@held && !agent_cause.nil?)
       end
 
       def skip?(resource)
@@ -52,6 +53,12 @@ module PuppetX
       end
 
       private
+
+      # A run may replace a refused file while the agent falls back, and then fail to restart it. Puppet would not repeat
+      # that refresh. An older state may be left from before a downgrade, and would make each run restart the agent.
+      def unread?
+        @files.state['Status'] == 'refused' && agent_state.empty? && @files.state_written_since?(@resource[:name])
+      end
 
       def held?
         return false if @resource[:enabled] && @revert.retry? && agent_cause

@@ -37,6 +37,12 @@ module PuppetX
           read(STATE)
         end
 
+        def state_written_since?(path)
+          File.lstat("#{@directory}/#{STATE}").mtime >= File.mtime(path)
+        rescue SystemCallError
+          false
+        end
+
         def run
           read(RUN)
         end

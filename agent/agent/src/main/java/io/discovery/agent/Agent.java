@@ -40,6 +40,7 @@ public final class Agent {
    */
   public static int run(AgentOptions options, PrintWriter err) {
     RecordWarmUp.start();
+    long since = System.currentTimeMillis();
     AgentConfig config;
     try {
       config = read(options);
@@ -48,7 +49,7 @@ public final class Agent {
       return ProcessExit.FAILED;
     }
     Logging.toStandardError(config.get(NodeKeys.LOG_LEVEL), config.get(NodeKeys.LOG_JSON));
-    Attempt attempt = Attempt.of(options, config);
+    Attempt attempt = Attempt.of(options, config, since);
     // Null after the shutdown has begun.
     AtomicReference<@Nullable Attempt> current = new AtomicReference<>(attempt);
     Threads.atExit(() -> end(current.getAndSet(null)));
@@ -68,9 +69,9 @@ public final class Agent {
         String why =
             "The agent cannot start: " + FileFailure.why(e, attempt.config().dataDirectory());
         Attempt next =
-            current.get() == null ? null : lastGoodAttempt(options, attempt.config(), why);
+            current.get() == null ? null : lastGoodAttempt(options, attempt.config(), why, since);
         if (next == null) {
-          ConfigFallback.forgetRefusal(attempt.config());
+          ConfigFallback.forgetRefusal(attempt.config(), since);
           err.println(why);
           return ProcessExit.FAILED;
         }
@@ -86,10 +87,12 @@ public final class Agent {
 
   /** One attempt to start the agent, with one configuration. */
   private record Attempt(AgentConfig config, AgentStartup startup, ProcessExit exit) {
-    static Attempt of(AgentOptions options, AgentConfig config) {
+    static Attempt of(AgentOptions options, AgentConfig config, long since) {
       ConfigFallback fallback =
           new ConfigFallback(
-              config, LastGoodConfiguration.before(AgentSchema.ALL, options, config).orElse(null));
+              config,
+              LastGoodConfiguration.before(AgentSchema.ALL, options, config).orElse(null),
+              since);
       ProcessExit exit = new ProcessExit(fallback::stopped);
       ConfigReload reloading =
           new ConfigReload(() -> ConfigReader.read(AgentSchema.ALL, options), config, fallback);
@@ -127,11 +130,11 @@ public final class Agent {
    * there is none or it is the same.
    */
   private static @Nullable Attempt lastGoodAttempt(
-      AgentOptions options, AgentConfig failed, String why) {
+      AgentOptions options, AgentConfig failed, String why, long since) {
     return failed.refused().isEmpty()
         ? LastGoodConfiguration.read(AgentSchema.ALL, options, why)
             .filter(last -> !failed.changedSince(last).isEmpty())
-            .map(last -> Attempt.of(options, last))
+            .map(last -> Attempt.of(options, last, since))
             .orElse(null)
         : null;
   }

@@ -27,7 +27,7 @@ public final class ConfigFallback {
 
   private final FallbackFiles files;
   private final boolean managed;
-  private final long since = System.currentTimeMillis();
+  private final long since;
   private AgentConfig config;
   private @Nullable AgentConfig lastGood;
   private Set<String> changedKeys = Set.of();
@@ -42,8 +42,11 @@ public final class ConfigFallback {
   /**
    * @param config with which the agent starts
    * @param lastGood null if there is none, or if it has the same files
+   * @param since when the agent began to read its files, ms since the epoch. A later time would
+   *     make Puppet blame a refusal on a file that the agent has not seen
    */
-  public ConfigFallback(AgentConfig config, @Nullable AgentConfig lastGood) {
+  public ConfigFallback(AgentConfig config, @Nullable AgentConfig lastGood, long since) {
+    this.since = since;
     this.config = config;
     this.lastGood = lastGood;
     files = files(config);
@@ -77,9 +80,9 @@ public final class ConfigFallback {
   }
 
   /** If the last good configuration no longer starts, the next start tries the current one. */
-  public static void forgetRefusal(AgentConfig failed) {
+  public static void forgetRefusal(AgentConfig failed, long since) {
     if (!failed.refused().isEmpty()) {
-      ConfigFallback fallback = new ConfigFallback(failed, null);
+      ConfigFallback fallback = new ConfigFallback(failed, null, since);
       boolean _ = fallback.release();
       // Otherwise requireData would refuse that start, too.
       fallback.store(
