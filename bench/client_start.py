@@ -81,8 +81,8 @@ def main() -> None:
                   for number in range(UNMEASURED_STARTS + options.starts)]
         time.sleep(IDLE_S)
         print("| command | start, s | shortest, longest | CPU time, s | memory, MiB |\n" + "| --- " * 5 + "|")
-        for command, client, starts in zip(commands, clients, zip(*rounds[UNMEASURED_STARTS:])):
-            times, cpu = zip(*starts)
+        for side, (command, client) in enumerate(zip(commands, clients, strict=True)):
+            times, cpu = zip(*(each[side] for each in rounds[UNMEASURED_STARTS:]), strict=True)
             print(f"| {command} | {statistics.median(times):.2f} | {min(times):.2f}, {max(times):.2f} "
                   f"| {statistics.median(cpu):.2f} | {client.rss_mib():.0f} |")
 
