@@ -51,14 +51,18 @@ final class EventLoops {
     return CompletableFuture.allOf(tasks.toArray(CompletableFuture[]::new));
   }
 
+  /** Vert.x and Netty would first load SLF4J, which is there for dnsjava and JGit only. */
+  static void useJdkLogging() {
+    System.setProperty(
+        "vertx.logger-delegate-factory-class-name", JULLogDelegateFactory.class.getName());
+    InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+  }
+
   private static Vertx create(int loops) {
     // Use the resolver of the host with all of its rules, not that of Vert.x, which only reads
     // resolv.conf.
     System.setProperty("vertx.disableDnsResolver", "true");
-    // Both libraries would first load SLF4J, which is there for dnsjava and JGit only.
-    System.setProperty(
-        "vertx.logger-delegate-factory-class-name", JULLogDelegateFactory.class.getName());
-    InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+    useJdkLogging();
     Vertx vertx =
         Vertx.vertx(
             new VertxOptions()

@@ -39,6 +39,8 @@ record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable Certifi
     if (serverSettings == null && httpsSettings == null) {
       return new ListenerTls(null, null, null);
     }
+    // The files are read into Netty's buffers, before any event loop exists.
+    EventLoops.useJdkLogging();
     Tls servers = serverSettings == null ? null : readForServers(serverSettings);
     Tls https = httpsSettings == null ? null : Tls.read("https", httpsSettings);
     List<Tls> all = Stream.of(servers, https).filter(Objects::nonNull).toList();
