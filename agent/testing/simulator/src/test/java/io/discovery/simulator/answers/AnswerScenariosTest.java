@@ -47,6 +47,16 @@ class AnswerScenariosTest {
   }
 
   @Test
+  void anInstanceThatDiedWithItsAgentLeavesOnceTheAgentHasItsTokenAgain() {
+    Host client = site.clients.getLast();
+    site.inject(List.of(client), Host.Fault.AGENT_KILLED, 130);
+    site.toggle(client.instances.getFirst());
+    site.run(120);
+    site.withholdAgentTokens(20);
+    site.run(160);
+  }
+
+  @Test
   void aCopyThatRevokedTokensHaveEmptiedIsNotKeptAfterARebuild() {
     site.inject(site.clients, Host.Fault.AGENT_TOKEN_REVOKED, 40);
     site.inject(site.clients, Host.Fault.DNS_TOKEN_REVOKED, 40);

@@ -163,8 +163,18 @@ final class Site {
     world.after(SECOND, this::eachSecond);
   }
 
+  /** A token returns up to five seconds after its repair; until then, no failure can arrive. */
+  boolean mayWrite(Host host) {
+    ServerAgent leader = leader();
+    return !acls || leader == null || hasToken(leader, host.token(AgentTokens.Kind.AGENT));
+  }
+
+  private static boolean hasToken(ServerAgent server, String token) {
+    return server.catalog.published().snapshot().acl().tokens().containsKey(token);
+  }
+
   private static void maintain(ServerAgent leader, String token, String policy, boolean revoked) {
-    if (revoked == leader.catalog.published().snapshot().acl().tokens().containsKey(token)) {
+    if (revoked == hasToken(leader, token)) {
       var _ =
           leader.catalog.submit(
               revoked

@@ -118,9 +118,9 @@ final class Truth {
   /**
    * @param member false if the leader may take the machine for one behind a firewall
    */
-  private static Verdict verdict(ServiceInstance instance, boolean member) {
+  private Verdict verdict(ServiceInstance instance, boolean member) {
     Host host = instance.host;
-    if (!host.runs() || (host.isSound() && !instance.works())) {
+    if (!host.runs() || (host.isSound() && site.mayWrite(host) && !instance.works())) {
       return Verdict.UNLISTED;
     }
     if (instance.works()) {
