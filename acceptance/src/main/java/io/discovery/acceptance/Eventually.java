@@ -54,6 +54,7 @@ public final class Eventually {
     long start = System.nanoTime();
     long end = start + timeout.toNanos();
     Object last;
+    long left;
     do {
       long begun = System.nanoTime();
       try {
@@ -71,8 +72,10 @@ public final class Eventually {
               (begun - start) / WAIT_DIVISOR,
               MIN_POLL_INTERVAL.toNanos(),
               MAX_WAIT_PAUSE.toNanos());
-      LockSupport.parkNanos(Math.max(pause, took * (POLL_TIME_DIVISOR - 1)));
-    } while (System.nanoTime() < end);
+      // A poll follows each pause: that after a slow poll may last until the end.
+      left = end - System.nanoTime();
+      LockSupport.parkNanos(Math.min(left, Math.max(pause, took * (POLL_TIME_DIVISOR - 1))));
+    } while (left > 0);
     throw new AssertionError(
         "not within " + timeout.toSeconds() + " s: " + wanted + "; seen last: " + last);
   }
