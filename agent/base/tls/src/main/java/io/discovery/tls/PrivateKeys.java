@@ -50,7 +50,7 @@ final class PrivateKeys {
 
   /** Returns whether the key can sign for a certificate with this public key. */
   static boolean matches(PrivateKey key, PublicKey certified) {
-    return key instanceof RSAPrivateCrtKey rsa && certified instanceof RSAPublicKey other
+    return (key instanceof RSAPrivateCrtKey rsa && certified instanceof RSAPublicKey other)
         ? isPair(rsa, other)
         : signsFor(key, certified);
   }
