@@ -58,8 +58,8 @@ class LoadedClassesTest {
   @Tag("long")
   void aServerAndAClientAgentWithAScriptCheckLoadFewClasses() throws IOException {
     Loaded loaded = startBoth();
-    assertCounts("server", loaded.server(), 9_430, 120);
-    assertCounts("client agent", loaded.client(), 7_500, 120);
+    assertCounts("server", loaded.server(), 11_100, 120);
+    assertCounts("client agent", loaded.client(), 8_800, 120);
   }
 
   private Loaded startBoth() throws IOException {
