@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *       is refused gets a critical check ({@link RefusedFailures}).
  * </ul>
  *
+ * <p>The calls alone decide about an agent that gossip has never reached.
+ *
  * <p>{@link Reconciliation} writes each verdict as {@link SerfHealth}, from which the next leader
  * continues. Times are ns of a monotonic clock, and names are folded. Belongs to one thread.
  */
@@ -148,6 +150,9 @@ public final class HealthTrust {
     /** The agents that the last survey did not hear, with the time from which that is a doubt. */
     Map<String, Long> silentFrom = Map.of();
 
+    /** Agents without a health from gossip, with the time of the last survey that heard them. */
+    final Map<String, Long> unjoined = new HashMap<>();
+
     SortedMap<String, Doubt> doubts = Collections.emptySortedMap();
     Set<RefusedFailure> failures = Set.of();
     long outageUntil = Long.MIN_VALUE;
@@ -205,6 +210,7 @@ public final class HealthTrust {
       }
       if (now >= term.surveyAt) {
         survey();
+        surveyUnjoined();
       }
       fewUnheard =
           areFew(
@@ -296,9 +302,41 @@ public final class HealthTrust {
       return health != null
           && health != CheckStatus.CRITICAL
           && !node.services().containsKey(serverService)
-          && (member
-              || node.checks().values().stream()
-                  .anyMatch(each -> each.value().definitionDigest() != Check.NO_DEFINITION));
+          && (member || hasCheckOfAgent(node));
+    }
+
+    private static boolean hasCheckOfAgent(NodeEntry node) {
+      return node.checks().values().stream()
+          .anyMatch(each -> each.value().definitionDigest() != Check.NO_DEFINITION);
+    }
+
+    private void surveyUnjoined() {
+      term.unjoined.keySet().retainAll(registry.nodes().keySet());
+      registry
+          .nodes()
+          .forEach(
+              (name, node) -> {
+                if (Reconciliation.health(node) != null || node.node().value().id().isEmpty()) {
+                  term.unjoined.remove(name);
+                } else if (hasCalled(name)) {
+                  term.unjoined.put(name, now);
+                } else if (hasCheckOfAgent(node)) {
+                  term.unjoined.putIfAbsent(name, now);
+                }
+              });
+    }
+
+    @Override
+    public boolean isUnheard(String name) {
+      if (hasCalled(name)) {
+        term.unjoined.replace(name, now);
+        return false;
+      }
+      // An older leader would not remove the verdict.
+      return SerfHealth.of(registry.findNode(name)) == SerfHealth.UNHEARD
+          || (evidence.contacts() != null
+              && input.snapshot().featureLevel() >= FeatureLevel.UNKNOWN_HEALTH
+              && now - term.unjoined.getOrDefault(name, now) > SILENCE.nanos(registry));
     }
 
     @Override

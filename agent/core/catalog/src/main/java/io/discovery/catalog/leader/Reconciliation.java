@@ -61,6 +61,7 @@ public final class Reconciliation {
   static final int MAX_AT_ONCE = 64;
 
   private static final Check WITHOUT_GOSSIP = SerfHealth.WITHOUT_GOSSIP.check();
+  private static final Check UNHEARD = SerfHealth.UNHEARD.check();
   private static final Check CRITICAL = SerfHealth.FAILED.check();
 
   /** The status of an agent. */
@@ -112,6 +113,11 @@ public final class Reconciliation {
     /** Returns the state of an agent that gossip reaches. */
     default SerfHealth ofLiving(String name) {
       return SerfHealth.ALIVE;
+    }
+
+    /** Whether the agent of a node that gossip has never reached has stopped calling. */
+    default boolean isUnheard(String name) {
+      return false;
     }
 
     /** Gets all failed agents, once in a step, and returns those that stay. */
@@ -261,7 +267,7 @@ public final class Reconciliation {
           }
           SerfHealth shown = SerfHealth.of(node);
           SerfHealth verdict = verdicts.ofLiving(name);
-          if (shown == null || shown == SerfHealth.FAILED) {
+          if (shown == null || health(name) == CheckStatus.CRITICAL) {
             propose(register(agent, verdict.check()), arrivals);
           } else if (before != null && !before.equals(agent.id()) && input.leads()) {
             // Another machine has taken the name. Sessions of the previous machine would hold their
@@ -364,6 +370,13 @@ public final class Reconciliation {
       }
       CheckStatus health = health(name);
       if (health == null) {
+        if (verdicts.isUnheard(name)) {
+          propose(new Command.Register(known, true, List.of(), List.of(UNHEARD)), departures);
+        }
+        return;
+      }
+      if (SerfHealth.of(node) == SerfHealth.UNHEARD && !verdicts.isUnheard(name)) {
+        propose(new Command.DeregisterCheck(known.name(), Check.SERF_HEALTH), arrivals);
         return;
       }
       long since = unseen.computeIfAbsent(name, _ -> now);

@@ -22,6 +22,11 @@ public enum SerfHealth {
       "stale",
       "Agent is alive, but the results of its checks do not reach the catalog; its instances keep"
           + " their last health, because too few others could replace them"),
+  /** Gossip has never reached the agent, and it has stopped calling the servers. */
+  UNHEARD(
+      CheckStatus.CRITICAL,
+      "rpc",
+      "Agent has not joined gossip, and no longer sends requests to the servers"),
   FAILED(CheckStatus.CRITICAL, "", "Agent not live or unreachable");
 
   private final CheckStatus status;
@@ -75,7 +80,7 @@ public enum SerfHealth {
     }
     Check check = found.value();
     if (check.status() == CheckStatus.CRITICAL) {
-      return FAILED;
+      return check.type().equals(UNHEARD.type) ? UNHEARD : FAILED;
     }
     if (check.status() == CheckStatus.WARNING) {
       return isUnknown(check) ? UNKNOWN : null;

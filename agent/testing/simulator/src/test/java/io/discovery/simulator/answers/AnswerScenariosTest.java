@@ -78,6 +78,18 @@ class AnswerScenariosTest {
   }
 
   @Test
+  void machinesLeaveThatHangBeforeTheGossipOfRebuiltServersHasReachedThem() {
+    site.inject(site.hosts, Host.Fault.GOSSIP_BLOCKED, 60);
+    site.rebuild();
+    while (site.leader() == null) {
+      site.run(1);
+    }
+    site.run(10);
+    site.inject(List.of(site.servers.getLast(), site.clients.getLast()), Host.Fault.PAUSED, 200);
+    site.run(340);
+  }
+
+  @Test
   void aPausedLeaderKnowsTheAgeOfItsReplica() {
     Host leader = Objects.requireNonNull(site.leader()).process().host;
     site.inject(List.of(leader), Host.Fault.PAUSED, 50);
