@@ -170,7 +170,7 @@ final class MachineVersions {
       flags.merge(FAILED, "its turn has failed", (first, second) -> first + "; " + second);
     }
     NodeEntry entry = state.registry().findNode(node);
-    if (entry == null || SerfHealth.of(entry) == SerfHealth.FAILED) {
+    if (entry == null || SerfHealth.hasFailed(entry)) {
       flags.put(DOWN, entry == null ? "the machine is absent" : "its agent does not answer");
     }
     if (run != null && run.held()) {

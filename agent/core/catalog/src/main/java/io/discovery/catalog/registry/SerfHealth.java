@@ -54,6 +54,12 @@ public enum SerfHealth {
         Check.NO_DEFINITION);
   }
 
+  /** Whether the leader takes the agent of a node for dead. */
+  public static boolean hasFailed(@Nullable NodeEntry node) {
+    SerfHealth state = of(node);
+    return state == FAILED || state == UNHEARD;
+  }
+
   /** Whether a node stays although gossip does not reach its agent. */
   public static boolean isWithoutGossip(@Nullable NodeEntry node) {
     return of(node) == WITHOUT_GOSSIP;

@@ -35,8 +35,8 @@ final class NodeEvents {
     if (node.after == null) {
       return EventKind.MACHINE_LEFT;
     }
-    boolean failed = SerfHealth.of(node.after) == SerfHealth.FAILED;
-    if (failed != (SerfHealth.of(node.before) == SerfHealth.FAILED)) {
+    boolean failed = SerfHealth.hasFailed(node.after);
+    if (failed != SerfHealth.hasFailed(node.before)) {
       return failed ? EventKind.MACHINE_FAILED : EventKind.MACHINE_RETURNED;
     }
     return node.before == null ? EventKind.MACHINE_JOINED : null;
