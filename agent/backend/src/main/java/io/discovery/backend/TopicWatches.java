@@ -62,8 +62,11 @@ public final class TopicWatches {
         byTopic.values().forEach(due::addAll);
         due.addAll(onPrefixes);
       }
-      due.addAll(byTopic.getOrDefault(topic, Set.of()));
-      if (topic instanceof Topic.Key key) {
+      Set<Waiter> waiters = byTopic.get(topic);
+      if (waiters != null) {
+        due.addAll(waiters);
+      }
+      if (topic instanceof Topic.Key key && !onPrefixes.isEmpty()) {
         for (Waiter waiter : onPrefixes) {
           if (waiter.topic instanceof Topic.KeyPrefix prefix
               && key.key().startsWith(prefix.prefix())) {
@@ -72,7 +75,9 @@ public final class TopicWatches {
         }
       }
     }
-    due.forEach(waiter -> waiter.wakeIfExceeded(snapshot));
+    for (Waiter waiter : due) {
+      waiter.wakeIfExceeded(snapshot);
+    }
   }
 
   /** Returns whether there is a watch on the topic. */

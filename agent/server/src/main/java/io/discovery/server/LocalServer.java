@@ -20,10 +20,8 @@ public final class LocalServer {
 
   private final Scheduler scheduler;
   private final UUID self;
-  private final String datacenter;
-  private final String nodeName;
   private final IndexLag commitLag = new IndexLag();
-  private volatile @Nullable UUID cluster;
+  private volatile PeerIdentity identity;
   private volatile @Nullable Consensus<?> log;
 
   /**
@@ -33,14 +31,13 @@ public final class LocalServer {
       Scheduler scheduler, UUID self, @Nullable UUID cluster, String datacenter, String nodeName) {
     this.scheduler = scheduler;
     this.self = self;
-    this.cluster = cluster;
-    this.datacenter = datacenter;
-    this.nodeName = nodeName;
+    identity = new PeerIdentity(self, cluster, datacenter, nodeName);
   }
 
   /** Called before the log is opened, because its first message must name the cluster. */
   void joined(UUID formed) {
-    cluster = formed;
+    PeerIdentity before = identity;
+    identity = new PeerIdentity(self, formed, before.datacenter(), before.name());
   }
 
   /** Called once, when the log is open. */
@@ -55,12 +52,12 @@ public final class LocalServer {
 
   /** Returns the id of the cluster, or null if the server has none yet. */
   public @Nullable UUID cluster() {
-    return cluster;
+    return identity.cluster();
   }
 
   /** Returns what this server tells others about itself. */
   public PeerIdentity identity() {
-    return new PeerIdentity(self, cluster, datacenter, nodeName);
+    return identity;
   }
 
   @Nullable Consensus<?> log() {

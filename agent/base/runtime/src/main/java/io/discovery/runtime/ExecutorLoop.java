@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExecutorLoop implements Loop {
   private final Step step;
   private final ScheduledExecutorService thread;
+  private final Runnable task = this::run;
   private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
 
   /** Time of the next step. */
@@ -45,7 +46,7 @@ public final class ExecutorLoop implements Loop {
     }
     try {
       if (due <= now) {
-        thread.execute(this::run);
+        thread.execute(task);
         active = true;
       } else if (due < timerAt) {
         cancelTimer();

@@ -62,9 +62,6 @@ public record StateSize(long keys, long registry, long sessions, long acls) {
    * @param changed topics that the command has changed
    */
   public StateSize after(Snapshot before, Snapshot next, Set<Topic> changed) {
-    if (changed.contains(new Topic.Everything())) {
-      return of(next);
-    }
     long keysNow = keys + next.git().bytes() - before.git().bytes();
     long registryNow = registry;
     long sessionsNow = sessions;
@@ -78,6 +75,8 @@ public record StateSize(long keys, long registry, long sessions, long acls) {
       } else if (each instanceof Topic.OfSession session) {
         sessionsNow +=
             bytes(next.sessions().find(session.id())) - bytes(before.sessions().find(session.id()));
+      } else if (each instanceof Topic.Everything) {
+        return of(next);
       }
     }
     return new StateSize(keysNow, registryNow, sessionsNow, next.acl().bytes());

@@ -27,6 +27,9 @@ final class PendingRequests<R> {
    * reads of the same consistency.
    */
   List<Input> register(List<RaftInputQueue.Request<R>> requests) {
+    if (requests.isEmpty()) {
+      return List.of();
+    }
     List<Proposal> writes = new ArrayList<>();
     Map<ReadConsistency, List<Long>> reads = new EnumMap<>(ReadConsistency.class);
     List<Input> inputs = new ArrayList<>();

@@ -36,7 +36,7 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
 
   private final Applier applier;
   private final Publisher publisher;
-  private final Set<Topic> changed = new HashSet<>();
+  private Set<Topic> changed = new HashSet<>();
   private Snapshot snapshot = Snapshot.EMPTY;
 
   /** Written together with the snapshot; read by threads that propose commands. */
@@ -128,7 +128,8 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
       stored = null;
     }
     publisher.publish(snapshot, appliedTerm, status, changed, replaced);
-    changed.clear();
+    // A cleared set would keep the size of the largest batch, and be as slow to walk.
+    changed = new HashSet<>();
     replaced = false;
   }
 

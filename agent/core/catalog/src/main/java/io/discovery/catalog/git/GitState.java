@@ -77,6 +77,9 @@ public record GitState(PSortedMap<String, GitSource> sources) {
 
   /** Approximate memory beyond that of the store, bytes. */
   public long bytes() {
+    if (sources.isEmpty()) {
+      return 0;
+    }
     long bytes = 0;
     for (GitSource each : sources.values()) {
       GitSource.Keys staged = each.staged().changes();

@@ -8,6 +8,7 @@ import io.discovery.catalog.Versioned;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Applies the commands that store and delete keys. */
 public final class KvChange {
@@ -20,7 +21,7 @@ public final class KvChange {
     }
     String session = old == null ? "" : old.value().session();
     long lockIndex = old == null ? 0 : old.value().lockIndex();
-    return stored(at, new KvEntry(c.key(), c.value(), c.flags(), lockIndex, session));
+    return replaced(at, old, new KvEntry(c.key(), c.value(), c.flags(), lockIndex, session));
   }
 
   public static ApplyResult delete(Snapshot at, Command.KvDelete c) {
@@ -41,7 +42,11 @@ public final class KvChange {
 
   /** Stores the entry, unless an equal one is stored already. */
   public static ApplyResult stored(Snapshot at, KvEntry entry) {
-    Versioned<KvEntry> old = at.kv().find(entry.key());
+    return replaced(at, at.kv().find(entry.key()), entry);
+  }
+
+  private static ApplyResult replaced(
+      Snapshot at, @Nullable Versioned<KvEntry> old, KvEntry entry) {
     if (old != null && old.value().equals(entry)) {
       return ApplyResult.done(at);
     }

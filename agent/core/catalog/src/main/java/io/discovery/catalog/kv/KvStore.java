@@ -77,7 +77,8 @@ public record KvStore(
   public KvStore plus(Versioned<KvEntry> entry) {
     String key = entry.value().key();
     String session = entry.value().session();
-    PSortedMap<String, PSortedSet<String>> next = withoutHolder(held, find(key));
+    PSortedMap<String, PSortedSet<String>> next =
+        held.isEmpty() ? held : withoutHolder(held, find(key));
     if (!session.isEmpty()) {
       next = next.plus(session, next.getOrDefault(session, TreePSet.empty()).plus(key));
     }
