@@ -98,6 +98,20 @@ class SourceChoiceTest {
   }
 
   @Test
+  void laterFailuresDoNotMakeACopyYounger() {
+    report(client, true, false);
+    pass(100);
+    report(client, true, false);
+    pass(2);
+    report(client, true, false);
+    held(WEB, OLD, new Version(2, 1));
+    assertEquals(102_000, client.freshness(now).ageMillis());
+    stall(1, 60);
+    client.pollFailed(now, poll(WEB, OLD));
+    assertEquals(162_000, client.freshness(now).ageMillis());
+  }
+
+  @Test
   void aServerTakesTheNewerOfItsReplicaAndTheFollowedTopic() {
     assertSame(LATER, server.choose(EARLIER, LATER, () -> now));
     assertSame(LATER, server.choose(LATER, EARLIER, () -> now));

@@ -77,7 +77,7 @@ public final class SourceChoice {
   /** Its value once a server has applied the entries that waited at its last good report. */
   private long currentOnceApplied = Long.MIN_VALUE;
 
-  /** Its value during the last outage, to which a stall returns it until {@link #provenAt}. */
+  /** Its value during the last outage, to which a failure returns it until {@link #provenAt}. */
   private long beforeOutage;
 
   private long provenAt;
@@ -298,9 +298,14 @@ public final class SourceChoice {
   public synchronized void late(long now) {
     if (answeredSinceStall) {
       stalls.add(now);
-      currentAt = now < provenAt ? beforeOutage : beforeLastReport;
+      retractReport(now);
     }
     answeredSinceStall = false;
+  }
+
+  /** The last good report, and all since a recent outage, did not mean that the data is current. */
+  private void retractReport(long now) {
+    currentAt = Math.min(currentAt, now < provenAt ? beforeOutage : beforeLastReport);
   }
 
   /** Returns for how long the connections have kept stalling; 0 if they work. */
@@ -312,7 +317,7 @@ public final class SourceChoice {
   public synchronized void pollFailed(long now, Poll poll) {
     if (!poll.topics().getFirst().seen().equals(Version.NONE)) {
       failedPolls.add(now);
-      currentAt = beforeLastReport;
+      retractReport(now);
     }
   }
 
@@ -340,7 +345,7 @@ public final class SourceChoice {
       return Duration.ZERO;
     }
     if (settling.begin(now, changed.version().epoch())) {
-      currentAt = beforeLastReport;
+      retractReport(now);
     }
     judgeCompleteness(now);
     return Duration.ofNanos(settling.remaining(now));
