@@ -189,6 +189,9 @@ final class PeerConnection {
       redial();
     } else {
       connections.forgetRefusal(address);
+      if (dialer.isSecuring()) {
+        connections.logUnused(address, "TLS has failed: " + why);
+      }
       lost(why);
     }
   }

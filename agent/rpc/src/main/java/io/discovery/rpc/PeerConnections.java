@@ -324,9 +324,13 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
     refusals.remove(address);
   }
 
-  /** Logs why a server is not used, once for each reason. */
   void refused(String address, String why) {
     refusals.put(address, why);
+    logUnused(address, why);
+  }
+
+  /** Logs why a server is not used, once for each reason. */
+  void logUnused(String address, String why) {
     loggedRefusals
         .computeIfAbsent(address, _ -> new WarnOnChange(LOG))
         .warn("this agent does not use the server at " + address + ": " + why);

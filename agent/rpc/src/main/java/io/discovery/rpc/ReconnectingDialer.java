@@ -100,6 +100,11 @@ final class ReconnectingDialer {
     return PeerConnections.millis() < securingSince + millis;
   }
 
+  /** Whether the attempt has got as far as TLS, but not to the peer's first frame. */
+  boolean isSecuring() {
+    return !closed && securingSince != Long.MIN_VALUE;
+  }
+
   private void connected(@Nullable NetSocket socket, String why) {
     connecting = false;
     securing = null;

@@ -35,6 +35,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -262,6 +263,23 @@ class ProtectedPortTest {
     asked.cancel(false);
     assertThrows(CancellationException.class, () -> answer.get(30, TimeUnit.SECONDS));
     connections.close();
+  }
+
+  @Test
+  void anAgentLogsWhyItRefusesTheCertificateOfAServer() throws Exception {
+    Tls tls = Tls.read("member", settings(authority.issue("member.test"), "other.test"));
+    BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+    Logger log = Logger.getLogger("io.discovery.rpc");
+    log.setFilter(each -> lines.add(each.getMessage()));
+    try {
+      assertThrows(ExecutionException.class, () -> submit(IMPOSTOR, tls));
+    } finally {
+      log.setFilter(null);
+    }
+    assertTrue(
+        lines.stream()
+            .anyMatch(it -> it.matches(".*:" + port + ": TLS has failed: .*other.test.*")),
+        lines.toString());
   }
 
   private void assertThatAMemberIsServed() throws Exception {

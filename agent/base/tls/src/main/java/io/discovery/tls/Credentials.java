@@ -180,7 +180,7 @@ public final class Credentials {
       key = PrivateKeys.read(contents.key().toString(StandardCharsets.ISO_8859_1));
     } catch (GeneralSecurityException | RuntimeException e) {
       throw new IOException(
-          "key_file %s contains no valid PEM private key (%s); replace the file with a key that has no passphrase"
+          "key_file %s contains no valid PEM private key (%s); replace the file with an RSA or EC key that has no passphrase"
               .formatted(files.key(), e.getMessage()),
           e);
     }
