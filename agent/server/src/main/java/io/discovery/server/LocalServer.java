@@ -37,7 +37,7 @@ public final class LocalServer {
   /** Called before the log is opened, because its first message must name the cluster. */
   void joined(UUID formed) {
     PeerIdentity before = identity;
-    identity = new PeerIdentity(self, formed, before.datacenter(), before.name());
+    identity = new PeerIdentity(self, formed, before.datacenter(), before.principal());
   }
 
   /** Called once, when the log is open. */

@@ -69,6 +69,12 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
   /** Exists while this server lags. Guarded by this. */
   private @Nullable TopicFollower follower;
 
+  /** Whether the last report had no leader. Guarded by this. */
+  private boolean hadNoLeader;
+
+  /** Since when a leader that has returned is asked to confirm the replica. */
+  private volatile long unconfirmedSince = Scheduler.NEVER;
+
   private volatile boolean closed;
   private @Nullable CompletableFuture<?> confirmation;
 
@@ -110,14 +116,32 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
   private void report() {
     Consensus<?> log = catalog.log();
     if (log != null && catalog.hasCaughtUp()) {
+      confirmAfterOutage();
       // After a pause, a leader that was replaced still takes itself for one.
       boolean led =
           log.status().soleVoter() || (log.status().leads() ? log.holdsLease() : hasLeader());
       choice.replicaReported(
           scheduler.nanos(),
           new SourceChoice.Report(led, isLagging(), catalog.lastContactMillis(), Long.MAX_VALUE),
-          log.lagNanos());
+          lag(log));
     }
+  }
+
+  /** Heartbeats do not tell how much the others have committed meanwhile. */
+  private synchronized void confirmAfterOutage() {
+    boolean led = hasLeader();
+    if (led && hadNoLeader && unconfirmedSince == Scheduler.NEVER) {
+      unconfirmedSince = scheduler.nanos();
+      var _ = catalog.caughtUp().thenRun(() -> unconfirmedSince = Scheduler.NEVER);
+    }
+    hadNoLeader = !led;
+  }
+
+  private long lag(Consensus<?> log) {
+    long since = unconfirmedSince;
+    return since == Scheduler.NEVER || !hasLeader()
+        ? log.lagNanos()
+        : Math.max(log.lagNanos(), scheduler.nanos() - since + 1);
   }
 
   private CompletableFuture<?> searchRelay(Consensus<?> log) {
@@ -160,8 +184,7 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
     Status status = log.status();
     return choice
         .relays()
-        .isLagging(
-            status.leader() != null, log.lagNanos(), status.writable() || status.soleVoter());
+        .isLagging(status.leader() != null, lag(log), status.writable() || status.soleVoter());
   }
 
   /** See {@link RelayChoice#relayDuration}. */
