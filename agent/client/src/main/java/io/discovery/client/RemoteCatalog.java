@@ -122,7 +122,13 @@ public final class RemoteCatalog
     writes = new OwnWrites(scheduler, follower, thread, own);
     identities =
         new RemoteIdentities(
-            scheduler, servers, node, access, this::lastContactMillis, follower::refresh);
+            scheduler,
+            servers,
+            node,
+            access,
+            this::lastContactMillis,
+            choice::serverIsCurrent,
+            follower::refresh);
     access.tokens().onChange(() -> identities.resume(true));
     search = new ServerSearch(scheduler, thread, servers, this::reached, this::unreachable);
     directory.onChange(search::askNow);

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ final class RemoteIdentities implements IdentitySource {
   private final AgentTokens tokens;
   private final Permissions ownNode;
   private final LongSupplier age;
+  private final BooleanSupplier serverIsCurrent;
   private final Runnable visibilityChanged;
   private volatile Known known;
   private @Nullable CompletableFuture<ServerClient.Answer> waiting;
@@ -58,10 +60,12 @@ final class RemoteIdentities implements IdentitySource {
       String node,
       RemoteCatalog.Access local,
       LongSupplier age,
+      BooleanSupplier serverIsCurrent,
       Runnable visibilityChanged) {
     this.scheduler = scheduler;
     this.servers = servers;
     this.age = age;
+    this.serverIsCurrent = serverIsCurrent;
     this.visibilityChanged = visibilityChanged;
     mode = local.mode();
     tokens = local.tokens();
@@ -118,8 +122,12 @@ final class RemoteIdentities implements IdentitySource {
         follow(0);
       }
     } else if (reply.isDone()) {
-      adopt(AccessCodec.decodeAccess(reply.body()));
-      follow(known.access().index());
+      AgentAccess next = AccessCodec.decodeAccess(reply.body());
+      // A server that is behind would bring back a revoked token. It is asked again later.
+      if (next.index() >= known.access().index() || serverIsCurrent.getAsBoolean()) {
+        adopt(next);
+        follow(next.index());
+      }
     } else if (reply.isUnknownMethod()) {
       adopt(new AgentAccess(0, OF_OLDER_SERVERS, Identity.TRUSTED, Identity.UNKNOWN));
     }

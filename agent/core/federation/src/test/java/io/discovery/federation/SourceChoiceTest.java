@@ -76,7 +76,10 @@ class SourceChoiceTest {
   @Test
   void aServerThatAnswersWithoutCurrentDataIsARisk() {
     for (Cause cause : List.of(Cause.NO_LEADER, Cause.LAGGING, Cause.NO_UPDATES)) {
-      report(client, true, false);
+      for (int i = 0; i < 10; i++) {
+        pass(2);
+        report(client, true, false);
+      }
       for (int i = 0; i <= 30; i++) {
         pass(i == 0 ? 0 : 2);
         report(client, cause != Cause.NO_LEADER, cause == Cause.LAGGING);

@@ -271,6 +271,12 @@ public final class SourceChoice {
     return relays;
   }
 
+  /** Returns whether the server had a leader at its last report, and did not lag. */
+  public boolean serverIsCurrent() {
+    Report last = report;
+    return last != null && last.hasLeader() && !last.lagging();
+  }
+
   public boolean isReachable() {
     return reachable;
   }

@@ -90,6 +90,38 @@ class AnswerScenariosTest {
   }
 
   @Test
+  void aRestartedServerWithoutALeaderBringsBackNoRevokedToken() {
+    Host behind = site.servers.getFirst();
+    for (int i = 0; i < 30; i++) {
+      // Enough entries for a snapshot, which a server applies without a leader.
+      site.instances.forEach(site::toggle);
+      site.run(6);
+    }
+    site.inject(List.of(behind), Host.Fault.POWERED_OFF, 60);
+    site.inject(site.clients, Host.Fault.AGENT_TOKEN_REVOKED, 45);
+    site.inject(site.clients, Host.Fault.DNS_TOKEN_REVOKED, 45);
+    site.run(40);
+    site.inject(site.servers.subList(1, 3), Host.Fault.POWERED_OFF, 100);
+    site.run(100);
+  }
+
+  @Test
+  void aServerThatOnlyGetsHeartbeatsAfterAnOutageKnowsThatItIsBehind() {
+    Host leader = Objects.requireNonNull(site.leader()).process().host;
+    Host behind = site.servers.get((site.servers.indexOf(leader) + 1) % 3);
+    site.cut(leader, behind, 220);
+    for (int i = 0; i < 30; i++) {
+      // Enough entries that it needs a snapshot, which the leader cannot read.
+      site.instances.forEach(site::toggle);
+      site.run(6);
+    }
+    site.toggle(site.instances.getLast());
+    site.run(38);
+    site.inject(List.of(leader, behind), Host.Fault.DISK_HANGS, 60);
+    site.run(60);
+  }
+
+  @Test
   void aPausedLeaderKnowsTheAgeOfItsReplica() {
     Host leader = Objects.requireNonNull(site.leader()).process().host;
     site.inject(List.of(leader), Host.Fault.PAUSED, 50);
