@@ -199,6 +199,7 @@ public final class RemoteCatalog
     boolean first = !choice.isReachable();
     boolean changed = !which.equals(server);
     boolean hadNoLeader = !first && !changed && contact.status().getLeader().isEmpty();
+    boolean lagged = contact.status().getLagging();
     if (first) {
       LOG.log(System.Logger.Level.INFO, "server reached server=" + which);
       directory.reached(which);
@@ -226,8 +227,8 @@ public final class RemoteCatalog
       servers.avoid(which);
     } else if (status.getLagging() && servers.mayMove()) {
       servers.avoid(which);
-      if (!changed) {
-        // Not after a move, or the agent would circle without a pause if all servers lagged.
+      if (!changed && !lagged) {
+        // Only once, or the agent would ask without a pause if no better server can be reached.
         search.askNow();
       }
     }

@@ -116,7 +116,7 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
   private void report() {
     Consensus<?> log = catalog.log();
     if (log != null && catalog.hasCaughtUp()) {
-      confirmAfterOutage();
+      confirmAfterOutage(log.status());
       // After a pause, a leader that was replaced still takes itself for one.
       boolean led =
           log.status().soleVoter() || (log.status().leads() ? log.holdsLease() : hasLeader());
@@ -128,8 +128,8 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
   }
 
   /** Heartbeats do not tell how much the others have committed meanwhile. */
-  private synchronized void confirmAfterOutage() {
-    boolean led = hasLeader();
+  private synchronized void confirmAfterOutage(Status status) {
+    boolean led = status.soleVoter() || status.leader() != null;
     if (led && hadNoLeader && unconfirmedSince == Scheduler.NEVER) {
       unconfirmedSince = scheduler.nanos();
       var _ = catalog.caughtUp().thenRun(() -> unconfirmedSince = Scheduler.NEVER);
