@@ -122,6 +122,15 @@ class AnswerScenariosTest {
   }
 
   @Test
+  void agentsPauseBetweenRequestsToASingleServerWhoseDiskHangs() {
+    Site small = new Site(new World(1, false), mode, 1, 3, /* acls= */ false);
+    small.run(80);
+    small.inject(small.servers, Host.Fault.DISK_HANGS, 95);
+    small.rebuild();
+    small.run(120);
+  }
+
+  @Test
   void aPausedLeaderKnowsTheAgeOfItsReplica() {
     Host leader = Objects.requireNonNull(site.leader()).process().host;
     site.inject(List.of(leader), Host.Fault.PAUSED, 50);
