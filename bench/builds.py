@@ -23,6 +23,8 @@ TURN_S = 1
 STARTS = 4
 # Seconds of writes after which the compilers of three new servers are done, on two cores.
 COMPILE_S = 15
+# Each turn writes the same keys. With the same values, it would change nothing and cause no event.
+CHANGE = PUT.replace('string.rep("v", 128)', 'string.rep("v", 118) .. os.time()')
 
 
 def http_load(where: str, connections: int, request: str) -> Callable[[Cluster, int], tuple[float, float]]:
@@ -34,7 +36,7 @@ def http_load(where: str, connections: int, request: str) -> Callable[[Cluster, 
 
 
 LOADS = {
-    **{f"writes, {where}, {count} at a time": http_load(where, count, PUT)
+    **{f"writes, {where}, {count} at a time": http_load(where, count, CHANGE)
        for where, count in (("leader", 32), ("leader", 128), ("leader", 1), ("follower", 32), ("follower", 1))},
     "registrations, 32 at a time": http_load("leader", 32, REGISTER),
     **{name: http_load(where, summary.CONNECTIONS, path) for name, where, path in summary.READS},
