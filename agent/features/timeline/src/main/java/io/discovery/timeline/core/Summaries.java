@@ -27,13 +27,14 @@ public final class Summaries {
   /** Reduces events to approximately that many bytes. */
   public static List<Event> limit(List<Event> events, long bytes) {
     List<Event> kept = new ArrayList<>();
-    reduce(events, 0, bytes, kept);
+    reduce(events, size(events), 0, bytes, kept);
     return inOrder(kept);
   }
 
   /** Reduces only the events of keys, to approximately that many bytes. */
   public static List<Event> limitKeys(List<Event> events, long bytes) {
-    if (size(events) <= bytes) {
+    long size = size(events);
+    if (size <= bytes) {
       return events;
     }
     List<Event> kept = new ArrayList<>();
@@ -41,7 +42,7 @@ public final class Summaries {
     for (Event each : events) {
       (isKey(each) ? keys : kept).add(each);
     }
-    reduce(keys, 1, bytes, kept);
+    reduce(keys, size - size(kept), 1, bytes, kept);
     return inOrder(kept);
   }
 
@@ -75,14 +76,18 @@ public final class Summaries {
         .build();
   }
 
-  private static void reduce(List<Event> events, int level, long bytes, List<Event> kept) {
-    long size = size(events);
-    if (size <= bytes) {
+  private static void reduce(
+      List<Event> events, long size, int level, long bytes, List<Event> kept) {
+    if (size <= bytes || events.isEmpty()) {
       kept.addAll(events);
       return;
     }
     if (level > SUBJECT_LEVEL) {
       keepFirst(events, (int) (events.size() * bytes / size / 2), kept);
+      return;
+    }
+    if (haveOneName(events, level)) {
+      reduce(events, size, level + 1, bytes, kept);
       return;
     }
     // Each group needs room for a summary; those that come too late share one.
@@ -106,9 +111,20 @@ public final class Summaries {
     long left = bytes;
     for (int i = 0; i < bySize.size(); i++) {
       long share = Math.min(bySize.get(i).getKey(), left / (bySize.size() - i));
-      reduce(bySize.get(i).getValue(), level + 1, share, kept);
+      reduce(bySize.get(i).getValue(), bySize.get(i).getKey(), level + 1, share, kept);
       left -= share;
     }
+  }
+
+  /** Many events at once mostly come from one writer, in one folder. */
+  private static boolean haveOneName(List<Event> events, int level) {
+    Object first = name(events.getFirst(), level);
+    for (Event each : events) {
+      if (!first.equals(name(each, level))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static Object name(Event event, int level) {
@@ -137,6 +153,11 @@ public final class Summaries {
   }
 
   private static void keepFirst(List<Event> events, int count, List<Event> kept) {
+    if (events.size() == 1) {
+      // It is its own summary.
+      kept.add(events.getFirst());
+      return;
+    }
     kept.addAll(events.subList(0, count));
     for (List<Event> each :
         groups(

@@ -54,6 +54,9 @@ final class KeyEvents {
     }
     if (all) {
       MapDiff.between(before.entries(), after.entries(), this::compare);
+    } else if (entry.command() instanceof Command.KvPut && keys.size() == 1) {
+      // The most frequent entry keeps the key's lock, so the states need not be searched.
+      events.add(event(EventKind.KEY_WRITTEN).subject(keys.getFirst()));
     } else {
       // The order of the topics differs between servers.
       Collections.sort(keys);
