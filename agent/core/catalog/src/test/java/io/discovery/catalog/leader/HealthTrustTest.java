@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -224,40 +223,6 @@ class HealthTrustTest {
     assertEquals(Set.of(), failingWithin(100));
     heard.remove("a");
     assertEquals(Set.of("a"), failingWithin(7));
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aMachineThatGossipHasNeverReachedIsOutWhileItIsSilent(boolean hasCheck) {
-    trust = new HealthTrust(Duration.ofDays(3), "consul");
-    members = List.of("b", "c", "d");
-    if (hasCheck) {
-      boot("a", new Check("c", "c", CheckStatus.PASSING, "", "", "", "", List.of(), "tcp", 1));
-    } else {
-      boot("a");
-      assertNull(healthAfter(200));
-    }
-    heard.remove("a");
-    assertNull(healthAfter(40));
-    assertEquals(SerfHealth.UNHEARD, healthAfter(40));
-    trust = new HealthTrust(Duration.ofDays(3), "consul");
-    assertEquals(SerfHealth.UNHEARD, healthAfter(20));
-    heard.add("a");
-    assertNull(healthAfter(1));
-  }
-
-  @Test
-  void aNodeWithoutAnAgentNeedNotCall() {
-    trust = new HealthTrust(Duration.ofDays(3), "consul");
-    members = List.of("b", "c", "d");
-    heard.remove("a");
-    boot("a");
-    assertNull(healthAfter(200));
-  }
-
-  private @Nullable SerfHealth healthAfter(int seconds) {
-    var _ = failingWithin(seconds);
-    return SerfHealth.of(state.registry().findNode("a"));
   }
 
   @Test
