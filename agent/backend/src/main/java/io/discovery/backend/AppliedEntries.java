@@ -30,8 +30,11 @@ public final class AppliedEntries {
   /** Entries are collected for this time, because waking a thread costs more than applying one. */
   private static final Duration DELAY = Duration.ofMillis(100);
 
-  /** With this much, the reader is woken at once: a replay would reach the limit in that time. */
-  private static final long URGENT_BYTES = MAX_BYTES / 16;
+  /**
+   * With this much, some 150 small entries, the reader is woken at once. Each collection copies the
+   * old states that wait, and a replay would soon reach the limit.
+   */
+  private static final long URGENT_BYTES = 256 << 10;
 
   private record Waiting(AppliedEntry entry, long bytes) {}
 

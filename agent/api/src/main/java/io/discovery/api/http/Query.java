@@ -55,6 +55,10 @@ public final class Query {
 
   /** The first value of the parameter, or null when it is absent. */
   @Nullable String first(String name) {
+    // Each request asks for dozens of names, and most have none.
+    if (parameters.isEmpty()) {
+      return null;
+    }
     for (Parameter parameter : parameters) {
       if (parameter.name.equals(name)) {
         return parameter.value;
