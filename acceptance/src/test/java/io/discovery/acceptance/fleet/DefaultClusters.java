@@ -51,6 +51,8 @@ final class DefaultClusters {
         """);
     for (Node each : List.of(first, second)) {
       each.run("systemctl", "stop", "discovery").requireSuccess();
+      // A server that had a leader would return to its last good configuration.
+      each.run("find", "/var/lib/discovery", "-mindepth", "1", "-delete").requireSuccess();
       apply(environment, each);
     }
     assertEquals(403, first.status("nobody", "PUT", "/v1/agent/join/" + second.fqdn(), ""));
