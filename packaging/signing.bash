@@ -56,3 +56,11 @@ choose_key() {
 
 # Signs standard input. A passphrase is asked for by GnuPG's agent.
 sign() { gpg --quiet --armor --local-user "$key" --digest-algo SHA256 "$@" 8<&-; }
+
+# Lists all files of the directory in SHA256SUMS, and signs that.
+sign_checksums() {
+    cd "$out" || exit
+    find . -name '.work.*' -prune -o -type f -printf '%P\0' | sort -z | xargs -0 sha256sum >"$work/SHA256SUMS"
+    sign --detach-sign <"$work/SHA256SUMS" >SHA256SUMS.asc
+    mv "$work/SHA256SUMS" .
+}

@@ -51,12 +51,9 @@ jobs:
           MAINTAINER: ${{ vars.MAINTAINER }}
         run: |
           gpg --batch --import <<<"$SECRET_KEY"
-          ./run --release --to target/discovery-release --key "$KEY" ${MAINTAINER:+--maintainer "$MAINTAINER"}
+          ./run --release --key "$KEY" ${MAINTAINER:+--maintainer "$MAINTAINER"}
+          DISCOVERY_KEY=$KEY packaging/assets target/release target/assets
       - env:
           GH_TOKEN: ${{ github.token }}
-        working-directory: target/discovery-release
         run: |
-          whole=../discovery-release-${GITHUB_REF_NAME#v}.tar
-          tar -cf "$whole" --owner=0 --group=0 -C .. discovery-release
-          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file NOTES.md \
-            "$whole" apt/pool/*.deb rpm/*.rpm discovery-* forge/* SHA256SUMS* discovery.asc
+          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file target/release/NOTES.md target/assets/*

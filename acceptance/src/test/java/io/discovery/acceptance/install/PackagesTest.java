@@ -233,6 +233,16 @@ class PackagesTest {
         grep -x '# discovery 1.1' NOTES.md
         ! grep -rF -e s3cr3t -e ~ .
         """);
+    shell.run(
+        """
+        XDG_DATA_HOME=$PWD/maker "$1/packaging/assets" moved assets
+        cd assets
+        gpgv --keyring ~/maker.gpg SHA256SUMS.asc SHA256SUMS
+        sha256sum --check SHA256SUMS | grep -c -e '[.]deb: OK' -e '[.]rpm: OK' | grep -x 2
+        tar -xf discovery-release-1.1.tar
+        diff -r discovery-release ../moved
+        """,
+        Published.PROJECT);
     String source = "https://git.example.test/ops/discovery";
     String names = "Maintainer: R & D <ops@example.test>\nHomepage: " + source;
     assertEquals(names, shell.run("dpkg-deb --field moved/apt/pool/*.deb Maintainer Homepage"));
