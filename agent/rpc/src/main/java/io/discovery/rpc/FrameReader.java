@@ -11,10 +11,13 @@ import java.util.function.Consumer;
  * claims to have. Used by one connection.
  */
 final class FrameReader implements Handler<Buffer> {
+  /** Never appended to: the next bytes replace it. */
+  private static final Buffer EMPTY = Buffer.buffer(0);
+
   private final Consumer<Frame> frames;
   private final Consumer<String> invalid;
   private int maxBytes;
-  private Buffer pending = Buffer.buffer();
+  private Buffer pending = EMPTY;
   private boolean ended;
   private long complete;
 
@@ -46,7 +49,7 @@ final class FrameReader implements Handler<Buffer> {
   /** Stops reading and releases the received bytes. */
   void end() {
     ended = true;
-    pending = Buffer.buffer();
+    pending = EMPTY;
   }
 
   @Override
@@ -71,9 +74,9 @@ final class FrameReader implements Handler<Buffer> {
       frame(pending.getBytes(at, at + length));
       at += length;
     }
-    if (!ended) {
+    if (!ended && at > 0) {
       // This copies the bytes, because a slice would keep everything that was read before.
-      pending = at == 0 ? pending : pending.getBuffer(at, pending.length());
+      pending = at == pending.length() ? EMPTY : pending.getBuffer(at, pending.length());
     }
   }
 

@@ -3,6 +3,7 @@ package io.discovery.raft;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Member;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -36,5 +37,23 @@ public record Status(
   /** Whether this server leads. */
   public boolean leads() {
     return role == Role.LEADER;
+  }
+
+  /** Each step is compared with the last. The generated method is slow until it is optimised. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Status that
+        && term == that.term
+        && role == that.role
+        && Objects.equals(leader, that.leader)
+        && Objects.equals(configuration, that.configuration)
+        && Objects.equals(reachable, that.reachable)
+        && soleVoter == that.soleVoter
+        && writable == that.writable;
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(term, role, leader, configuration, reachable, soleVoter, writable);
   }
 }

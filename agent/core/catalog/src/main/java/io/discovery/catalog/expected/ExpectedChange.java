@@ -61,7 +61,7 @@ public final class ExpectedChange {
 
   /** Follows what any command has done to nodes, and to the keys of {@link PuppetDeclarations}. */
   public static ApplyResult follow(Snapshot before, ApplyResult applied) {
-    if (before.featureLevel() < FeatureLevel.EXPECTED) {
+    if (before.featureLevel() < FeatureLevel.EXPECTED || !isFollowed(applied)) {
       return applied;
     }
     // Sorted, because the order of the topics differs between servers.
@@ -84,6 +84,16 @@ public final class ExpectedChange {
         name -> new NodeTransitions(draft).followNode(name, before.registry().findNode(name)));
     keys.forEach(key -> new InstanceDeclarations(draft).followKey(key, before));
     return finish(draft, applied.result());
+  }
+
+  private static boolean isFollowed(ApplyResult applied) {
+    for (Topic topic : applied.changed()) {
+      if (topic instanceof Topic.OfNode
+          || (topic instanceof Topic.Key key && key.key().startsWith(PuppetDeclarations.PREFIX))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static Command.Result endMaintenance(ExpectedDraft draft, long wallClock) {

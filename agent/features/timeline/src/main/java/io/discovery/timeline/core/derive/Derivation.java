@@ -23,6 +23,9 @@ public final class Derivation {
   private volatile boolean derivesIncidents;
   private long index;
 
+  /** That of the last entry. The events of a busy client share it while they wait. */
+  private String client = "";
+
   /**
    * @param onlyPassing whether DNS omits instances that warn
    */
@@ -53,7 +56,10 @@ public final class Derivation {
       tallies.clear();
       outages.clear();
     }
-    EntryEvents events = new EntryEvents(entry);
+    if (!client.equals(entry.origin().client())) {
+      client = entry.origin().client();
+    }
+    EntryEvents events = new EntryEvents(entry, client);
     Command command = entry.command();
     if (command != null && entry.result() instanceof Command.Result.Done) {
       CommandEvents.add(command, events);

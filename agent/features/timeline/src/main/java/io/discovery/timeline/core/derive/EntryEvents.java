@@ -30,10 +30,12 @@ final class EntryEvents {
   private static final int ACCESSOR_PREFIX = 8;
 
   final AppliedEntry entry;
+  private final String client;
   private final List<Event> events = new ArrayList<>(1);
 
-  EntryEvents(AppliedEntry entry) {
+  EntryEvents(AppliedEntry entry, String client) {
     this.entry = entry;
+    this.client = client;
   }
 
   List<Event> all() {
@@ -79,7 +81,6 @@ final class EntryEvents {
    * @param author the name that the client has given, which nothing proves
    */
   Event.Builder byClient(Event.Builder event, String author) {
-    String client = entry.origin().client();
     if (client.isEmpty()) {
       return event.actor(author);
     }
@@ -88,13 +89,13 @@ final class EntryEvents {
         accessor.isEmpty() || accessor.equals(AclToken.ANONYMOUS_ID)
             ? null
             : entry.before().acl().tokens().get(accessor);
+    String actor = client;
     if (token != null) {
-      client +=
-          " with token " + accessor.substring(0, Math.min(accessor.length(), ACCESSOR_PREFIX));
+      actor += " with token " + accessor.substring(0, Math.min(accessor.length(), ACCESSOR_PREFIX));
       event.token(token.value().description());
     }
     return event.actor(
-        author.isEmpty() || client.startsWith(author) ? client : author + ", as " + client);
+        author.isEmpty() || actor.startsWith(author) ? actor : author + ", as " + actor);
   }
 
   /** Sets the machine of an event, with the services that it has or had before the entry. */
@@ -116,6 +117,9 @@ final class EntryEvents {
 
   /** The beginning of a text, with blanks in place of control characters. */
   private static String line(String text) {
+    if (text.isEmpty()) {
+      return text;
+    }
     String line = text;
     if (text.length() > MAX_TEXT) {
       boolean inPair = Character.isHighSurrogate(text.charAt(MAX_TEXT - 1));
