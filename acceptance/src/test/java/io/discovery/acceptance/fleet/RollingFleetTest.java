@@ -221,6 +221,8 @@ class RollingFleetTest extends Scenario {
   @Order(7)
   void requestsFailWithoutTurns() throws IOException {
     role("");
+    // The commit that removes the guard is still guarded.
+    runAll().forEach(PuppetRun::requireSuccess);
     commit("return 200", "control");
     assertNotEquals(List.of(), failuresDuring(this::runAll), haproxy.logged()::toString);
   }
