@@ -33,9 +33,6 @@ public final class SourceChoice {
   /** Longer than the timeout of a write, together with the pause before its next attempt. */
   private static final long STALL_GAP = 30 * SECOND;
 
-  /** A connection that cannot carry the changes of an outage stalls within this time. */
-  private static final long FIRST_STALL = 15 * SECOND;
-
   /** Longer than the pause before a failed poll is repeated. */
   private static final long POLL_GAP = 5 * SECOND;
 
@@ -56,8 +53,9 @@ public final class SourceChoice {
   private final Source usual;
   private final long maxStale;
   private final long startedAt;
-  private final Series stalls = new Series(MIN_STALLS, STALL_GAP);
-  private final Series failedPolls = new Series(1, POLL_GAP);
+  private final DataAge dataAge;
+  private final EventSeries stalls = new EventSeries(MIN_STALLS, STALL_GAP);
+  private final EventSeries failedPolls = new EventSeries(1, POLL_GAP);
   private final RelayChoice relays = new RelayChoice();
   private final Settling settling = new Settling();
 
@@ -67,23 +65,6 @@ public final class SourceChoice {
   private volatile Completeness completeness;
   private boolean answeredSinceStall;
   private long firstLedAt = NEVER;
-
-  /** Time of the last report at which the data was current, or of the start. */
-  private long currentAt;
-
-  /** Its previous value. A server reports a good state before the polls have any result. */
-  private long beforeLastReport;
-
-  /** Its value once a server has applied the entries that waited at its last good report. */
-  private long currentOnceApplied = Long.MIN_VALUE;
-
-  /** Its value during the last outage, to which a failure returns it until {@link #provenAt}. */
-  private long beforeOutage;
-
-  private long provenAt;
-
-  /** The earliest contact with a leader among the servers since then: any may have sent a topic. */
-  private long oldestLedAt = NEVER;
 
   /** When the data from the disk was current; {@link #NEVER} while it is not used. */
   private volatile long storedAt = NEVER;
@@ -97,8 +78,7 @@ public final class SourceChoice {
     startedAt = now;
     this.maxStale = maxStale.toNanos();
     reportedAt = now;
-    currentAt = now;
-    beforeLastReport = now;
+    dataAge = new DataAge(now);
     completeness = usual == Source.REPLICA ? Completeness.PRESUMED : Completeness.COMPLETE;
   }
 
@@ -126,7 +106,7 @@ public final class SourceChoice {
   public synchronized Freshness freshness(long now) {
     Report last = report;
     Cause cause = cause(now);
-    long outdated = Math.max(now - currentAt, stalls.span(now));
+    long outdated = Math.max(dataAge.sinceCurrent(now), stalls.span(now));
     if (usesDisk() && cause != Cause.NONE && cause != Cause.LAGGING) {
       long age = now - storedAt;
       // A leader that was reported for a moment has not made this data any younger.
@@ -141,7 +121,7 @@ public final class SourceChoice {
     if (cause == Cause.NONE) {
       return new Freshness(usual, cause, 0, false);
     }
-    long age = Math.max(outdated, now - oldestLedAt) / MILLI;
+    long age = Math.max(outdated, dataAge.ofOldestServer(now)) / MILLI;
     if (usual == Source.REPLICA && cause == Cause.LAGGING) {
       // Only the first query for a name gets old data, and the lag is a risk of its own.
       return new Freshness(last.hasLeader() ? Source.LEADER : Source.RELAY, cause, age, false);
@@ -177,18 +157,16 @@ public final class SourceChoice {
    * @param lag how long that entry has waited to be applied
    */
   public synchronized void replicaReported(long now, Report state, long lag) {
-    long provenUntil = now - lag > reportedAt ? Math.max(currentAt, currentOnceApplied) : currentAt;
-    long behind = Math.max(state.behindMillis(), lag == 0 ? 0 : (now - provenUntil) / MILLI);
+    long unproven = now - lag > reportedAt ? dataAge.onceApplied(now) : dataAge.sinceCurrent(now);
+    long behind = Math.max(state.behindMillis(), lag == 0 ? 0 : unproven / MILLI);
     if (state.hasLeader() && !state.lagging()) {
-      currentOnceApplied = now - Math.max(state.behindMillis() * MILLI, lag);
+      dataAge.currentOnceApplied(now - Math.max(state.behindMillis() * MILLI, lag));
     }
     reported(now, new Report(state.hasLeader(), state.lagging(), behind, state.validMillis()));
   }
 
   /** Takes the state of the server. */
   public synchronized void reported(long now, Report state) {
-    long ledAt = now - state.behindMillis() * MILLI;
-    oldestLedAt = Math.min(oldestLedAt, ledAt);
     report = state;
     reportedAt = now;
     reachable = true;
@@ -200,19 +178,13 @@ public final class SourceChoice {
       settling.interrupt();
     }
     judgeCompleteness(now);
-    if (state.hasLeader()
-        && !state.lagging()
-        && !holdsBack(now)
-        && !failedPolls.lasts(now)
-        && !stalls.lasts(now)) {
-      if (now - currentAt > FIRST_STALL) {
-        beforeOutage = currentAt;
-        provenAt = now + FIRST_STALL;
-      }
-      beforeLastReport = currentAt;
-      currentAt = Math.max(currentAt, ledAt);
-      oldestLedAt = ledAt;
-    }
+    boolean good =
+        state.hasLeader()
+            && !state.lagging()
+            && !holdsBack(now)
+            && !failedPolls.lasts(now)
+            && !stalls.lasts(now);
+    dataAge.reported(now, now - state.behindMillis() * MILLI, good);
   }
 
   /** No server has answered the request for its state, or it has refused this agent. */
@@ -304,14 +276,9 @@ public final class SourceChoice {
   public synchronized void late(long now) {
     if (answeredSinceStall) {
       stalls.add(now);
-      retractReport(now);
+      dataAge.retractReport(now);
     }
     answeredSinceStall = false;
-  }
-
-  /** The last good report, and all since a recent outage, did not mean that the data is current. */
-  private void retractReport(long now) {
-    currentAt = Math.min(currentAt, now < provenAt ? beforeOutage : beforeLastReport);
   }
 
   /** Returns for how long the connections have kept stalling; 0 if they work. */
@@ -323,7 +290,7 @@ public final class SourceChoice {
   public synchronized void pollFailed(long now, Poll poll) {
     if (!poll.topics().getFirst().seen().equals(Version.NONE)) {
       failedPolls.add(now);
-      retractReport(now);
+      dataAge.retractReport(now);
     }
   }
 
@@ -351,7 +318,7 @@ public final class SourceChoice {
       return Duration.ZERO;
     }
     if (settling.begin(now, changed.version().epoch())) {
-      retractReport(now);
+      dataAge.retractReport(now);
     }
     judgeCompleteness(now);
     return Duration.ofNanos(settling.remaining(now));
@@ -391,36 +358,5 @@ public final class SourceChoice {
   /** Returns whether that has happened since a leader was last reported. */
   public boolean usesDisk() {
     return storedAt != NEVER;
-  }
-
-  /** Events that follow each other closely. */
-  private static final class Series {
-    private final int minCount;
-    private final long maxGap;
-    private long count;
-    private long firstAt;
-    private long lastAt;
-
-    Series(int minCount, long maxGap) {
-      this.minCount = minCount;
-      this.maxGap = maxGap;
-    }
-
-    void add(long now) {
-      if (count == 0 || now - lastAt > maxGap) {
-        count = 0;
-        firstAt = now;
-      }
-      count++;
-      lastAt = now;
-    }
-
-    boolean lasts(long now) {
-      return count >= minCount && now - lastAt <= maxGap;
-    }
-
-    long span(long now) {
-      return lasts(now) ? now - firstAt : 0;
-    }
   }
 }
