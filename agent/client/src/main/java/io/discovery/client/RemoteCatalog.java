@@ -200,9 +200,15 @@ public final class RemoteCatalog
     boolean changed = !which.equals(server);
     boolean hadNoLeader = !first && !changed && contact.status().getLeader().isEmpty();
     boolean lagged = contact.status().getLagging();
+    boolean verify =
+        first
+            || (status.hasUptimeMillis()
+                && choice.mayBeReverted(scheduler.nanos(), status.getUptimeMillis(), !changed));
     if (first) {
       LOG.log(System.Logger.Level.INFO, "server reached server=" + which);
       directory.reached(which);
+    }
+    if (verify) {
       follower.cache().verify();
     }
     // In this order, so that an agent that has joined knows the datacenters.
@@ -214,14 +220,7 @@ public final class RemoteCatalog
       // A server that has just started does not know all nodes.
       servers.setPacing(new Pacing(status.getNodes()));
     }
-    long valid = (long) servers.pacing().stateMillis() + servers.pacing().answerMillis();
-    choice.reported(
-        scheduler.nanos(),
-        new SourceChoice.Report(
-            !status.getLeader().isEmpty(),
-            status.getLagging(),
-            Math.max(status.getContactMillis(), status.getAgeMillis()),
-            valid));
+    choice.reported(scheduler.nanos(), report(status));
     if (status.getLeader().isEmpty() && hadNoLeader && servers.mayMove()) {
       // No mere election, which must not make all agents move. Another server may know the leader.
       servers.avoid(which);
@@ -244,12 +243,20 @@ public final class RemoteCatalog
       servers.avoid(which);
     }
     wasDiverted = diverted;
-    if (changed || first || diverted) {
+    if (changed || verify || diverted) {
       follower.restart();
     }
     server = which;
     follower.evict();
     servers.closeAllExcept(which);
+  }
+
+  private SourceChoice.Report report(ServerStatus status) {
+    return new SourceChoice.Report(
+        !status.getLeader().isEmpty(),
+        status.getLagging(),
+        Math.max(status.getContactMillis(), status.getAgeMillis()),
+        (long) servers.pacing().stateMillis() + servers.pacing().answerMillis());
   }
 
   private void unreachable(String why) {

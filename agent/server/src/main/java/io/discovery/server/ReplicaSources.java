@@ -192,6 +192,11 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
     return choice.relays().relayDuration(scheduler.nanos(), hasLeader());
   }
 
+  /** See {@link SourceChoice#uptimeMillis}. */
+  long uptimeMillis() {
+    return choice.uptimeMillis(scheduler.nanos());
+  }
+
   /** See {@link SourceChoice#otherHistorySeen}. */
   public void otherHistorySeen() {
     choice.otherHistorySeen(scheduler.nanos());

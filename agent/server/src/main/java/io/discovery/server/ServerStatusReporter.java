@@ -45,6 +45,7 @@ public record ServerStatusReporter(
         .setLeader(published.leader())
         .setLagging(sources.isLagging())
         .setAgeMillis(catalog.hasCaughtUp() ? sources.freshness().ageMillis() : 0)
+        .setUptimeMillis(sources.uptimeMillis())
         .setContactMillis(catalog.lastContactMillis())
         .setNodes(published.snapshot().registry().nodes().size())
         .addAllServers(servers)

@@ -56,6 +56,20 @@ class SourceChoiceTest {
   }
 
   @Test
+  void onlyAServerThatHasStartedSinceTheCopyWasCurrentMayBeReverted() {
+    pass(100);
+    report(client, true, false);
+    pass(5);
+    assertFalse(client.mayBeReverted(now, 6_000, /* sameAddress= */ false));
+    assertTrue(client.mayBeReverted(now, 4_000, /* sameAddress= */ true));
+
+    report(client, false, false);
+    pass(2);
+    assertFalse(client.mayBeReverted(now, 6_000, /* sameAddress= */ true));
+    assertTrue(client.mayBeReverted(now, 6_000, /* sameAddress= */ false));
+  }
+
+  @Test
   void aCopyIsCurrentThenLastKnownThenARiskAndThenFails() {
     assertEquals(Freshness.State.FAILURE, client.freshness(now).state());
     report(client, true, false);

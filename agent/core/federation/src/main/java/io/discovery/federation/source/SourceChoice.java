@@ -187,6 +187,23 @@ public final class SourceChoice {
     dataAge.reported(now, now - state.behindMillis() * MILLI, good);
   }
 
+  /** Returns the time since this agent has started. */
+  public long uptimeMillis(long now) {
+    return (now - startedAt) / MILLI;
+  }
+
+  /**
+   * Returns whether the servers may have returned to older disks, even if this agent has noticed no
+   * outage: one that it has not used yet has started since the data was current. Precedes {@link
+   * #reported}.
+   *
+   * @param sameAddress whether the last report came from the same address
+   */
+  public synchronized boolean mayBeReverted(long now, long uptimeMillis, boolean sameAddress) {
+    long uptime = uptimeMillis * MILLI;
+    return uptime <= dataAge.sinceCurrent(now) && (!sameAddress || uptime <= now - reportedAt);
+  }
+
   /** No server has answered the request for its state, or it has refused this agent. */
   public synchronized void unreachable() {
     reachable = false;

@@ -47,6 +47,20 @@ class AnswerScenariosTest {
   }
 
   @Test
+  void anAgentThatMissesTheOutageNoticesARevertThatReachesTheSameIndexes() {
+    List<Runnable> reverts = site.servers.stream().map(_ -> site.backUp(() -> 1)).toList();
+    for (int i = 0; i < reverts.size(); i++) {
+      // Each history has an election, and the failure of another instance.
+      ServiceInstance failing = site.servers.get(i).instances.getFirst();
+      site.toggle(failing);
+      site.inject(site.clients, Host.Fault.PAUSED, 9);
+      reverts.get(i).run();
+      site.run(40);
+      site.toggle(failing);
+    }
+  }
+
+  @Test
   void anInstanceThatDiedWithItsAgentLeavesOnceTheAgentHasItsTokenAgain() {
     Host client = site.clients.getLast();
     site.inject(List.of(client), Host.Fault.AGENT_KILLED, 130);

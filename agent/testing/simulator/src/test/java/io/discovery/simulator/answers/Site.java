@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -244,13 +245,18 @@ final class Site {
 
   /** Copies the disks of all servers, and returns what puts the servers back on them. */
   Runnable backUp() {
+    return backUp(this::outageSeconds);
+  }
+
+  /** The same, with the time for which the servers are off. */
+  Runnable backUp(LongSupplier outageSeconds) {
     UUID of = cluster;
     List<SimulatedDisk> copies =
         servers.stream().map(each -> each.disk.copy(world.random())).toList();
     world.log(() -> "BACKUP");
     return () -> {
       if (of.equals(cluster)) {
-        replaceDisks("REVERTED");
+        replaceDisks("REVERTED", outageSeconds.getAsLong());
         servers.forEach(each -> each.disk = copies.get(servers.indexOf(each)));
       }
     };
@@ -258,7 +264,7 @@ final class Site {
 
   /** Replaces all servers with empty ones at the same addresses. */
   void rebuild() {
-    replaceDisks("REBUILT");
+    replaceDisks("REBUILT", outageSeconds());
     cluster = newId();
     for (Host each : servers) {
       each.id = newId();
@@ -266,10 +272,14 @@ final class Site {
     }
   }
 
-  private void replaceDisks(String how) {
+  private long outageSeconds() {
+    return random.between(1, 30);
+  }
+
+  private void replaceDisks(String how, long seconds) {
     count(how);
     world.log(() -> "FAULT servers " + how);
-    inject(servers, Host.Fault.POWERED_OFF, random.between(1, 30));
+    inject(servers, Host.Fault.POWERED_OFF, seconds);
     truth.historyLost();
   }
 
