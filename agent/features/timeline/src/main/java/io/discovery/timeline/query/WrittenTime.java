@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A time as people write it: {@code 2h}, {@code 03:00}, {@code yesterday}, a date, RFC 3339. */
 record WrittenTime(Form form, ZonedDateTime start) {
-  private static final String DAY = "[a-z]+day|\\d{4}-\\d\\d-\\d\\d";
+  static final String DAY = "[a-z]+day|\\d{4}-\\d\\d-\\d\\d";
 
   /** Day, time of day, offset. A plus sign that was not encoded in a URL arrives as a blank. */
   private static final Pattern MOMENT =
@@ -43,7 +43,8 @@ record WrittenTime(Form form, ZonedDateTime start) {
    */
   static WrittenTime parse(String name, String text, ZonedDateTime now) {
     try {
-      return read(text.strip().toLowerCase(Locale.ROOT), now).orElseThrow(() -> bad(name, text));
+      return read(TimeWords.rewrite(text, now.toLocalDate()), now)
+          .orElseThrow(() -> bad(name, text));
     } catch (DateTimeException | IllegalArgumentException e) {
       throw bad(name, text);
     }
