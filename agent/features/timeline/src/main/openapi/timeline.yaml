@@ -10,6 +10,7 @@ operations:
       service: string; Only this service, with the events of its machines.
       node: string; Only this machine.
       key: string; Keys that begin with this text.
+      by: string; Only events whose actor contains this text, in any case.
       kind: string; Kinds such as `puppet`, or `puppet.failed`, separated by commas.
       limit: integer; Most events in the answer, up to 1000. The default is 100.
       cursor: string; `Next` of the previous answer.

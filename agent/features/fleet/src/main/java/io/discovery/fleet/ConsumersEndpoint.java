@@ -11,6 +11,7 @@ import io.discovery.api.http.ReadOptions;
 import io.discovery.api.http.Request;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
+import io.discovery.api.http.UnknownNames;
 import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.forwarding.ForwardedRequest;
@@ -81,6 +82,9 @@ record ConsumersEndpoint(
     }
     Map<String, CompletableFuture<ServiceConsumers>> others = new TreeMap<>();
     if (home.isEmpty()) {
+      if (own.consumers().isEmpty()) {
+        notes.addAll(0, new UnknownNames(exchange, agent.state().registry()).ofService(service));
+      }
       notes.add(
           "Not seen: clients with a fixed address or an open connection, and those of a load"
               + " balancer, a central resolver or a secondary name server. A DNS query counts for"

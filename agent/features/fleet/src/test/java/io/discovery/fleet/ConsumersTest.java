@@ -76,6 +76,15 @@ class ConsumersTest extends Site {
   }
 
   @Test
+  void aDnsNameIsNotTakenForAServiceWithoutConsumers() {
+    agent.put(
+        "/v1/catalog/register",
+        "{'Node': 'a', 'Address': '127.0.0.1', 'Service': {'Service': 'cache'}}");
+    assertTrue(run("consumers cache.service.consul").contains("did you mean cache?"));
+    assertFalse(run("consumers Cache").contains("is registered now"));
+  }
+
+  @Test
   void aNightlyJobIsListedAfterAnOutageAndARestartOfItsAgent() {
     serversAreDown = true;
     String night = FleetJson.time(now);

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Suggests existing names for a mistyped one. */
-final class NearNames {
+public final class NearNames {
   /** Maximum number of suggestions. */
   private static final int MAX_SUGGESTIONS = 3;
 
@@ -20,7 +20,7 @@ final class NearNames {
   private record Near(String name, int edits) {}
 
   /** The most similar names, best first; empty if none is similar. */
-  static List<String> of(String wrong, Collection<String> names) {
+  public static List<String> of(String wrong, Collection<String> names) {
     List<Near> near = new ArrayList<>();
     String folded = FoldedNames.fold(wrong);
     int most = Math.max(1, folded.length() / LETTERS_PER_EDIT);

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * What a question selects besides the time. An empty text selects all.
  *
  * @param key the beginning of keys
+ * @param by a part of the actor, in lower case
  */
-record EventFilter(String service, String node, String key, Set<EventKind> kinds) {
+record EventFilter(String service, String node, String key, String by, Set<EventKind> kinds) {
   static EventFilter of(Query query) {
     String service = query.text("service");
     String node = query.text("node");
@@ -33,7 +34,14 @@ record EventFilter(String service, String node, String key, Set<EventKind> kinds
     if (!key.isEmpty() && service.isEmpty() && node.isEmpty()) {
       kinds.removeIf(each -> each.group() != Group.KEY);
     }
-    return new EventFilter(service, node, key, kinds);
+    if (key.isEmpty()
+        && !(service.isEmpty() && node.isEmpty())
+        && kinds.stream().allMatch(each -> each.group() == Group.KEY)) {
+      throw HttpProblem.bad(
+          "keys belong to no service or machine: select them with \"key\", or their writer with"
+              + " \"by\"");
+    }
+    return new EventFilter(service, node, key, query.text("by").toLowerCase(Locale.ROOT), kinds);
   }
 
   private static List<EventKind> named(String name) {
@@ -62,6 +70,12 @@ record EventFilter(String service, String node, String key, Set<EventKind> kinds
    * of both are selected.
    */
   boolean selects(Event event) {
+    // A summary of keys without an actor may include that writer.
+    boolean ofAnyWriter =
+        event.kind().group() == Group.KEY && event.count() > 1 && event.actor().isEmpty();
+    if (!by.isEmpty() && !ofAnyWriter && !event.by().toLowerCase(Locale.ROOT).contains(by)) {
+      return false;
+    }
     if (!key.isEmpty() && event.kind().group() == Group.KEY) {
       // A summary without a name may include the key.
       return event.subject().startsWith(key) || event.subject().isEmpty();

@@ -68,10 +68,15 @@ final class EventText {
               text);
       case INCIDENT -> join("incident ", verb, text);
       case OPERATOR -> join(verb, target(of), by, text);
-      case KEY ->
-          join(
-              of.subject().isEmpty() ? "several keys" : of.subject(), " ", verb, by, text, version);
+      case KEY -> join(key(of), " ", verb, by, text, version);
     };
+  }
+
+  /** A row for several keys has their folder as its detail. */
+  private static String key(Event of) {
+    return of.subject().isEmpty()
+        ? "several keys" + prefixed(" below ", list(of.details(), 1))
+        : of.subject();
   }
 
   /** Each {@code +} is compiled in place, for which {@link #summary} would need 5 MiB. */

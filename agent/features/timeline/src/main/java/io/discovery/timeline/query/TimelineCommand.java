@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     name = "timeline",
     description = {
       "Shows what has happened: failures, Puppet's changes, turns, operators' actions and keys.",
-      "A time is an age (90m, 2h, 3d), a time of day (03:00), a day (yesterday, monday,"
+      "A time is an age (90m, 2h, 3d), a time of day (03:00, 3am), a day (yesterday, monday,"
           + " 2027-01-31), or a day and a time, in this machine's time zone."
     })
 public final class TimelineCommand extends ApiVerb {
@@ -44,6 +44,12 @@ public final class TimelineCommand extends ApiVerb {
 
   @Option(names = "-key", paramLabel = "<prefix>", description = "Who has written these keys.")
   private String key = "";
+
+  @Option(
+      names = "-by",
+      paramLabel = "<text>",
+      description = "Only what this user, machine or token has done, such as the keys it wrote.")
+  private String by = "";
 
   @Option(
       names = "-kind",
@@ -111,8 +117,8 @@ public final class TimelineCommand extends ApiVerb {
   }
 
   private AvailabilityJson availability(String times) {
-    if (service.isEmpty() || !node.isEmpty() || !key.isEmpty() || !kinds.isEmpty()) {
-      throw usageError("-availability needs a SERVICE, and takes no -node, -key or -kind.");
+    if (service.isEmpty() || !node.isEmpty() || !(key + by).isEmpty() || !kinds.isEmpty()) {
+      throw usageError("-availability needs a SERVICE, and takes no -node, -key, -by or -kind.");
     }
     String path = TimelineJson.AVAILABILITY + ApiClient.encodePath(service);
     return get(path + "?steps=" + TimelinePrinter.STEPS + "&" + times).as(AvailabilityJson.class);
@@ -124,22 +130,24 @@ public final class TimelineCommand extends ApiVerb {
     }
     PageJson page = page(times, limit);
     List<EventJson> events = new ArrayList<>(page.events());
+    List<String> notes = page.notes();
     while (!page.next().isEmpty() && events.size() < limit) {
       String older =
           ApiClient.path("since={}&until={}&cursor={}", page.since(), page.until(), page.next());
       page = page(older, limit - events.size());
       events.addAll(page.events());
     }
-    return new PageJson(page.since(), page.until(), events, page.gaps(), page.next());
+    return new PageJson(page.since(), page.until(), events, page.gaps(), page.next(), notes);
   }
 
   private PageJson page(String times, int wanted) {
     String path =
         ApiClient.path(
-            TimelineJson.EVENTS + "?service={}&node={}&key={}&kind={}&repeats={}&limit={}&",
+            TimelineJson.EVENTS + "?service={}&node={}&key={}&by={}&kind={}&repeats={}&limit={}&",
             service,
             node,
             Arguments.key(key),
+            by,
             String.join(",", kinds),
             String.valueOf(all),
             String.valueOf(Math.min(wanted, EventPage.MAX_LIMIT)));

@@ -8,6 +8,7 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.Query;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
+import io.discovery.api.http.UnknownNames;
 import io.discovery.api.model.LastChangeJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.FoldedNames;
@@ -19,10 +20,12 @@ import io.discovery.timeline.core.Event.Counts;
 import io.discovery.timeline.core.EventVisibility;
 import io.discovery.timeline.core.derive.Derivation;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +79,18 @@ public record TimelineEndpoints(AgentParts agent, @Nullable EventSource source, 
             query.text("cursor"),
             number(query, "limit", EventPage.USUAL_LIMIT, EventPage.MAX_LIMIT),
             !query.flag("repeats"));
-    exchange.after(read(exchange, page::read), exchange::json);
+    exchange.after(
+        read(exchange, page::read),
+        found ->
+            exchange.json(
+                found.events().isEmpty() ? found.withNotes(notes(exchange, filter)) : found));
+  }
+
+  private List<String> notes(HttpExchange exchange, EventFilter filter) {
+    UnknownNames names = new UnknownNames(exchange, agent.state().registry());
+    return Stream.concat(
+            names.ofService(filter.service()).stream(), names.ofNode(filter.node()).stream())
+        .toList();
   }
 
   private void availability(HttpExchange exchange) {

@@ -20,9 +20,19 @@ public final class TimelineJson {
    * @param events the newest first
    * @param gaps of the whole selected time, the oldest first
    * @param next the parameter {@code cursor} for older events; empty if there are none
+   * @param notes why a page may be empty, for people
    */
   public record PageJson(
-      String since, String until, List<EventJson> events, List<GapJson> gaps, String next) {}
+      String since,
+      String until,
+      List<EventJson> events,
+      List<GapJson> gaps,
+      String next,
+      List<String> notes) {
+    PageJson withNotes(List<String> others) {
+      return new PageJson(since, until, events, gaps, next, others);
+    }
+  }
 
   /**
    * An event. A text that does not apply is empty.

@@ -74,6 +74,10 @@ record TimelinePrinter(Lines out, ZoneId zone, boolean all) {
     } else if (!page.next().isEmpty()) {
       out.show("Earlier events are left out. Select fewer, or raise -limit.");
     }
+    if (!all && page.events().stream().anyMatch(each -> each.count() > 1)) {
+      out.show("Repetitions are folded; -all lists them.");
+    }
+    page.notes().forEach(out::show);
   }
 
   /** A gap stands at its end, so that the time before the timeline needs no day of its own. */

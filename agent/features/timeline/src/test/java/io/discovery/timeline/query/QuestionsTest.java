@@ -151,12 +151,75 @@ class QuestionsTest {
       events.add(20 - i / 700, web("a", 1, 2).text("" + i));
     }
     assertEquals(
-        List.of(1, 1, 2_498, 1),
+        List.of(1, 2_498, 1, 1),
         json("web", PageJson.class).events().stream().map(EventJson::count).toList());
     List<EventJson> all = json("web -all -limit=5000", PageJson.class).events();
     assertEquals(2_501, all.size());
     assertEquals(2_501, Set.copyOf(all).size());
     assertTrue(run(reader, "web -all").succeeds().contains("Earlier events are left out"));
+  }
+
+  private List<String> lines(String words) {
+    return json(words, PageJson.class).events().reversed().stream()
+        .map(it -> it.count() + " " + it.key() + String.join("", it.details()))
+        .toList();
+  }
+
+  @Test
+  void foldingKeepsTheFirstFailureAndEachCause() {
+    events.add(1, web("a", 2, 1).text("refused"));
+    for (int i = 0; i < 30; i++) {
+      events.add(3, web("a", 2, 1).text(i == 9 ? "disk full" : "timeout after " + i + " ms"));
+    }
+    assertEquals(
+        List.of(
+            "1 refused",
+            "1 timeout after 0 ms",
+            "1 disk full",
+            "27 timeout after 28 ms",
+            "1 timeout after 29 ms"),
+        lines("web"));
+    assertTrue(run(reader, "web").succeeds().contains("-all lists them"));
+  }
+
+  @Test
+  void anImportAndOutputsThatNeverRepeatLeaveRoomForOtherEvents() {
+    events.add(1, web("b", 2, 1).text("refused"));
+    for (int i = 0; i < 1_500; i++) {
+      events.add(2, Event.of(EventKind.KEY_WRITTEN).subject("cfg/app/k" + i).actor("al"));
+      events.add(2, web("a", 2, 1).text("request " + Integer.toString(i, 36)));
+    }
+    events.add(3, Event.of(EventKind.KEY_WRITTEN).subject("cfg/app/limit").actor("bo"));
+    List<String> shown = lines("");
+    assertTrue(shown.size() < 30, shown::toString);
+    assertEquals("1 refused", shown.getFirst());
+    assertEquals("1 cfg/app/limit", shown.getLast());
+    String text = run(reader, "").succeeds();
+    assertTrue(text.contains("several keys below cfg/app/ written by al [1493 times"), text);
+    assertEquals(List.of("1 cfg/app/k1499"), lines("-key=cfg/app/k1499"));
+  }
+
+  @Test
+  void keysAreSelectedByTheirWriter() {
+    night();
+    events.add(50, Event.of(EventKind.KEY_LOCKED).subject("job").actor("local user root on Web1"));
+    assertEquals(List.of("1 job"), lines("-by=web1"));
+    run(reader, "-kind=key -node=web1").fails(1, "their writer");
+  }
+
+  @Test
+  void anUnknownNameIsReportedWithSimilarOnesThatTheReaderMaySee() {
+    agent.put(
+        "/v1/catalog/register",
+        "{'Node': 'web1.example.lan', 'Address': '127.0.0.1', 'Service': {'Service': 'cache'}}");
+    assertEquals(
+        List.of(
+            "No service \"cache.service.consul\" is registered now; did you mean cache?",
+            "No machine \"web1\" is registered now; did you mean web1.example.lan?"),
+        json("cache.service.consul -node=web1", PageJson.class).notes());
+    assertEquals(List.of(), json("Cache -node=WEB1.example.lan", PageJson.class).notes());
+    String narrow = agent.token("node 'web1' { policy = 'read' }");
+    assertTrue(run(narrow, "-node=web1").succeeds().endsWith("is registered now.\n"));
   }
 
   @Test

@@ -9,7 +9,7 @@ import { Icon, Unavailable, rank, statusWord } from './widgets.js';
 /**
  * @typedef {{Time: string, Kind: string, Status: string, Summary: string, Details: string[], Node: string, Service: string, Key: string, Count: number, First: string}} Entry
  * @typedef {{From: string, Until: string, Reason: string}} Gap
- * @typedef {{Since: string, Until: string, Events: Entry[], Gaps: Gap[], Next: string}} Listing
+ * @typedef {{Since: string, Until: string, Events: Entry[], Gaps: Gap[], Next: string, Notes: string[]}} Listing
  */
 
 /** @type {Record<string, string>} */
@@ -44,6 +44,12 @@ function Summary({ event }) {
     (word && sections.has(word) && all.indexOf(word) === i ? html`<a href=${link(sections.get(word), word)}>${word}</a>` : word));
 }
 
+/** @param {Entry} event */
+const repetitions = (event) => link('timeline', '', {
+  kind: event.Kind, node: event.Node, key: event.Key, repeats: 'true',
+  since: event.First, until: new Date(Date.parse(event.Time) + 1).toISOString(),
+});
+
 /** @param {{event: Entry}} props */
 function EventRow({ event }) {
   // A newer server may have further statuses.
@@ -58,7 +64,7 @@ function EventRow({ event }) {
       <span class="muted">${KINDS[event.Kind] ?? event.Kind}<span class="unseen">, ${statusWord(status)}:</span></span>
       <div>
         <${Summary} event=${event} />
-        ${event.Count > 1 && html` <span class="tag">${number(event.Count)} times since ${time(event.First)}</span>`}
+        ${event.Count > 1 && html` <a class="tag" href=${repetitions(event)} title="List them">${number(event.Count)} times since ${time(event.First)}</a>`}
         <div class="muted small">
           ${lines.slice(0, MAX_DETAILS)}
           ${lines.length > MAX_DETAILS && html`<details><summary>${lines.length - MAX_DETAILS} more</summary>${lines.slice(MAX_DETAILS)}</details>`}
@@ -75,7 +81,7 @@ const GapRow = ({ gap }) => html`
   </li>`;
 
 /** @param {{listing: Listing}} props */
-export function Events({ listing: { Events: events, Gaps: gaps, Next: next } }) {
+export function Events({ listing: { Events: events, Gaps: gaps, Next: next, Notes: notes } }) {
   const rows = events.map((event) => ({ at: Date.parse(event.Time), row: html`<${EventRow} key="${event.Time} ${event.Summary}" event=${event} />` }));
   for (const gap of gaps) {
     const at = Date.parse(gap.Until);
@@ -85,7 +91,7 @@ export function Events({ listing: { Events: events, Gaps: gaps, Next: next } }) 
   }
   return html`
     <ol class="card events">
-      ${events.length === 0 && html`<li class="muted">No events in this time, or none that you may read.</li>`}
+      ${events.length === 0 && html`<li class="muted">No events in this time, or none that you may read. ${notes.join(' ')}</li>`}
       ${rows.flatMap(({ at, row }, i) => (i > 0 && day(at) === day(rows[i - 1].at) ? [row] : [html`<li class="day">${day(at)}</li>`, row]))}
     </ol>`;
 }

@@ -14,6 +14,7 @@ const FIELDS = [
   ['since', 'Since', '24h'],
   ['until', 'Until', 'now'],
   ['around', 'Or around', ''],
+  ['by', 'Done by', 'anyone'],
 ];
 
 /** @param {{query: Record<string, string>}} props */
@@ -45,7 +46,7 @@ function Selection({ query }) {
 
 /** @param {{query: Record<string, string>}} props */
 export function Timeline({ query }) {
-  const selection = { ...Object.fromEntries(FIELDS.map(([name]) => [name, query[name]])), kind: query.kind };
+  const selection = { ...Object.fromEntries(FIELDS.map(([name]) => [name, query[name]])), kind: query.kind, repeats: query.repeats };
   const answer = useEvents({ ...selection, cursor: query.cursor }, 5000);
   const listing = answer.data;
   const toTop = () => document.querySelector('h1')?.focus();
