@@ -5,6 +5,7 @@ import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.ReadOptions;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.vertx.core.Context;
 import java.util.ArrayList;
@@ -23,6 +24,10 @@ final class BlockingQuery {
   private final CatalogRead read;
   private final ReadOptions options;
   private final List<CatalogAccess.Watch> watches = new ArrayList<>();
+
+  /** The index beyond which the query is woken. */
+  private long seen;
+
   private long timer;
   private boolean ended;
 
@@ -42,7 +47,8 @@ final class BlockingQuery {
   }
 
   /** Starts to wait; {@code jitterMillis} is added to the client's wait time. */
-  void start(long jitterMillis) {
+  void start(Snapshot state, long jitterMillis) {
+    seen = Math.max(options.index(), read.index(state));
     long millis = Math.max(1, options.maxWait().toMillis() + jitterMillis);
     timer = loop.owner().setTimer(millis, ignored -> answer());
     exchange.response().onClose(this::end);
@@ -51,8 +57,7 @@ final class BlockingQuery {
 
   private void watch() {
     for (Topic topic : read.topics()) {
-      watches.add(
-          catalog.watch(topic, options.index(), () -> loop.runOnContext(ignored -> recheck())));
+      watches.add(catalog.watch(topic, seen, () -> loop.runOnContext(ignored -> recheck())));
     }
   }
 
@@ -61,12 +66,30 @@ final class BlockingQuery {
       return;
     }
     PublishedState published = catalog.published(read.topics());
-    if (published == null || read.index(published.snapshot()) > options.index()) {
+    stopWatching();
+    if (published == null) {
       answer();
+    } else if (read.index(published.snapshot()) <= seen) {
+      watch();
+    } else if (isHidden()) {
+      seen = read.index(published.snapshot());
+      exchange.reauthenticated(this::afterHiddenChange);
     } else {
-      stopWatching();
+      answer();
+    }
+  }
+
+  /** A client learns of the change only if it has got the permission meanwhile. */
+  private void afterHiddenChange() {
+    if (!isHidden()) {
+      answer();
+    } else if (!ended) {
       watch();
     }
+  }
+
+  private boolean isHidden() {
+    return read.isHidden(exchange.grant().effective());
   }
 
   private void answer() {

@@ -187,9 +187,11 @@ final class CatalogReadHandler {
   private void answerOrBlock(
       HttpExchange exchange, CatalogRead read, ReadOptions options, boolean cached) {
     PublishedState published = published(read);
-    if (options.index() > 0 && read.index(published.snapshot()) <= options.index()) {
+    if (options.index() > 0
+        && read.index(published.snapshot(), exchange.grant().effective()) <= options.index()) {
       requireAnswerable(published, options);
-      new BlockingQuery(this, catalog, loop, exchange, read, options).start(jitter(options));
+      new BlockingQuery(this, catalog, loop, exchange, read, options)
+          .start(published.snapshot(), jitter(options));
     } else {
       answer(exchange, read, options, cached);
     }
@@ -281,7 +283,7 @@ final class CatalogReadHandler {
     ResponseContent content = read.content(visible.snapshot(), options.pretty());
     return new EncodedAnswer(
         content,
-        read.index(published.snapshot()),
+        read.index(published.snapshot(), permissions),
         options.consistency(),
         read.topics(),
         read.part(),

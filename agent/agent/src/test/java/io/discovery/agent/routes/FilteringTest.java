@@ -271,6 +271,31 @@ class FilteringTest {
   }
 
   @Test
+  void theIndexOfAHiddenNameDoesNotTellWhetherItExists() {
+    for (String route : List.of("health/service", "catalog/service", "catalog/node")) {
+      for (String name : List.of("hidden-service", "hidden-node", "absent")) {
+        HttpResponse<String> answer = api.get("/v1/" + route + "/" + name);
+        assertEquals(Optional.of("1"), answer.headers().firstValue("X-Consul-Index"), route + name);
+      }
+    }
+  }
+
+  @Test
+  void aChangeOfAHiddenServiceEndsABlockingQueryOnlyOnceItMayBeRead() throws InterruptedException {
+    String register = "{'Node': '%s', 'Address': '192.0.2.2', 'Service': {'Service': 'later'}}";
+    CompletableFuture<HttpResponse<String>> waiting =
+        api.sendAsync("GET", "/v1/health/service/later?token=web&index=1", "");
+    api.catalog.watched.acquire();
+    asRoot("/v1/catalog/register", register.formatted("first"));
+    api.catalog.watched.acquire();
+    assertFalse(waiting.isDone());
+
+    asRoot("/v1/acl/token/" + ACCESSOR, "{'Policies': [{'Name': 'global-management'}]}");
+    asRoot("/v1/catalog/register", register.formatted("second"));
+    assertTrue(waiting.join().body().contains("second"));
+  }
+
+  @Test
   void withoutALeaderTokensHoldForTheStatedTime() {
     String target = "/v1/kv/web/shown?stale";
     api.catalog.lastContactMillis = AccessConfig.MAX_STALE.toMillis();

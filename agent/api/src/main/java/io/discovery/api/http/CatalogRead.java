@@ -54,6 +54,18 @@ public record CatalogRead(List<Topic> topics, Part part, Body body) {
     return index;
   }
 
+  /** The index that a client gets. That of a hidden name would tell whether it exists. */
+  public long index(Snapshot snapshot, Permissions permissions) {
+    return isHidden(permissions) ? 1 : index(snapshot);
+  }
+
+  /** Whether the read is about one service or node, of which the permissions leave nothing. */
+  public boolean isHidden(Permissions permissions) {
+    Topic topic = topics.getFirst();
+    return (topic instanceof Topic.OfService || topic instanceof Topic.OfNode)
+        && Visibility.lacking(topic, permissions) != null;
+  }
+
   /**
    * The permission without which the read is refused instead of filtered, as in Consul; null if
    * there is none.
