@@ -8,13 +8,16 @@ import io.discovery.acl.Grants;
 import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions.BuiltIn;
 import io.discovery.acl.RuleSet;
+import io.discovery.backend.CommandFailure;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.access.AgentTokens;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.acl.AclToken;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.document.Durations;
+import io.discovery.os.Failures;
 import io.vertx.core.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -150,13 +153,31 @@ public final class Authentication {
     CompletableFuture<Identity> answer = access.identities().fetch(missing).toCompletableFuture();
     // A permissive agent needs no server to answer the holder of a certificate.
     boolean optional = missing instanceof Credential.Certificate && !access.isEnforcing();
+    if (optional) {
+      answer = answer.exceptionally(_ -> Identity.of(BuiltIn.MEMBER, BuiltIn.NONE));
+    } else if (missing instanceof Credential.Token) {
+      answer = answer.exceptionallyCompose(it -> CompletableFuture.failedFuture(unchecked(it)));
+    }
     exchange.afterPaused(
-        optional ? answer.exceptionally(_ -> Identity.of(BuiltIn.MEMBER, BuiltIn.NONE)) : answer,
+        answer,
         identity -> {
           Map<Credential, Identity> more = new HashMap<>(fetched);
           more.put(missing, identity);
           resolve(exchange, byToken, more, then);
         });
+  }
+
+  /** Operators meet this when they look for the cause of an outage. Consul's words come first. */
+  private static Throwable unchecked(Throwable failure) {
+    return Failures.cause(failure) instanceof CommandFailure cause
+            && cause.kind() == CommandFailure.Kind.NO_SERVER
+            && !cause.code().isDenial()
+        ? new HttpProblem(
+            500,
+            RefusalCode.TOKEN_UNCHECKED,
+            cause.getMessage()
+                + ", so the token cannot be checked; root can examine this agent with -token=local")
+        : failure;
   }
 
   /** Gives the exchange its permissions if that needs no look-up; returns whether it did. */

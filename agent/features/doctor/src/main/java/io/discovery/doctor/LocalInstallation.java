@@ -2,6 +2,8 @@ package io.discovery.doctor;
 
 import io.discovery.api.model.AgentJson.MemberJson;
 import io.discovery.api.model.AgentJson.SelfJson;
+import io.discovery.catalog.acl.AclToken;
+import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.command.AgentProgram;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
@@ -27,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * The agent of this host and its configuration. Either may be missing.
  *
  * @param addressKnown whether the user or the configuration has named the address of the client
- * @param answer the status of the answer to {@code /v1/agent/self}; 0 if there was none
+ * @param answer the status of the answer to {@code /v1/agent/self}; 0 if there was none, and 403
+ *     also if the token could not be checked
  * @param self null unless an agent has answered
  */
 record LocalInstallation(
@@ -40,6 +43,7 @@ record LocalInstallation(
   static final String WITH_TOKEN = "run \"discovery doctor\" as root, or with -token-file";
 
   private static final int OK = 200;
+  private static final String SELF = "/v1/agent/self";
 
   /** The command of the package's unit, for a host on which systemd does not know it. */
   private static final String PACKAGED =
@@ -72,7 +76,12 @@ record LocalInstallation(
     boolean known = named || configured.isPresent();
     Response response;
     try {
-      response = agent.send("GET", "/v1/agent/self");
+      response = agent.send("GET", SELF);
+      if (response.isRefused(RefusalCode.TOKEN_UNCHECKED)) {
+        // The agent knows its own permissions without a server.
+        agent = agent.withToken(AclToken.LOCAL_SECRET);
+        response = agent.send("GET", SELF);
+      }
     } catch (ApiException e) {
       return new LocalInstallation(configuration, agent, known, 0, null);
     }
@@ -83,7 +92,8 @@ record LocalInstallation(
     if (!running.isEmpty()) {
       configuration = Configuration.read(program, running, directory(machine, process));
     }
-    return new LocalInstallation(configuration, agent, known, response.status(), self);
+    int status = response.isRefused(RefusalCode.TOKEN_UNCHECKED) ? FORBIDDEN : response.status();
+    return new LocalInstallation(configuration, agent, known, status, self);
   }
 
   /** The first address of plain HTTP. */

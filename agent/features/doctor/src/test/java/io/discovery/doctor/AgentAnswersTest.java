@@ -124,6 +124,21 @@ class AgentAnswersTest {
   }
 
   @Test
+  void anAgentThatCannotCheckTheTokenIsAskedWithItsOwn() throws IOException {
+    server.createContext(
+        SELF,
+        exchange -> {
+          boolean own = "local".equals(exchange.getRequestHeaders().getFirst("X-Consul-Token"));
+          byte[] body = OLDER.replace("0.2.0", "0.3.0").getBytes(StandardCharsets.UTF_8);
+          exchange.getResponseHeaders().add("X-Discovery-Refusal", "token-unchecked");
+          exchange.sendResponseHeaders(own ? 200 : 500, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    assertFinding(agent(), PROBLEM, "gets no answer from any server", "majority");
+  }
+
+  @Test
   void anOlderAgentIsNamedAndItsPortsAreNotPassed() throws IOException {
     answers.put(SELF, OLDER);
     answers.put("/v1/status/leader", "\"10.0.0.1:8300\"");

@@ -18,7 +18,9 @@ public enum RefusalCode {
   /** The request needs a newer version on a server. */
   UNSUPPORTED("unsupported"),
   /** Another running server has the id of the one that asks to join. */
-  DUPLICATE_SERVER_ID("duplicate-server-id");
+  DUPLICATE_SERVER_ID("duplicate-server-id"),
+  /** A client agent does not know the token, and reaches no server that does. */
+  TOKEN_UNCHECKED("token-unchecked");
 
   /** The header of an HTTP response with the label. */
   public static final String HEADER = "X-Discovery-Refusal";
