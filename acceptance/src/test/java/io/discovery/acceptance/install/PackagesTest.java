@@ -233,6 +233,9 @@ class PackagesTest {
         grep -x '# discovery 1.1' NOTES.md
         ! grep -rF -e s3cr3t -e ~ .
         """);
+    String notes = Files.readString(home.resolve("moved/NOTES.md"));
+    assertEquals(
+        List.of(), notes.lines().filter(line -> line.matches(".*]\\([^):]*\\).*")).toList());
     shell.run(
         """
         XDG_DATA_HOME=$PWD/maker "$1/packaging/assets" moved assets
