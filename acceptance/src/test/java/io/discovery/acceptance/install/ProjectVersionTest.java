@@ -36,6 +36,7 @@ class ProjectVersionTest {
     assertEquals("", shell.run("grep -rL --include=pom.xml --include=metadata.json -F 90.1.0 ."));
     assertEquals("## 90.1.0, not released\n## 90.0.0", shell.run("grep -m 2 '^## ' CHANGELOG.md"));
     assertTrue(shell.refuse("packaging/version 90.0.0").contains("is not above"));
+    assertTrue(shell.refuse("packaging/version 90.1.0-rc1").contains("--version X.Y.Z~rc1"));
     assertTrue(shell.refuse("packaging/version --check v90.1.0").contains("is no release"));
     shell.run("sed -i s/90.1.0/90.0.0/ hiera-backend/metadata.json");
     assertTrue(shell.refuse("packaging/version --check").contains("hiera-backend/metadata.json"));
