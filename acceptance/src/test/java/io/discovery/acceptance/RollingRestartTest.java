@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Puppet changes the configuration or the version of all servers at about the same time: all
  * receive a restart request at once, and no client request fails.
  */
+@Tag("release")
 class RollingRestartTest extends Scenario {
   private static final int SERVERS = 3;
 

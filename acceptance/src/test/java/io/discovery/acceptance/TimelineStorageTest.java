@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The timeline on the disks of three servers. With ACLs, which their exchange must pass. */
+@Tag("release")
 class TimelineStorageTest {
   private static final String TOKEN = "5b0c7a52-9d0e-4c47-8a54-0f6f3c1d2e77";
 

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * servers and a client agent, and then manages policies, roles and tokens. Programs in Go, Python
  * and Ruby use the tokens.
  */
+@Tag("release")
 class AclTutorialTest extends Scenario {
   private static final String ACL =
       """

@@ -26,9 +26,11 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Import, mirror and comparison against a real Consul with ACLs and TLS. */
+@Tag("release")
 class ImportAndMirrorTest extends Scenario {
   private static final int KEYS = 10_000;
   private static final int BATCH = 50;

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * {@code c}, and two clients, in random order. With {@code -Dmove.long=true} there are five
  * clients, and minutes pass; {@code -Dmove.seed} repeats an order.
  */
+@Tag("release")
 class MoveFromConsulTest extends Scenario {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
   private static final boolean LONG = Boolean.getBoolean("move.long");

@@ -146,6 +146,7 @@ class CommitsTest {
   }
 
   @Test
+  @Tag("release")
   void aMoveToAnotherPortFailsNoRequest() throws IOException {
     // The client needs a moment between its lookup and its request, also on a busy machine.
     List<String> patient = List.of("wait => '4s', grace => '2s', timeout => '8s'", "grace => '5s'");

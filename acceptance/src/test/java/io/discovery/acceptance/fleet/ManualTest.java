@@ -72,6 +72,7 @@ class ManualTest extends Scenario {
   @Test
   @Order(3)
   @Prerequisite
+  @Tag("release")
   void theProductionPageWorksAsWritten() {
     follow("docs/operate/production.md", this::production);
   }
@@ -99,6 +100,7 @@ class ManualTest extends Scenario {
   @Test
   @Order(5)
   @Prerequisite
+  @Tag("release")
   void theTroubleshootingPageWorksAsWritten() {
     follow("docs/operate/troubleshooting.md", this::troubleshooting);
   }

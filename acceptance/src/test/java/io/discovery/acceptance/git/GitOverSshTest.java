@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The whole way: Puppet declares a source, two servers follow it over SSH, and Hiera reads the
  * result through a client agent.
  */
+@Tag("release")
 class GitOverSshTest extends Scenario {
   private static final String SECRET = "0123456789abcdef";
 

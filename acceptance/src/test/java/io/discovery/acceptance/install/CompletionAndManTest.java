@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Bash, zsh and man read the files of the Debian package. {@link PackagesTest} compares the rpm
  * with it.
  */
+@Tag("release")
 class CompletionAndManTest {
   private static final Shell SHELL = new Shell(Distribution.directory("completion"));
   private static final Path PRESS_TAB =

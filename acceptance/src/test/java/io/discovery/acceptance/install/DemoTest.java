@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs {@code ./run --demo} without root, in a copy of the built project that any user can read.
  */
+@Tag("release")
 class DemoTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(6);
   private static final int CTRL_C = 3;
@@ -79,7 +80,6 @@ class DemoTest {
   }
 
   @Test
-  @Tag("release")
   void withoutATerminalItRunsAllSteps() throws IOException {
     assertEndsCleanly(start("./run", "--demo"), 0);
     assertCount(8, "^== ", output());

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files of the packages for firewalld and SELinux, read by Debian's builds of their tools. */
+@Tag("release")
 class HostPoliciesTest {
   private static final Path FILES = Published.PROJECT.resolve("agent/dist/src/main/deb");
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The signed repositories for apt and dnf. Tests of versions and keys package a minimal
  * distribution, which takes a second.
  */
+@Tag("release")
 class PackagesTest {
   private static final String APT = "export APT_CONFIG=$PWD/apt.conf; ";
   private static final String UPDATE = APT + "rm -rf lists/*_*; apt-get update";

@@ -11,10 +11,12 @@ import io.discovery.acceptance.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The alerts of a real Alertmanager, which forgets them when it restarts, follow the incidents. */
+@Tag("release")
 class AlertmanagerTest {
   private static void awaitFiring(Alertmanager alertmanager, String... severities) {
     Eventually.await(

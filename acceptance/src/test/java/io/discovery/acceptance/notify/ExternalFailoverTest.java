@@ -21,12 +21,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * External checks go on when the server that runs a third of them, and leads, is killed. {@code
  * -Dexternal.checks=1000} sets their number.
  */
+@Tag("release")
 class ExternalFailoverTest {
   /** More than the leader assigns in one entry of the log. */
   private static final int CHECKS = Integer.getInteger("external.checks", 600);

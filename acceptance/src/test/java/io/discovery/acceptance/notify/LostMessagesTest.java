@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A fault that an operator can repair loses no message, and a lost message is counted. */
+@Tag("release")
 class LostMessagesTest {
   /** RFC 4954, sections 4 and 6, and refusals of this client or its sender. */
   private static final List<String> REFUSALS =

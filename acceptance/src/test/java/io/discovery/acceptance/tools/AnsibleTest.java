@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Ansible's modules for Consul. They come from conda-forge: Debian 12 has none for today's ACLs,
  * and its module for services sends no token when it lists or removes one.
  */
+@Tag("release")
 class AnsibleTest {
   private static final List<String> OBJECTS =
       List.of("policy", "role", "token", "service", "check", "key");

@@ -19,11 +19,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Programs that are written for Consul, each with TLS and its policy from docs/integrate/tools.md.
  */
+@Tag("release")
 class ConsulToolsTest {
   private static final Path HOME = Distribution.directory("tools");
   private static SecuredAgent agent;

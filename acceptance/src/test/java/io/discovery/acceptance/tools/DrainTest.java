@@ -20,9 +20,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code drain} and {@code maint} do to real load balancers, and what they report. */
+@Tag("release")
 class DrainTest {
   private static final Path HOME = Distribution.directory("drain");
   private static Agent agent;

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * tasks run as its manual describes: the parameters as JSON on the standard input, or as variables
  * PT_NAME.
  */
+@Tag("release")
 class InventoryTest {
   private static final Path TASKS = Path.of("../puppet-module/tasks").toAbsolutePath();
   private static final String TEMPLATE = "{{ 6 * 7 }}";

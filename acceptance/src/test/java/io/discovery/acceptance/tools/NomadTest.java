@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server and a client of Nomad that find each other, and a job, through discovery. */
+@Tag("release")
 class NomadTest extends Scenario {
   private static final String JOB = "src/test/resources/tools/shop.nomad";
 

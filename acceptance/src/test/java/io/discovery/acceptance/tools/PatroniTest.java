@@ -12,10 +12,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two PostgreSQL servers whose Patroni uses discovery for its leader lock and for DNS. */
+@Tag("release")
 class PatroniTest {
   /** Not below the build directory, which the user postgres may be unable to enter. */
   @TempDir Path home;

@@ -16,12 +16,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Debian's Prometheus, with the configuration of docs/integrate/prometheus.md and the files in
  * examples/monitoring.
  */
+@Tag("release")
 class PrometheusTest {
   private static final Path EXAMPLES = Path.of("../examples/monitoring").toAbsolutePath();
   private static final Path PROGRAMS =

@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Terraform's provider for Consul. It reads every object back, plans a change for any value that
  * differs, and recognises a deleted object by the text of the error.
  */
+@Tag("release")
 class TerraformTest {
   private final Path home = Distribution.directory("terraform");
   private final Path program = Path.of(Conda.program("terraform=1.15.5", "terraform"));
