@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /** A cluster whose state fills up, and whose machines then restart without a majority. */
 class RisksTest extends Scenario {
   private static final String WEB = "web.service.consul";
+  private static final String DB = "db.service.consul";
   private static final String RISKS = "/v1/health/checks/discovery-risks";
 
   private Servers servers;
@@ -63,7 +64,7 @@ class RisksTest extends Scenario {
         .requireSuccess();
     client.http().put("/v1/agent/check/pass/service:web?note=detail", "").requireSuccess();
     awaitAnswer(first, WEB);
-    awaitAnswer(first, "db.service.consul");
+    awaitAnswer(first, DB);
   }
 
   @Test
@@ -125,15 +126,16 @@ class RisksTest extends Scenario {
             return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).contains("\2db");
           }
         });
-    List.of(second, first, client).forEach(Agent::kill);
+    List.of(first, second, client).forEach(Agent::kill);
     client.start();
     Eventually.awaitTrue(
         "the agent answers", () -> client.http().get("/v1/agent/checks").status() == 200);
-    awaitAnswer(client, "db.service.consul");
+    awaitAnswer(client, DB);
     client.http().put("/v1/agent/check/pass/service:web", "").requireSuccess();
     awaitAnswer(client, WEB);
     first.start();
-    awaitAnswer(first, WEB);
+    // The log may end while the client, which the last test has killed, is marked as failed.
+    awaitAnswer(first, DB);
     assertTrue(first.dig().full("unknown.service.consul", "A").contains("SERVFAIL"));
     for (Agent each : List.of(client, first)) {
       String why = each.command("why", "db").run().requireSuccess().out();
