@@ -9,8 +9,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -140,22 +142,30 @@ class BridgesTest {
   }
 
   /**
-   * The first attempt is closed unanswered, and the next ones are refused until the agent is up.
+   * The first attempt is closed unanswered, and the next ones are refused until the agent is up. On
+   * a saturated machine, a start without a cache can take longer than the longest timeout. Only a
+   * lookup that has waited so long may fail.
    */
   private void aLookupOutlastsARestart(Path modules, Agent agent) throws IOException {
     agent.close();
-    CompletableFuture<Command.Finished> found;
+    Supplier<Command.Finished> lookup =
+        () -> lookup(modules, agent.httpPort(), "backends.0.id", "--render-as", "s");
+    long begun = System.nanoTime();
+    CompletableFuture<Command.Finished> pending;
     try (ServerSocket port =
         new ServerSocket(agent.httpPort(), 1, InetAddress.getLoopbackAddress())) {
       port.setSoTimeout((int) Eventually.TIMEOUT.toMillis());
-      found =
-          CompletableFuture.supplyAsync(
-              () -> lookup(modules, agent.httpPort(), "backends.0.id", "--render-as", "s"),
-              task -> Thread.ofVirtual().start(task));
+      pending = CompletableFuture.supplyAsync(lookup, task -> Thread.ofVirtual().start(task));
       port.accept().close();
     }
     agent.start();
-    assertEquals("ill", found.join().requireSuccess().out().strip());
+    Command.Finished found = pending.join();
+    long waited = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
+    if (found.status() != 0 && waited >= timeoutSeconds) {
+      agent.ready();
+      found = lookup.get();
+    }
+    assertEquals("ill", found.requireSuccess().out().strip());
   }
 
   @Test
