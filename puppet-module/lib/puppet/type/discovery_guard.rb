@@ -17,6 +17,12 @@ Puppet::Type.newtype(:discovery_guard) do
     require_relative '../../puppet_x/discovery/guard/hooks' if needs_guard?
   end
 
+  # Puppet calls it also for a resource that tags leave out.
+  def pre_run_check
+    require_relative '../../puppet_x/discovery/run_metrics'
+    PuppetX::Discovery::RunMetrics.note_tags
+  end
+
   # Whether the stored state has an instance in this directory.
   def needs_guard?
     File.binread(File.join(Puppet[:statedir], 'discovery_guard.json')).include?("#{self[:name]}/service_".b)

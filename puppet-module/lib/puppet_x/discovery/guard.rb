@@ -6,6 +6,7 @@ require_relative 'guard/instances'
 require_relative 'guard/run_end'
 require_relative 'guard/state_file'
 require_relative 'guard/unit_turn'
+require_relative 'run_metrics'
 
 module PuppetX
   module Discovery
@@ -128,6 +129,7 @@ module PuppetX
         return if @warned.include?(unit)
 
         @warned << unit
+        RunMetrics.note('held')
         lost = " This catalog has lost #{unit.lost.map(&:id).join(', ')}; ensure => absent retires a service at once." if unit.lost.any?
         Puppet.warning("Changes are held for #{unit.name}. #{unit.reason}\nThe next run tries again.#{lost}")
       end
