@@ -32,7 +32,8 @@ public final class FeatureLevel {
    * Command.Rolling}); 11: external services ({@link Command.External}); 12: a restore may repeat a
    * part, and exceed 256 MiB; the budget for guarded changes ({@link RestartBudget}); incidents for
    * risks; reservations; 13: rollouts that begin on one machine; expected instances; silences; 14:
-   * only a failed instance is exempt from the order of a rollout.
+   * only a failed instance is exempt from the order of a rollout; the budget follows {@code
+   * only_passing}.
    */
   public static final int SUPPORTED = 14;
 
@@ -97,6 +98,9 @@ public final class FeatureLevel {
 
   /** The first level at which maintenance and drains exempt no change from pauses and rollouts. */
   public static final int REPAIRS = 14;
+
+  /** The first level at which the budget of turns follows {@code dns_config.only_passing}. */
+  public static final int ONLY_PASSING = 14;
 
   private FeatureLevel() {}
 

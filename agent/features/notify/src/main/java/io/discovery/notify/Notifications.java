@@ -39,6 +39,7 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
    * @param hasJoined whether it is a member of a cluster
    * @param speaks whether it is the first of the servers that it can reach
    * @param isStalled whether it leads, but commits nothing
+   * @param onlyPassing whether its DNS leaves out instances with a warning
    */
   public record Server(
       String node,
@@ -47,7 +48,8 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
       Leadership leadership,
       BooleanSupplier hasJoined,
       BooleanSupplier speaks,
-      BooleanSupplier isStalled) {}
+      BooleanSupplier isStalled,
+      boolean onlyPassing) {}
 
   /**
    * The result of a test message.

@@ -44,7 +44,8 @@ public final class NotifyFeature implements Feature {
                 server.leadership(),
                 () -> !agent.servers().cluster().isEmpty(),
                 server.isFirstReachable(),
-                server.isStalled())));
+                server.isStalled(),
+                agent.settings().page().onlyPassing())));
   }
 
   private record OnServer(Host host, Notifications notifications) implements Running {

@@ -79,7 +79,7 @@ final class NotifyLoop {
   private final Set<String> tested = ConcurrentHashMap.newKeySet();
 
   private volatile Map<String, PresentState> presentStates = Map.of();
-  private Notifier notifier = new Notifier();
+  private Notifier notifier;
   private volatile NotifySettings settings;
 
   /** The settings of the last step. */
@@ -98,6 +98,7 @@ final class NotifyLoop {
     this.findings = findings;
     this.settings = settings;
     used = settings;
+    notifier = new Notifier(server.onlyPassing());
     deliveries = new Deliveries(channels, loop::wake);
     leaderWatch = new LeaderWatch(server.node());
     commitWatch = LeaderWatch.ofCommits(server.node());
@@ -151,7 +152,7 @@ final class NotifyLoop {
     long offset = System.currentTimeMillis() - monotonicMillis();
     if (Math.abs(offset - clockOffset) > CLOCK_STEP_MILLIS) {
       clockOffset = offset;
-      notifier = new Notifier();
+      notifier = new Notifier(server.onlyPassing());
       // After a step back, these would otherwise wait for as long as the step was.
       heartbeatAt = 0;
       repetitionAt = 0;

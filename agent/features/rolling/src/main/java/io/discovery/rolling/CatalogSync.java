@@ -10,6 +10,7 @@ import io.discovery.backend.forwarding.QueryFollower;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.RollingJson.NodeJson;
 import io.discovery.rolling.core.CatalogTurns;
 import io.discovery.rolling.core.LocalTurn;
@@ -173,7 +174,14 @@ final class CatalogSync {
         writing == null && !query.isPaused(now) ? turns.declare() : null;
     if (command != null && command.version() != outdated) {
       outdated = command.version();
-      writing = agent.catalog().submit(command).toCompletableFuture();
+      boolean onlyPassing = agent.settings().page().onlyPassing();
+      List<Turn.Request> requests =
+          command.requests().stream().map(it -> it.withOnlyPassing(onlyPassing)).toList();
+      writing =
+          agent
+              .catalog()
+              .submit(new RollingCommands.Declare(command.node(), command.version(), requests))
+              .toCompletableFuture();
       var _ = writing.whenComplete((_, _) -> loop.wake());
     }
     query.follow(now, new QueryFollower.Owner(api, agent.node(), loop), path(agent.node()), "1m");

@@ -6,15 +6,14 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.expected.Expectations;
+import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.catalog.registry.Instance;
-import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.InstanceState;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceEntry;
-import io.discovery.catalog.rolling.RollingState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +40,7 @@ final class HealthSummary {
   enum Status {
     /** A service of which no instance works, or a node with a critical check of its own. */
     CRITICAL,
-    /** A service that is answered, although some instances are critical. */
+    /** A service that is answered, although some instances are down. */
     DEGRADED,
     WARNING,
     /** The client may not read it. Only an entry of the {@link ProblemList} has this status. */
@@ -120,10 +119,8 @@ final class HealthSummary {
   /** The status of each machine that is not healthy, also if only a service on it is not. */
   final SortedMap<String, Status> machines = new TreeMap<>();
 
-  private final RollingState rolling;
-
   HealthSummary(Snapshot state, boolean onlyPassing) {
-    rolling = state.rolling();
+
     Registry registry = state.registry();
     List<Absence> absent = Expectations.absent(state);
     long changed = state.indexOf(new Topic.Expected());
@@ -140,9 +137,10 @@ final class HealthSummary {
       List<Absence> gone = byService.getOrDefault(name, List.of());
       ServiceEntry entry = registry.services().get(name);
       if (entry != null) {
-        examine(entry.name(), entry.index(), registry.instances(name), gone, onlyPassing);
+        examine(entry.name(), entry.index(), ServiceHealth.of(state, name, onlyPassing));
       } else if (!gone.isEmpty()) {
-        examine(gone.getFirst().service().name(), changed, List.of(), gone, onlyPassing);
+        examine(
+            gone.getFirst().service().name(), changed, ServiceHealth.of(state, name, onlyPassing));
       }
     }
   }
@@ -182,60 +180,52 @@ final class HealthSummary {
             true, name, status, node.services().size(), 0, with(status, own), node.index()));
   }
 
-  private void examine(
-      String name, long index, List<Instance> all, List<Absence> absent, boolean onlyPassing) {
-    InstanceSelection selection = InstanceSelection.of(all, onlyPassing);
+  private void examine(String name, long index, ServiceHealth health) {
     List<Cause> causes = new ArrayList<>();
-    int answered = 0;
-    boolean works = false;
-    for (Instance instance : all) {
-      answered += selection.selects(instance) ? 1 : 0;
-      works |= selection.selects(instance) && instance.status() != CheckStatus.CRITICAL;
-      boolean planned = InstanceSelection.isOutOfService(instance) && !isBeingRepaired(instance);
-      for (Versioned<Check> each : instance.checks()) {
-        if (HealthTimeline.isNotable(each.value())
-            && planned == (statusOf(each.value()) == Status.MAINTENANCE)) {
-          causes.add(
-              new Cause(
-                  instance.node().value().name(), instance.service().value().id(), each.value()));
-        }
+    for (ServiceHealth.Member member : health.members()) {
+      List<Cause> own = causes(member);
+      own.forEach(this::noteHost);
+      if (health.down() == 0 || member.state().isDown()) {
+        causes.addAll(health.down() == 0 ? own : with(worst(own), own));
       }
     }
-    absent.forEach(each -> causes.add(Cause.of(each, each.service().id())));
     if (causes.isEmpty()) {
       return;
     }
-    causes.forEach(this::noteHost);
-    Status worst = worst(causes);
-    Status status;
-    if (!works && worst != Status.MAINTENANCE) {
-      status = Status.CRITICAL;
-    } else {
-      status = worst == Status.CRITICAL ? Status.DEGRADED : worst;
-    }
+    Status status =
+        switch (health.state()) {
+          case DOWN -> Status.CRITICAL;
+          case DEGRADED -> Status.DEGRADED;
+          case WARNING -> Status.WARNING;
+          case OUT_OF_SERVICE, PASSING -> Status.MAINTENANCE;
+        };
     services.put(
         FoldedNames.fold(name),
         new Problem(
-            false, name, status, all.size() + absent.size(), answered, with(worst, causes), index));
+            false,
+            name,
+            status,
+            health.members().size(),
+            health.answered(),
+            health.down() == 0 ? with(worst(causes), causes) : causes,
+            index));
   }
 
-  /** Puppet's turn drains a failed instance, too, which does not make its failure planned. */
-  private boolean isBeingRepaired(Instance instance) {
-    String id = instance.service().value().id();
-    List<Status> statuses =
-        instance.checks().stream()
+  /** The failures of an instance that is out of service are expected, and so no causes. */
+  private static List<Cause> causes(ServiceHealth.Member member) {
+    String id = member.instance().service().value().id();
+    Absence absence = member.absence();
+    if (absence != null) {
+      return List.of(Cause.of(absence, id));
+    }
+    List<Cause> notable =
+        member.instance().checks().stream()
             .map(Versioned::value)
-            .filter(check -> check.status() == CheckStatus.CRITICAL)
-            .map(HealthSummary::statusOf)
+            .filter(HealthTimeline::isNotable)
+            .map(check -> new Cause(member.node(), id, check))
             .toList();
-    return statuses.contains(Status.CRITICAL)
-        && !statuses.contains(Status.MAINTENANCE)
-        && rolling.of(instance.node().value().name()).turns().stream()
-            .filter(turn -> turn.state().holds() && turn.isChange())
-            .anyMatch(
-                turn ->
-                    turn.instances().containsKey(id)
-                        && !turn.request().run().served().contains(id));
+    boolean planned = member.state() == InstanceState.OUT_OF_SERVICE;
+    return notable.stream().filter(each -> each.check().isPlanned() == planned).toList();
   }
 
   private void noteHost(Cause cause) {
@@ -249,10 +239,10 @@ final class HealthSummary {
   }
 
   static Status statusOf(Check check) {
-    return switch (check.type()) {
-      case Check.MAINTENANCE, Check.ANNOUNCEMENT, Check.WEIGHT -> Status.MAINTENANCE;
-      default -> check.status() == CheckStatus.CRITICAL ? Status.CRITICAL : Status.WARNING;
-    };
+    if (check.isPlanned()) {
+      return Status.MAINTENANCE;
+    }
+    return check.status() == CheckStatus.CRITICAL ? Status.CRITICAL : Status.WARNING;
   }
 
   private static Status worst(List<Cause> causes) {

@@ -144,6 +144,10 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
       status = status == Status.MAINTENANCE ? status : Status.CRITICAL;
     } else if (status == Status.CRITICAL) {
       status = services.isEmpty() ? Status.WARNING : Status.DEGRADED;
+    } else if (status == Status.WARNING
+        && services.stream().anyMatch(each -> each.status() == Status.DEGRADED)) {
+      // With only_passing, a machine's warning takes its instances out of DNS.
+      status = Status.DEGRADED;
     }
     List<String> details = new ArrayList<>();
     if (!one) {

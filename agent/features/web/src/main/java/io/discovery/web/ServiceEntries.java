@@ -4,6 +4,7 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.notify.core.Phrases;
 import io.discovery.web.HealthSummary.Cause;
@@ -50,7 +51,9 @@ record ServiceEntries(HealthSummary health, HealthTimeline timeline) {
     Entry.Kind kind = Entry.Kind.AGENTS;
     String summary;
     if (own.isPresent() && status != Status.MAINTENANCE) {
-      summary = fails ? own.get().failure(where) : service.name() + " has a warning on " + where;
+      boolean critical =
+          causes.stream().anyMatch(each -> each.check().status() == CheckStatus.CRITICAL);
+      summary = critical ? own.get().failure(where) : service.name() + " has a warning on " + where;
       status = Status.WARNING;
     } else if (fails
         && causes.stream().allMatch(each -> each.check().type().equals(Check.PUPPET))) {

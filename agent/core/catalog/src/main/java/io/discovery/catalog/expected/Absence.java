@@ -7,6 +7,7 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceKey;
+import io.discovery.catalog.registry.InstanceState;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
@@ -72,6 +73,10 @@ public record Absence(
   /** Whether the instance or its node was in maintenance when it left. */
   public boolean inMaintenance() {
     return checks.stream().anyMatch(Absence::isMaintenance);
+  }
+
+  public InstanceState state() {
+    return inMaintenance() ? InstanceState.OUT_OF_SERVICE : InstanceState.ABSENT;
   }
 
   static boolean isMaintenance(Check check) {

@@ -129,4 +129,9 @@ public record Check(
   public static boolean isOfLeader(String id) {
     return id.equals(SERF_HEALTH) || RefusedFailure.isCheckId(id);
   }
+
+  /** Whether it stands for a decision of an operator or of the agent, and measures nothing. */
+  public boolean isPlanned() {
+    return type.equals(MAINTENANCE) || type.equals(ANNOUNCEMENT) || type.equals(WEIGHT);
+  }
 }

@@ -21,13 +21,13 @@ public final class InstanceSelection {
 
   private static final int PERCENT = 100;
 
-  private final CheckStatus worstHealthy;
+  private final boolean onlyPassing;
   private final int threshold;
   private final int healthy;
   private final int counted;
 
-  private InstanceSelection(CheckStatus worstHealthy, int threshold, int healthy, int counted) {
-    this.worstHealthy = worstHealthy;
+  private InstanceSelection(boolean onlyPassing, int threshold, int healthy, int counted) {
+    this.onlyPassing = onlyPassing;
     this.threshold = threshold;
     this.healthy = healthy;
     this.counted = counted;
@@ -40,7 +40,7 @@ public final class InstanceSelection {
    * @param onlyPassing whether an instance with the status warning counts as unhealthy
    */
   public static InstanceSelection of(List<Instance> all, boolean onlyPassing) {
-    CheckStatus worstHealthy = worstHealthy(onlyPassing);
+
     int threshold = 0;
     for (Instance instance : all) {
       threshold = Math.max(threshold, thresholdOf(instance.service().value()));
@@ -51,20 +51,21 @@ public final class InstanceSelection {
       for (Instance instance : all) {
         if (!isOutOfService(instance)) {
           counted++;
-          healthy += isHealthy(instance, worstHealthy) ? 1 : 0;
+          healthy += isHealthy(instance.status(), onlyPassing) ? 1 : 0;
         }
       }
     }
-    return new InstanceSelection(worstHealthy, threshold, healthy, counted);
+    return new InstanceSelection(onlyPassing, threshold, healthy, counted);
   }
 
   /** The same from numbers that the caller keeps up to date; see their accessors. */
   public static InstanceSelection of(int threshold, int healthy, int counted, boolean onlyPassing) {
-    return new InstanceSelection(worstHealthy(onlyPassing), threshold, healthy, counted);
+    return new InstanceSelection(onlyPassing, threshold, healthy, counted);
   }
 
-  private static CheckStatus worstHealthy(boolean onlyPassing) {
-    return onlyPassing ? CheckStatus.PASSING : CheckStatus.WARNING;
+  /** Whether a check with this status lets its instances serve. */
+  public static boolean isHealthy(CheckStatus status, boolean onlyPassing) {
+    return status == CheckStatus.PASSING || (status == CheckStatus.WARNING && !onlyPassing);
   }
 
   /** The threshold of one instance, percent; the highest of all instances applies. */
@@ -78,10 +79,6 @@ public final class InstanceSelection {
     } catch (NumberFormatException e) {
       return 0; // agents validate definitions, but clients of the API may write any text
     }
-  }
-
-  private static boolean isHealthy(Instance instance, CheckStatus worstHealthy) {
-    return instance.status().compareTo(worstHealthy) <= 0;
   }
 
   /** Whether an operator or the agent keeps the instance out of service for now. */
@@ -117,14 +114,14 @@ public final class InstanceSelection {
   /** Whether the instance is selected. */
   public boolean selects(Instance instance) {
     // An instance with a weight is not drained, so a second look at its checks is not needed.
-    return isHealthy(instance, worstHealthy)
+    return isHealthy(instance.status(), onlyPassing)
         ? instance.service().value().weights().passing() > 0 || !isOutOfService(instance)
         : protects() && !isOutOfService(instance);
   }
 
   /** Whether the instance is selected although it is unhealthy. */
   public boolean selectsForProtection(Instance instance) {
-    return !isHealthy(instance, worstHealthy) && selects(instance);
+    return !isHealthy(instance.status(), onlyPassing) && selects(instance);
   }
 
   /** The threshold in percent; 0: none. */

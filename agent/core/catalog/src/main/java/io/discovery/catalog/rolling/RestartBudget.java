@@ -7,6 +7,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.InstanceState;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How many instances of a service may be unavailable at once, and which ones are. An instance is
- * unavailable while it is critical, out of service, in a turn that holds its slot, or on a machine
- * whose agent was stopped. A {@link Standby} is available, and {@link Departures} says when an
- * absent machine no longer counts.
+ * unavailable while it has failed, is out of service, in a turn that holds its slot, or on a
+ * machine whose agent was stopped. A {@link Standby} is available, and {@link Departures} says when
+ * an absent machine no longer counts.
  *
  * <p>An instance that serves nobody is exempt from the budget, so that a repair arrives. One that
- * is critical may still have clients: through the protect threshold, or because it has only failed
+ * has failed may still have clients: through the protect threshold, or because it has only failed
  * during the Puppet run that asks for its turn. One that is out of service without a failure needs
  * no room in the budget, but its change is no repair: pauses and the {@link RolloutOrder} apply.
  */
@@ -59,7 +60,7 @@ public final class RestartBudget {
   private final long repairedMillis;
   private final boolean protects;
   private final Set<InstanceKey> available = new HashSet<>();
-  private final Set<InstanceKey> critical = new HashSet<>();
+  private final Set<InstanceKey> failed = new HashSet<>();
   private final Set<InstanceKey> inService = new HashSet<>();
   private final Set<InstanceKey> holders = new HashSet<>();
 
@@ -92,15 +93,16 @@ public final class RestartBudget {
           .forEach(turn -> hold(holder.node(), turn));
     }
     List<Instance> instances = state.registry().instances(service);
-    protects = InstanceSelection.of(instances, /* onlyPassing= */ false).protects();
+    boolean onlyPassing = isOnlyPassing(state, instances);
+    protects = InstanceSelection.of(instances, onlyPassing).protects();
     Set<String> limits = new HashSet<>();
     Set<String> gone = Departures.gone(state, service, now);
     boolean hasPrimary =
         !holders.isEmpty()
             || instances.stream().anyMatch(it -> it.status() != CheckStatus.CRITICAL);
     for (Instance each : instances) {
-      InstanceKey key = count(each, ordered && hasPrimary && Standby.is(each));
-      if (gone.contains(key.node()) && critical.contains(key) && !holders.contains(key)) {
+      InstanceKey key = count(each, onlyPassing, ordered && hasPrimary && Standby.is(each));
+      if (gone.contains(key.node()) && failed.contains(key) && !holders.contains(key)) {
         unavailable.remove(key);
       } else {
         limits.add(each.service().value().meta().getOrDefault(KEY, ""));
@@ -119,25 +121,34 @@ public final class RestartBudget {
             .orElse(1);
   }
 
+  /** Only commands may affect the state, so the turns say how the agents' DNS selects. */
+  private static boolean isOnlyPassing(Snapshot state, List<Instance> instances) {
+    return instances.stream()
+        .flatMap(each -> state.rolling().of(each.node().value().name()).turns().stream())
+        .anyMatch(turn -> turn.state().isOpen() && turn.request().run().onlyPassing());
+  }
+
   private static int limit(String text, int instances) {
     return text.endsWith("%")
         ? Math.max(1, instances * Integer.parseInt(text.replace("%", "")) / PERCENT)
         : Integer.parseInt(text);
   }
 
-  private InstanceKey count(Instance instance, boolean standby) {
+  private InstanceKey count(Instance instance, boolean onlyPassing, boolean standby) {
     String node = instance.node().value().name();
     InstanceKey key = new InstanceKey(FoldedNames.fold(node), instance.service().value().id());
-    if (InstanceSelection.isOutOfService(instance)) {
+    if (InstanceState.of(instance, onlyPassing) == InstanceState.OUT_OF_SERVICE) {
       unavailable.putIfAbsent(key, node + " is out of service");
     } else {
       inService.add(key);
     }
     if (standby && inService.contains(key)) {
       order.addStandby(node);
-    } else if (instance.status() == CheckStatus.CRITICAL) {
-      critical.add(key);
-      unavailable.putIfAbsent(key, node + " is critical");
+    } else if (!InstanceSelection.isHealthy(instance.status(), onlyPassing)) {
+      failed.add(key);
+      unavailable.putIfAbsent(
+          key,
+          node + (instance.status() == CheckStatus.CRITICAL ? " is critical" : " has a warning"));
     }
     if (!unavailable.containsKey(key)) {
       available.add(key);
@@ -231,16 +242,16 @@ public final class RestartBudget {
   private boolean serves(InstanceKey key, Turn turn) {
     return inService.contains(key)
         && (turn.request().run().served().contains(key.serviceId())
-            || (!holders.contains(key) && (protects || !critical.contains(key))));
+            || (!holders.contains(key) && (protects || !failed.contains(key))));
   }
 
   /**
    * A turn that takes more instances than the limit fits while all others are available. Instances
-   * that are critical already compete only with other turns: otherwise a pool that fails as a whole
+   * that have failed already compete only with other turns: otherwise a pool that fails as a whole
    * could never be repaired.
    */
   private boolean fits(List<InstanceKey> own, List<InstanceKey> serving) {
-    Set<InstanceKey> counted = critical.containsAll(serving) ? holders : unavailable.keySet();
+    Set<InstanceKey> counted = failed.containsAll(serving) ? holders : unavailable.keySet();
     long others = counted.size() - own.stream().filter(counted::contains).count();
     return serving.isEmpty() || others == 0 || others + own.size() <= limit;
   }

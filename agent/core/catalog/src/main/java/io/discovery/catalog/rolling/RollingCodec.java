@@ -64,6 +64,7 @@ public final class RollingCodec {
               .setDigest(run.digest())
               .addAllResources(run.resources())
               .setUnfinished(run.unfinished())
+              .setOnlyPassing(run.onlyPassing())
               .setKeeps(run.assessment().keeps())
               .setWasDown(run.assessment().wasDown())
               .addAllDoubts(numbers(run.assessment().doubts())));
@@ -216,9 +217,8 @@ public final class RollingCodec {
             m.getRun().getResourcesList(),
             m.getRun().getUnfinished(),
             new Turn.Assessment(
-                m.getRun().getKeeps(),
-                m.getRun().getWasDown(),
-                doubts(m.getRun().getDoubtsList()))));
+                m.getRun().getKeeps(), m.getRun().getWasDown(), doubts(m.getRun().getDoubtsList())),
+            m.getRun().getOnlyPassing()));
   }
 
   private static Turn decode(RollingWire.Turn m) {

@@ -103,6 +103,20 @@ public record Turn(
           id, serviceIds, reboot, state, author, reason, limitMillis, problem, plain);
     }
 
+    /** See {@link Run#onlyPassing}. */
+    public Request withOnlyPassing(boolean onlyPassing) {
+      Run next =
+          new Run(
+              run.served(),
+              run.catalogAgeMillis(),
+              run.digest(),
+              run.resources(),
+              run.unfinished(),
+              run.assessment(),
+              onlyPassing);
+      return new Request(id, serviceIds, reboot, state, author, reason, limitMillis, problem, next);
+    }
+
     Request withoutRun() {
       return new Request(id, serviceIds, reboot, state, author, reason, limitMillis, problem);
     }
@@ -120,6 +134,7 @@ public record Turn(
    * @param digest equal for runs that make the same changes
    * @param resources those that the run has changed
    * @param unfinished whether only another run can end the failure of the turn
+   * @param onlyPassing whether the agent's DNS leaves out instances with a warning
    */
   public record Run(
       List<String> served,
@@ -127,7 +142,8 @@ public record Turn(
       String digest,
       List<String> resources,
       boolean unfinished,
-      Assessment assessment) {
+      Assessment assessment,
+      boolean onlyPassing) {
     /** The digest of a turn that has ended without a proof, which no change has. */
     public static final String UNPROVED = "unproved";
 
@@ -142,6 +158,17 @@ public record Turn(
     public Run {
       served = List.copyOf(served);
       resources = List.copyOf(resources);
+    }
+
+    /** A run as version 0.5.0 describes it. */
+    public Run(
+        List<String> served,
+        long catalogAgeMillis,
+        String digest,
+        List<String> resources,
+        boolean unfinished,
+        Assessment assessment) {
+      this(served, catalogAgeMillis, digest, resources, unfinished, assessment, false);
     }
 
     /** A run as version 0.4.0 describes it. */

@@ -1,6 +1,7 @@
 package io.discovery.catalog.rolling;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.rolling.RollingState.NodeTurns;
@@ -74,7 +75,9 @@ final class TurnDeclarations {
 
   private Turn.Request ofLevel(Turn.Request request) {
     if (draft.ordered) {
-      return request;
+      return draft.at.featureLevel() >= FeatureLevel.ONLY_PASSING
+          ? request
+          : request.withOnlyPassing(false);
     }
     return draft.guarded ? request.withoutAssessment() : request.withoutRun();
   }

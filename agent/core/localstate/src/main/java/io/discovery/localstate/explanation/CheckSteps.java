@@ -4,6 +4,7 @@ import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.rolling.Turn;
@@ -99,9 +100,7 @@ final class CheckSteps {
     String remedy =
         "correct the cause of the refusal; if the node was removed permanently, run: "
             + ShellWords.of("discovery", "force-leave", "-prune", node);
-    boolean excluded =
-        check.status() == CheckStatus.CRITICAL
-            || (check.status() == CheckStatus.WARNING && onlyPassing);
+    boolean excluded = !InstanceSelection.isHealthy(check.status(), onlyPassing);
     return excluded && !protectedNow ? Link.NODE.stops(text, remedy) : Link.NODE.note(text, remedy);
   }
 

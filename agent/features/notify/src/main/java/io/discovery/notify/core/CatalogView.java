@@ -6,6 +6,7 @@ import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.expected.Expectations;
+import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -35,28 +35,17 @@ final class CatalogView {
   private final Map<String, NodeEntry> nodes;
   private final Map<String, Absence> absentMachines = new HashMap<>();
   private final Map<String, List<Absence>> absentByService = new HashMap<>();
-  private final Map<String, Count> counts = new HashMap<>();
+  private final boolean onlyPassing;
+  private final Map<String, ServiceHealth> services = new HashMap<>();
 
-  // By node, so that the checks of a machine are read once, not for each service and step.
-  private final Map<String, Set<String>> outOfService = new HashMap<>();
-  private final Map<String, Map<String, List<Check>>> critical = new HashMap<>();
+  /** By node, so that the checks of a machine are read once, not for each service and step. */
+  private final Map<String, Map<String, Instance>> instancesOn = new HashMap<>();
 
   /**
-   * The instances of a service by their state; those that are out of service do not count.
-   *
-   * @param downOn the machine of each instance that is absent or has a critical check
+   * @param onlyPassing whether DNS leaves out instances with a warning
    */
-  record Count(List<String> downOn, int absent, int answering) {
-    int down() {
-      return downOn.size();
-    }
-
-    int all() {
-      return down() + answering;
-    }
-  }
-
-  CatalogView(Snapshot state) {
+  CatalogView(Snapshot state, boolean onlyPassing) {
+    this.onlyPassing = onlyPassing;
     this.state = state;
     PSortedMap<String, NodeEntry> all = state.registry().nodes();
     for (Absence each : Expectations.absent(state)) {
@@ -105,9 +94,11 @@ final class CatalogView {
   /** This view if it is still right for the snapshot, or else a new one. */
   @SuppressWarnings("ReferenceEquality") // an unchanged part is the same object
   CatalogView at(Snapshot next) {
-    return next.registry() == state.registry() && next.expected() == state.expected()
+    return next.registry() == state.registry()
+            && next.expected() == state.expected()
+            && next.rolling() == state.rolling()
         ? this
-        : new CatalogView(next);
+        : new CatalogView(next, onlyPassing);
   }
 
   Map<String, NodeEntry> nodes() {
@@ -142,17 +133,34 @@ final class CatalogView {
 
   /** Whether the instance exists, and is neither in maintenance nor drained. */
   boolean isInService(String name, String serviceId) {
-    NodeEntry node = nodes.get(name);
-    return node != null
-        && node.services().containsKey(serviceId)
-        && !outOfService.computeIfAbsent(name, _ -> Health.outOfService(node)).contains(serviceId);
+    Instance instance = instancesOn(name).get(serviceId);
+    return instance != null && !InstanceSelection.isOutOfService(instance);
   }
 
-  /** See {@link Health#critical}. */
-  List<Check> criticalChecks(NodeEntry node, String serviceId) {
-    return critical
-        .computeIfAbsent(node.node().value().name(), _ -> Health.critical(node))
-        .getOrDefault(serviceId, List.of());
+  private Map<String, Instance> instancesOn(String name) {
+    NodeEntry node = nodes.get(name);
+    return node == null ? Map.of() : instancesOn.computeIfAbsent(name, _ -> Health.instances(node));
+  }
+
+  /** See {@link Health#failures}. */
+  List<Check> failures(String name, String serviceId) {
+    Instance instance = instancesOn(name).get(serviceId);
+    return instance == null
+        ? List.of()
+        : Health.failures(instance, isOnlyPassing(instance.service().value().name()));
+  }
+
+  /** The services of the machine that are in service, and fail for a reason of their own. */
+  List<Service> failingServices(String name) {
+    return instancesOn(name).values().stream()
+        .map(each -> each.service().value())
+        .filter(each -> !failures(name, each.id()).isEmpty() && isInService(name, each.id()))
+        .toList();
+  }
+
+  /** No client looks up the services that only hold checks, so their warnings stay warnings. */
+  private boolean isOnlyPassing(String service) {
+    return onlyPassing && MachineService.of(service).isEmpty();
   }
 
   /** Whether the service has a registered or an absent instance. */
@@ -171,31 +179,12 @@ final class CatalogView {
 
   /** Whether clients of the service find no working instance, although there should be one. */
   boolean isUnanswered(String service) {
-    Count count = count(service);
-    return count.answering() == 0 && count.down() > 0 && MachineService.of(service).isEmpty();
+    return health(service).state() == ServiceHealth.State.DOWN
+        && MachineService.of(service).isEmpty();
   }
 
-  Count count(String service) {
-    return counts.computeIfAbsent(FoldedNames.fold(service), this::counted);
-  }
-
-  private Count counted(String service) {
-    List<String> down = new ArrayList<>();
-    absentByService.getOrDefault(service, List.of()).stream()
-        .filter(each -> !each.inMaintenance())
-        .forEach(each -> down.add(each.node().name()));
-    int absent = down.size();
-    int answering = 0;
-    for (Instance each : state.registry().instances(service)) {
-      if (InstanceSelection.isOutOfService(each)) {
-        continue;
-      }
-      if (each.status() == CheckStatus.CRITICAL) {
-        down.add(each.node().value().name());
-      } else {
-        answering++;
-      }
-    }
-    return new Count(down, absent, answering);
+  ServiceHealth health(String service) {
+    return services.computeIfAbsent(
+        FoldedNames.fold(service), name -> ServiceHealth.of(state, name, isOnlyPassing(name)));
   }
 }

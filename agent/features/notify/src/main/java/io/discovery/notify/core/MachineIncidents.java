@@ -203,7 +203,7 @@ final class MachineIncidents {
       NodeEntry node = view.nodes().get(name);
       if (node != null) {
         present.add(node.node().value().name());
-        Health.failingServices(node).forEach(each -> stillFailing.add(each.name()));
+        view.failingServices(name).forEach(each -> stillFailing.add(each.name()));
       }
     }
     String after = Phrases.duration(back - incident.sinceMillis());

@@ -58,7 +58,7 @@ final class MachineReport {
                 "",
                 "",
                 signal.since(out.now, out.timing),
-                view.criticalChecks(node, "")));
+                Health.critical(node)));
         node.services().values().forEach(each -> services.add(each.value().name()));
         unreachable += Health.isUnreachable(node) ? 1 : 0;
         flapping &= signal.isFlapping(out.now, out.timing) && !signal.isSteady(out.now, out.timing);
@@ -68,8 +68,8 @@ final class MachineReport {
     List<String> unanswered = services.stream().filter(view::isUnanswered).toList();
     List<String> others =
         services.stream()
-            .filter(each -> view.count(each).answering() > 0)
-            .map(each -> each + " (" + Phrases.stillAnswer(view.count(each).answering()) + ")")
+            .filter(each -> view.health(each).healthy() > 0)
+            .map(each -> each + " (" + Phrases.stillAnswer(view.health(each).healthy()) + ")")
             .toList();
     List<String> notes = new ArrayList<>();
     if (!unanswered.isEmpty()) {

@@ -9,7 +9,7 @@ import java.util.Map;
  * second; only the leader gets decisions. Belongs to one thread.
  */
 public final class Notifier {
-  private final Signals signals = new Signals();
+  private final Signals signals;
   private final MissingServices missing = new MissingServices();
   private final RiskIncidents risks = new RiskIncidents();
   private final RemovedServices removed = new RemovedServices();
@@ -18,6 +18,13 @@ public final class Notifier {
   private long leadingSince;
   private List<String> unreported = List.of();
   private Map<String, PresentState> presentStates = Map.of();
+
+  /**
+   * @param onlyPassing whether DNS leaves out instances with a warning
+   */
+  public Notifier(boolean onlyPassing) {
+    signals = new Signals(onlyPassing);
+  }
 
   /**
    * Observes the state and decides. Decisions that are not written to the log are made again.

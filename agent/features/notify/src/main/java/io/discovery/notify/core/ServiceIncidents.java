@@ -3,6 +3,7 @@ package io.discovery.notify.core;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.MachineService;
+import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.ServiceEntry;
@@ -104,7 +105,7 @@ final class ServiceIncidents {
     if (node == null || !out.state.rolling().holding().contains(key.node())) {
       return false;
     }
-    List<Check> critical = view.criticalChecks(node, key.id());
+    List<Check> critical = view.failures(key.node(), key.id());
     return !critical.isEmpty()
         && critical.stream().allMatch(check -> check.type().equals(Check.PUPPET))
         && out.state.rolling().of(key.node()).turns().stream()
@@ -127,7 +128,7 @@ final class ServiceIncidents {
   /** Whether a message about a further instance, or about its failed machine, may soon be due. */
   private boolean hasPendingFailure(String service, Map<InstanceId, Signal> further) {
     return !further.keySet().stream().allMatch(this::isSilenced)
-        || view.count(service).downOn().stream()
+        || view.health(service).downOn().stream()
             .map(FoldedNames::fold)
             .anyMatch(this::hasJustFailed);
   }
@@ -186,7 +187,7 @@ final class ServiceIncidents {
     if (out.hasUnreportedOutage(incident, report, grows ? timing.hold() : timing.batched())) {
       return true;
     }
-    int all = view.count(incident.services().getFirst()).all();
+    int all = view.health(incident.services().getFirst()).expected();
     return grows
         && (incident.acknowledgement() != null
             || Growth.isStep(incident.reported().size(), incident.members().size(), all));
@@ -229,7 +230,7 @@ final class ServiceIncidents {
       return;
     }
     String name = incident.services().getFirst();
-    CatalogView.Count count = view.count(name);
+    ServiceHealth health = view.health(name);
     String after = Phrases.duration(now - timing.hold() - incident.sinceMillis());
     // An agent removes such a service itself when it has nothing to report.
     boolean ofMachine = MachineService.of(name).isPresent();
@@ -241,9 +242,9 @@ final class ServiceIncidents {
             .toList();
     if (!gone.isEmpty()) {
       String left =
-          count.all() == 0
+          health.expected() == 0
               ? "no instance is in service"
-              : "%d of %d answer".formatted(count.answering(), count.all());
+              : "%d of %d answer".formatted(health.healthy(), health.expected());
       out.endAsGone(
           incident,
           "%s is no longer registered on %s after %s: %s"
@@ -260,12 +261,12 @@ final class ServiceIncidents {
                   name,
                   Phrases.list(incident.machines(), NODES_NAMED),
                   after,
-                  count.answering(),
-                  count.all());
+                  health.healthy(),
+                  health.expected());
     } else {
       summary =
           "%s has recovered after %s: %d of %d answer"
-              .formatted(name, after, count.answering(), count.all());
+              .formatted(name, after, health.healthy(), health.expected());
     }
     out.end(incident, summary, List.of());
   }
@@ -276,23 +277,23 @@ final class ServiceIncidents {
 
   private String summary(String service) {
     String name = name(service);
-    CatalogView.Count count = view.count(service);
-    String nodes = Phrases.list(new TreeSet<>(count.downOn()), NODES_NAMED);
-    if (count.down() == 0) {
+    ServiceHealth health = view.health(service);
+    String nodes = Phrases.list(new TreeSet<>(health.downOn()), NODES_NAMED);
+    if (health.down() == 0) {
       return "%s: %d in service, none down; the recovery is not confirmed yet"
-          .formatted(name, count.all());
+          .formatted(name, health.expected());
     }
-    String down = "%d of %d down (%s)".formatted(count.down(), count.all(), nodes);
-    int excluded = view.instances(service).size() - count.all();
-    if (excluded > 0 && count.answering() == 0) {
+    String down = "%d of %d down (%s)".formatted(health.down(), health.expected(), nodes);
+    int excluded = view.instances(service).size() - health.expected();
+    if (excluded > 0 && health.healthy() == 0) {
       down += ", " + excluded + " more out of service";
     }
     return MachineService.of(service)
         .map(it -> it.failure(nodes))
         .orElse(
-            count.answering() == 0
+            health.healthy() == 0
                 ? name + ": nobody answers, " + down
-                : name + ": " + down + ", " + Phrases.stillAnswer(count.answering()));
+                : name + ": " + down + ", " + Phrases.stillAnswer(health.healthy()));
   }
 
   private Report report(String service, Map<InstanceId, Signal> failing) {
@@ -308,7 +309,7 @@ final class ServiceIncidents {
                     name,
                     key.id(),
                     signal.since(now, timing),
-                    view.criticalChecks(node, key.id())));
+                    view.failures(key.node(), key.id())));
           }
         });
     List<String> nodes = items.stream().map(Item::node).distinct().toList();

@@ -1,5 +1,8 @@
 package io.discovery.notify.core;
 
+import io.discovery.catalog.health.ServiceHealth;
+import io.discovery.catalog.registry.InstanceState;
+
 /** Decides when a machine that was shut down counts as failed. An ordinary reboot never does. */
 final class Shutdowns {
   /** With three absent instances for each one that answers, it is no rolling reboot. */
@@ -47,9 +50,9 @@ final class Shutdowns {
   }
 
   private boolean isMostlyAbsent(String service) {
-    CatalogView.Count count = view.count(service);
-    return count.answering() > 0
-        && count.absent() >= ABSENT_PER_ANSWERING * count.answering()
+    ServiceHealth health = view.health(service);
+    return health.healthy() > 0
+        && health.count(InstanceState.ABSENT) >= ABSENT_PER_ANSWERING * health.healthy()
         && !out.silences.hasService(service);
   }
 }

@@ -57,7 +57,11 @@ final class Signals {
   private final SequencedMap<String, List<String>> formerContacts = new LinkedHashMap<>();
 
   private final Map<String, NodeEntry> seen = new HashMap<>();
-  private CatalogView view = new CatalogView(Snapshot.EMPTY);
+  private CatalogView view;
+
+  Signals(boolean onlyPassing) {
+    view = new CatalogView(Snapshot.EMPTY, onlyPassing);
+  }
 
   /** The catalog at the last observation. */
   CatalogView view() {
@@ -140,7 +144,7 @@ final class Signals {
     }
     Set<InstanceId> failing = new HashSet<>();
     if (node != null && view.absence(name) == null) {
-      for (Service each : Health.failingServices(node)) {
+      for (Service each : view.failingServices(name)) {
         InstanceId key = new InstanceId(name, FoldedNames.fold(each.name()), each.id());
         failing.add(key);
         instances.putIfAbsent(key, new Signal());

@@ -61,7 +61,7 @@ class NotifierSimulationTest {
   }
 
   private static final class Server {
-    final Notifier notifier = new Notifier();
+    final Notifier notifier = new Notifier(false);
     final Outbox outbox = new Outbox();
   }
 

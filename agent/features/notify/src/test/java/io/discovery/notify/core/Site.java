@@ -33,7 +33,7 @@ final class Site {
   Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
   long now = 1_700_000_000_000L;
   final List<AlertMessage> messages = new ArrayList<>();
-  private Notifier notifier = new Notifier();
+  private Notifier notifier = new Notifier(false);
   private int taken;
   @Nullable NotifierBug bug;
 
@@ -148,7 +148,7 @@ final class Site {
 
   /** Replaces the leader by one that knows only the log. */
   void restartServer() {
-    notifier = new Notifier();
+    notifier = new Notifier(false);
   }
 
   void shutDown(String node) {

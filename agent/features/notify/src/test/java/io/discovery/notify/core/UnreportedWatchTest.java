@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class UnreportedWatchTest {
   private final Site site = new Site();
-  private final Notifier follower = new Notifier();
+  private final Notifier follower = new Notifier(false);
   private final UnreportedWatch watch = new UnreportedWatch("b");
 
   private List<Notification> pass(int seconds, boolean leaderWorks) {

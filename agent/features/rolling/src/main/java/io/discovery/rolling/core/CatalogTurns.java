@@ -137,7 +137,7 @@ public record CatalogTurns(
 
   /** Whether an instance stays in the answers. Of turns at the same time, the latest one does. */
   private static boolean hasSubstitute(Snapshot state, List<Instance> all, String node, Turn turn) {
-    InstanceSelection selection = InstanceSelection.of(all, /* onlyPassing= */ false);
+    InstanceSelection selection = InstanceSelection.of(all, turn.request().run().onlyPassing());
     return all.stream()
         .filter(selection::selects)
         .anyMatch(it -> !mayDrainFirst(state, it, node, turn));

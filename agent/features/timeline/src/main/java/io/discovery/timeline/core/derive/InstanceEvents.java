@@ -177,7 +177,7 @@ final class InstanceEvents {
 
   private static long failed(Tally tally, Snapshot state, String service) {
     return tally.failed()
-        + Expectations.absent(state, service).stream().filter(it -> !it.inMaintenance()).count();
+        + Expectations.absent(state, service).stream().filter(it -> it.state().isDown()).count();
   }
 
   private static @Nullable EventKind kind(Change change, boolean wasIn, boolean isIn, Tally tally) {

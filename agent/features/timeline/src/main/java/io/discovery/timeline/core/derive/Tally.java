@@ -2,6 +2,7 @@ package io.discovery.timeline.core.derive;
 
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.InstanceState;
 import io.discovery.timeline.core.Event.Counts;
 import java.util.List;
 import java.util.TreeMap;
@@ -13,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Tally {
   private final boolean onlyPassing;
-  private final InstanceSelection unprotected;
 
   /** Number of instances by their protect threshold. */
   private final TreeMap<Integer, Integer> thresholds = new TreeMap<>();
@@ -24,7 +24,7 @@ final class Tally {
 
   Tally(List<Instance> instances, boolean onlyPassing) {
     this.onlyPassing = onlyPassing;
-    unprotected = InstanceSelection.of(List.of(), onlyPassing);
+
     instances.forEach(each -> count(each, 1));
   }
 
@@ -37,8 +37,9 @@ final class Tally {
   private void count(@Nullable Instance instance, int sign) {
     if (instance != null) {
       registered += sign;
-      inService += InstanceSelection.isOutOfService(instance) ? 0 : sign;
-      healthy += isHealthy(instance) ? sign : 0;
+      InstanceState state = InstanceState.of(instance, onlyPassing);
+      inService += state == InstanceState.OUT_OF_SERVICE ? 0 : sign;
+      healthy += state.isHealthy() ? sign : 0;
       int threshold = InstanceSelection.thresholdOf(instance.service().value());
       thresholds.merge(threshold, sign, Integer::sum);
       thresholds.remove(threshold, 0);
@@ -47,7 +48,7 @@ final class Tally {
 
   /** Whether it is in DNS without the help of a protect threshold. */
   boolean isHealthy(@Nullable Instance instance) {
-    return instance != null && unprotected.selects(instance);
+    return instance != null && InstanceState.of(instance, onlyPassing).isHealthy();
   }
 
   /** The number of those that are in service, but not healthy. */
