@@ -76,7 +76,8 @@ class AbsentAgentTest {
       client.command("leave").run().requireSuccess();
       awaitOutput(
           server,
-          "web2 has left the cluster\n  remedy   run this on that node: discovery doctor",
+          "web2 is down: its agent has left the cluster\n"
+              + "  remedy   run this on that node: discovery doctor",
           "why",
           "web",
           "-node=web2");

@@ -53,7 +53,7 @@ class AbsentInstancesTest extends Scenario {
         Eventually.await(
             "why names the machine",
             () -> scaled.command("why", "web").run().output(),
-            it -> it.contains("web1 is shut down"));
+            it -> it.contains("web1 is down"));
     assertTrue(why.contains("discovery retire web1") && !why.contains("no node"), why);
   }
 

@@ -337,7 +337,8 @@ class WhyTest extends Scenario {
   @Order(4)
   void servicesOfAFailedNodeAreExplainedByTheFailure() {
     client.kill();
-    explained("near", "node", "the agent on client cannot be reached", "force-leave -prune client");
+    explained(
+        "near", "node", "client is down: its agent cannot be reached", "force-leave -prune client");
     awaitOutput(
         first,
         "the agent of client did not answer (no server has a connection to that agent",

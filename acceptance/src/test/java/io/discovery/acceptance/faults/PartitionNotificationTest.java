@@ -51,8 +51,7 @@ class PartitionNotificationTest {
       assertTrue(
           subjects.getFirst().startsWith("[URGENT] server4 has no leader"), subjects::toString);
       assertTrue(
-          subjects.getLast().startsWith("[WARNING] server4, server5 are unreachable"),
-          subjects::toString);
+          subjects.getLast().startsWith("[WARNING] server4, server5 are down"), subjects::toString);
 
       network.lose(Losses.NONE);
       subjects =

@@ -140,7 +140,7 @@ class ShopTest extends Scenario {
     observer.during(() -> site.machines.run("a", "# discovery notify\nNo incident is open."));
     assertLinesMatch(
         List.of(
-            "\\[URGENT] puppet.example.test is shut down; nobody answers for puppetmaster, x-pup.*",
+            "\\[URGENT] puppet.example.test is down; nobody answers for puppetmaster, x-pup.*",
             "\\[OK] puppet.example.test is back after [0-9ms ]+"),
         mailsFrom(before));
   }

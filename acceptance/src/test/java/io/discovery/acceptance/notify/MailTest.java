@@ -134,7 +134,7 @@ class MailTest {
     client.kill();
     Mail dead = postfix.await(3);
     assertEquals(
-        "[URGENT] master1 is unreachable; nobody answers for puppetmaster, s0, s1 and 17 more",
+        "[URGENT] master1 is down; nobody answers for puppetmaster, s0, s1 and 17 more",
         dead.subject());
     client.start();
     Mail back = postfix.await(4);

@@ -381,7 +381,7 @@ class WebPageTest extends Scenario {
     String _ = browser.run("location.hash = '#/services/ledger'");
     browser.await(".absent", "ledger on db1", "Retire db1");
     String _ = browser.run("location.hash = '#/'");
-    String summary = "ledger is down: machine db1 is shut down";
+    String summary = "ledger is down: machine db1 is down";
     browser.await(".problem.critical", summary, "silenced");
     assertTrue(web1.command("status", "-timeout=50s").run().out().contains(summary));
     Eventually.await("no violation", browser::violations, String::isEmpty);

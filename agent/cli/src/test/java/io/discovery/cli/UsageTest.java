@@ -104,7 +104,7 @@ class UsageTest {
     "join, ADDRESS...",
     "rtt, NODE [NODE]",
     "event, [PAYLOAD]",
-    "rolling, -service <id> -- COMMAND...",
+    "rolling, -service <name> -- COMMAND...",
     "snapshot save, FILE"
   })
   void theUsageShowsHowManyArgumentsACommandAccepts(String verb, String arguments) {

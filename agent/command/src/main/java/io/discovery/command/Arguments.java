@@ -1,5 +1,7 @@
 package io.discovery.command;
 
+import io.discovery.document.Durations;
+import io.discovery.document.WrittenTime;
 import io.discovery.os.FileFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,10 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Prepares command-line arguments for picocli, and reads those that several verbs have. */
 public final class Arguments {
+  private static final String SERVICE = "-service";
+
   private Arguments() {}
 
   /** Whether this is one of Consul's spellings of true. */
@@ -27,8 +32,9 @@ public final class Arguments {
 
   /**
    * Rewrites options with two dashes, which Consul accepts as well, to one dash, with which they
-   * are declared here, and {@code -flag false} to {@code -flag=false}. Arguments after the options
-   * are data, such as the options of another program, and stay unchanged.
+   * are declared here, {@code -flag false} to {@code -flag=false}, and {@code SERVICE} to {@code
+   * -service=SERVICE}. Other arguments after the options are data, such as the options of another
+   * program, and stay unchanged.
    */
   static String[] normalized(CommandLine line, String[] args) {
     List<String> words = new ArrayList<>(List.of(args));
@@ -54,11 +60,41 @@ public final class Arguments {
         } else if (option != null && i + 1 < words.size() && isBoolean(words.get(i + 1))) {
           words.set(i, words.get(i) + "=" + words.remove(i + 1));
         }
+      } else if (takesService(command.getCommandSpec()) && !namesService(words)) {
+        if (word.equals("--") && i == words.size() - 2) {
+          words.remove(i);
+        }
+        // An empty word is an unset variable of a script; it must not select all services.
+        words.set(i, words.get(i).isEmpty() ? "" : SERVICE + "=" + words.get(i));
       } else if (word.equals("--") || command.isStopAtPositional()) {
         break;
       }
     }
     return words.toArray(String[]::new);
+  }
+
+  /** Whether the verb has {@code -service} and no argument, so that its argument is the service. */
+  static boolean takesService(CommandSpec verb) {
+    return verb.optionsMap().containsKey(SERVICE) && verb.positionalParameters().isEmpty();
+  }
+
+  private static boolean namesService(List<String> words) {
+    return words.stream().anyMatch(word -> oneDash(word).split("=", 2)[0].equals(SERVICE));
+  }
+
+  /**
+   * Rewrites a duration that an agent will read to Go's notation, which all versions know. An empty
+   * text stays empty.
+   */
+  public static String duration(String option, String text) {
+    return text.isEmpty()
+        ? text
+        : WrittenTime.duration(text)
+            .map(Durations::format)
+            .orElseThrow(
+                () ->
+                    new ApiException(
+                        "Invalid %s \"%s\": %s".formatted(option, text, WrittenTime.DURATIONS)));
   }
 
   /** Rewrites one option. */

@@ -10,15 +10,17 @@ import java.util.stream.Collectors;
 /** A table with a heading; columns are separated by two spaces. */
 public final class Columns {
   private final List<List<Object>> rows = new ArrayList<>();
+  private boolean isData;
 
   public Columns(Object... heading) {
     row(heading);
   }
 
-  /** A table without a heading. */
+  /** A table without a heading, for stored data such as a key: its times stay as they are. */
   public static Columns plain() {
     Columns columns = new Columns();
     columns.rows.clear();
+    columns.isData = true;
     return columns;
   }
 
@@ -35,15 +37,15 @@ public final class Columns {
     rows.add(List.of(cells));
   }
 
-  private static int width(Object cell) {
-    return TerminalText.of(cell.toString()).length();
+  private String text(PrintWriter out, Object cell) {
+    return isData ? TerminalText.of(cell.toString()) : TerminalText.shown(out, cell.toString());
   }
 
   public void print(PrintWriter out) {
     List<Integer> widths = new ArrayList<>();
     for (List<Object> row : rows) {
       for (int i = 0; i < row.size(); i++) {
-        int width = width(row.get(i));
+        int width = text(out, row.get(i)).length();
         if (i == widths.size()) {
           widths.add(width);
         } else {
@@ -54,9 +56,10 @@ public final class Columns {
     for (List<Object> row : rows) {
       StringBuilder line = new StringBuilder();
       for (int i = 0; i < row.size(); i++) {
-        line.append(StatusText.join(out, row.get(i)));
+        Object cell = row.get(i);
+        line.append(cell instanceof StatusText ? StatusText.join(out, cell) : text(out, cell));
         if (i < row.size() - 1) {
-          line.repeat(' ', widths.get(i) - width(row.get(i)) + 2);
+          line.repeat(' ', widths.get(i) - text(out, cell).length() + 2);
         }
       }
       out.println(line);

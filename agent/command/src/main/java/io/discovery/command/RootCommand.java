@@ -1,6 +1,6 @@
 package io.discovery.command;
 
-import io.discovery.document.Durations;
+import io.discovery.document.WrittenTime;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Collection;
@@ -97,7 +97,8 @@ public final class RootCommand extends Verb {
           if (!(failure instanceof ApiException)) {
             throw failure;
           }
-          err.println(TerminalText.of(String.valueOf(failure.getMessage()).replace("\r\n", "\n")));
+          err.println(
+              TerminalText.shown(out, String.valueOf(failure.getMessage()).replace("\r\n", "\n")));
           return FAILED;
         });
     int status;
@@ -113,11 +114,12 @@ public final class RootCommand extends Verb {
     return out.checkError() ? outputLost(Output.loss(out), err) : status;
   }
 
-  /** Parses a duration in the format of the configuration files. */
   private static Duration duration(String text) {
-    return Durations.parse(text)
+    return WrittenTime.duration(text)
         .orElseThrow(
-            () -> new TypeConversionException("'" + text + "' is not a duration; write 90s or 2m"));
+            () ->
+                new TypeConversionException(
+                    "'" + text + "' is not a duration; " + WrittenTime.DURATIONS));
   }
 
   /** Reports lost output, so that a truncated backup is not taken for a complete one. */

@@ -32,7 +32,7 @@ public final class StatusText {
     return switch (status.toLowerCase(Locale.ROOT)) {
       case "passing", "ok", "alive" -> good(text);
       case "warning", "degraded", "unknown", "leaving", "held", "overdue" -> warning(text);
-      case "critical", "failed", "problem", "refused" -> bad(text);
+      case "critical", "down", "failed", "problem", "refused" -> bad(text);
       case "maintenance", "left", "disabled" -> new StatusText(CYAN, text);
       default -> new StatusText("", text);
     };
@@ -59,7 +59,7 @@ public final class StatusText {
   public static String join(PrintWriter out, Object... parts) {
     StringBuilder line = new StringBuilder();
     for (Object part : parts) {
-      String safe = TerminalText.of(part.toString());
+      String safe = TerminalText.shown(out, part.toString());
       if (part instanceof StatusText status
           && !status.colour.isEmpty()
           && Terminal.of(out) == Terminal.COLOUR) {

@@ -18,6 +18,10 @@ final class Usage extends Help {
     super(command, colours);
     // A full synopsis would consist mostly of connection options.
     command.usageMessage().abbreviateSynopsis(true);
+    if (Arguments.takesService(command) && command.usageMessage().customSynopsis().length == 0) {
+      String service = command.findOption("-service").required() ? "SERVICE" : "[SERVICE]";
+      command.usageMessage().customSynopsis(command.qualifiedName() + " [OPTIONS] " + service);
+    }
     for (CommandSpec mixin : command.mixins().values()) {
       if (mixin.userObject() instanceof HttpOptions) {
         connection.addAll(mixin.options());
@@ -32,6 +36,9 @@ final class Usage extends Help {
   @Override
   public String optionList() {
     String usage = optionListExcludingGroups(commandOptions) + optionListGroupSections();
+    if (Arguments.takesService(commandSpec())) {
+      usage += "\nThe argument is short for -service.\n";
+    }
     return connection.isEmpty()
         ? usage
         : usage + CONNECTION_HEADING + optionListExcludingGroups(connection);

@@ -62,14 +62,14 @@ public abstract class Verb implements Callable<Integer> {
     return spec.commandLine().getErr();
   }
 
-  /** Prints a line: unchanged for a program, and like {@link #show} on a terminal. */
+  /** Prints a line: unchanged for a program, and without control characters on a terminal. */
   protected final void println(String line) {
     out().println(TerminalText.ifTerminal(out(), line));
   }
 
   /** Prints a line that may contain text of other programs, see {@link TerminalText}. */
   protected final void show(String line) {
-    out().println(TerminalText.of(line));
+    out().println(TerminalText.shown(out(), line));
   }
 
   /** The same for a line in parts, of which some are a {@link StatusText}. */
@@ -79,6 +79,6 @@ public abstract class Verb implements Callable<Integer> {
 
   /** Like {@link #show}, on standard error. */
   protected final void warn(String line) {
-    err().println(TerminalText.of(line));
+    err().println(TerminalText.shown(out(), line));
   }
 }

@@ -5,6 +5,7 @@ import io.discovery.api.model.AclJson.TokenJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.Arguments;
 import io.discovery.command.Response;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,7 +132,7 @@ final class AclTokenCommand {
           new AclBody()
               .set("AccessorID", accessor)
               .set("SecretID", secret)
-              .set("ExpirationTTL", ttl)
+              .set("ExpirationTTL", ttl == null ? null : Arguments.duration("-expires-ttl", ttl))
               .set("Local", local)
               .set("Description", grants.description())
               .grants(given);

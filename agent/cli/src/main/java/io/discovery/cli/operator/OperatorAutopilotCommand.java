@@ -10,6 +10,7 @@ import io.discovery.command.FormatOption;
 import io.discovery.command.StatusText;
 import io.discovery.command.VerbGroup;
 import io.discovery.document.Durations;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -120,7 +121,7 @@ final class OperatorAutopilotCommand extends VerbGroup {
         description =
             "A server is unhealthy if it has no contact with the leader for longer than this time,"
                 + " such as 200ms.")
-    private @Nullable String lastContactThreshold;
+    private @Nullable Duration lastContactThreshold;
 
     @Option(
         names = "-max-trailing-logs",
@@ -140,7 +141,7 @@ final class OperatorAutopilotCommand extends VerbGroup {
         names = "-server-stabilization-time",
         paramLabel = "<duration>",
         description = "How long a new server must be healthy before it becomes a voter.")
-    private @Nullable String serverStabilizationTime;
+    private @Nullable Duration serverStabilizationTime;
 
     @Override
     protected void run() {
@@ -163,11 +164,8 @@ final class OperatorAutopilotCommand extends VerbGroup {
     }
 
     private void add(Map<String, Object> changes, String name, @Nullable Object value) {
-      if (value instanceof String duration && Durations.parse(duration).isEmpty()) {
-        throw usageError("\"" + duration + "\" is not a duration; write 200ms, 10s or 2m.");
-      }
       if (value != null) {
-        changes.put(name, value);
+        changes.put(name, value instanceof Duration time ? Durations.format(time) : value);
       }
     }
   }

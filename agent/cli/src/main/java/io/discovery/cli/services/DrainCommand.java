@@ -3,6 +3,7 @@ package io.discovery.cli.services;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.InstanceIds;
 import io.discovery.localstate.intervention.Intervention;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,8 +25,8 @@ public final class DrainCommand extends ApiVerb {
   @Option(
       names = "-service",
       required = true,
-      paramLabel = "<id>",
-      description = "Id of the service on the node; required.")
+      paramLabel = "<name>",
+      description = "Name of the service, or id of its instance on the node.")
   private String service;
 
   @Option(
@@ -49,6 +50,7 @@ public final class DrainCommand extends ApiVerb {
 
   @Override
   protected void run() {
+    service = InstanceIds.one(client(), node, service);
     String path = "/v1/agent/service/weight/" + ApiClient.encode(service);
     String wanted =
         disable ? "enable=false" : "enable=true&weight=" + weight + intervention.query();

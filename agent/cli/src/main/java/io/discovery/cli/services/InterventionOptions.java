@@ -18,7 +18,7 @@ final class InterventionOptions {
 
   @Option(
       names = "-for",
-      paramLabel = "<time>",
+      paramLabel = "<duration>",
       description =
           "Ends the drain or maintenance after this time, such as 30m or 2h; unlimited"
               + " by default.")
@@ -39,7 +39,7 @@ final class InterventionOptions {
   String query() {
     return "&reason="
         + ApiClient.encode(reason)
-        + (time.isEmpty() ? "" : "&for=" + ApiClient.encode(time))
+        + (time.isEmpty() ? "" : "&for=" + ApiClient.encode(Arguments.duration("-for", time)))
         + "&author="
         + ApiClient.encode(author == null ? Arguments.user() : author);
   }

@@ -4,6 +4,7 @@ import io.discovery.api.model.AgentJson.InterventionJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
+import io.discovery.command.InstanceIds;
 import io.discovery.command.Response;
 import io.discovery.localstate.intervention.Intervention;
 import java.util.List;
@@ -33,9 +34,10 @@ public final class MaintCommand extends ApiVerb {
 
   @Option(
       names = "-service",
-      paramLabel = "<id>",
+      paramLabel = "<name>",
       description =
-          "Id of the service. Without this option, the command applies to the whole node.")
+          "Name of the service, or id of its instance. Without this option, the command applies to"
+              + " the whole node.")
   private String service = "";
 
   @Option(
@@ -62,6 +64,7 @@ public final class MaintCommand extends ApiVerb {
       return;
     }
     format.requireText();
+    service = InstanceIds.one(client(), node, service);
     String wanted = "enable=" + enable + (enable ? intervention.query() : "");
     String now = "maintenance is now " + (enable ? "enabled" : "disabled");
     String done = service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"';

@@ -21,11 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code why}: explains why DNS returns a service or not; cause and remedy come first. */
 @Command(
@@ -65,17 +63,12 @@ public final class WhyCommand extends ApiVerb {
               + " Without it, more than 20 instances are summarized.")
   private boolean all;
 
-  @Parameters(
-      arity = "1",
-      paramLabel = "SERVICE",
+  @Option(
+      names = "-service",
+      required = true,
+      paramLabel = "<name>",
       description = "Name of the service, or a full DNS name such as db.query.consul.")
   private String service;
-
-  /** Operators often add options after the only argument. */
-  @Override
-  protected void configure(CommandLine parser) {
-    parser.setStopAtPositional(false);
-  }
 
   @Override
   protected void run() {

@@ -99,12 +99,15 @@ record AbsenceExplainer(AgentParts agent, RequestForwarder api) {
         of.cause().equals(Absence.Cause.REFUSED.text())
             ? "correct or remove the file that \"discovery doctor\" names there"
             : "start the machine and its agent, or run Puppet there";
+    boolean isDown =
+        Stream.of(Absence.Cause.SHUT_DOWN, Absence.Cause.FAILED)
+            .anyMatch(it -> it.text().equals(of.cause()));
     ExplanationStep step =
         new ExplanationStep(
             ExplanationStep.Link.NODE,
             ExplanationStep.Finding.STOPS,
             "%s %s, so this instance has been absent since %s"
-                .formatted(of.node(), of.cause(), of.since()),
+                .formatted(of.node(), isDown ? "is down" : of.cause(), of.since()),
             remedy
                 + "; if the instance will not return, run: "
                 + ShellWords.of("discovery", "retire", of.node()),

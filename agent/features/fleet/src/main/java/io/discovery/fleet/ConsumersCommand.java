@@ -7,10 +7,9 @@ import io.discovery.command.FormatOption;
 import io.discovery.command.Response;
 import io.discovery.fleet.FleetJson.ServiceConsumer;
 import io.discovery.fleet.FleetJson.ServiceConsumers;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Option;
 
 /** {@code consumers}. */
 @Command(
@@ -22,14 +21,12 @@ import picocli.CommandLine.Parameters;
 public final class ConsumersCommand extends ApiVerb {
   @Mixin private FormatOption format;
 
-  @Parameters(paramLabel = "SERVICE", description = "Name of the service.")
+  @Option(
+      names = "-service",
+      required = true,
+      paramLabel = "<name>",
+      description = "Name of the service.")
   private String service = "";
-
-  /** Options may follow the name. */
-  @Override
-  protected void configure(CommandLine parser) {
-    parser.setStopAtPositional(false);
-  }
 
   @Override
   protected void run() {

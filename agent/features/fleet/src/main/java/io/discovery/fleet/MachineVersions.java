@@ -171,7 +171,8 @@ final class MachineVersions {
     }
     NodeEntry entry = state.registry().findNode(node);
     if (entry == null || SerfHealth.hasFailed(entry)) {
-      flags.put(DOWN, entry == null ? "the machine is absent" : "its agent does not answer");
+      flags.put(
+          DOWN, entry == null ? "its agent has left the cluster" : "its agent does not answer");
     }
     if (run != null && run.held()) {
       String of = shown && !run.hasDefaultVersion() ? " of " + version(run, shown) : "";

@@ -134,7 +134,7 @@ class VersionsTest extends Site {
     registerWeb(SerfHealth.FAILED);
     assertEquals(List.of("v1 down critical its agent does not answer"), rows());
     var _ = submit(new Command.DeregisterNode("a"));
-    assertEquals(List.of("v1 down critical the machine is absent"), rows());
+    assertEquals(List.of("v1 down critical its agent has left the cluster"), rows());
     var _ = submit(new ExpectedCommands.Retire("a", "bob"));
     assertEquals(List.of(), rows());
   }

@@ -3,14 +3,13 @@ package io.discovery.notify;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code ack}. */
 @Command(
     name = "ack",
+    customSynopsis = "discovery ack [OPTIONS] NAME",
     description = "Acknowledges a failure: no notification is sent until it is over or gets worse.")
 public final class AckCommand extends ApiVerb {
 
@@ -29,27 +28,27 @@ public final class AckCommand extends ApiVerb {
 
   @Option(
       names = "-for",
-      paramLabel = "<time>",
+      paramLabel = "<duration>",
       description = "Sends a reminder if the failure still lasts after this time, such as 4h.")
   private String time = "";
 
-  @Option(names = "-withdraw", description = "Withdraws the acknowledgement.")
+  @Option(
+      names = {"-disable", "-withdraw"},
+      description = "Withdraws the acknowledgement.")
   private boolean withdraw;
 
-  @Parameters(paramLabel = "NAME", description = "The service or machine.")
+  @Option(
+      names = {"-service", "-node"},
+      required = true,
+      paramLabel = "<name>",
+      description = "The service or machine.")
   private String name = "";
-
-  /** Operators often add options after the only argument. */
-  @Override
-  protected void configure(CommandLine parser) {
-    parser.setStopAtPositional(false);
-  }
 
   @Override
   protected void run() {
     if (withdraw) {
       if (!reason.isEmpty() || !time.isEmpty()) {
-        throw usageError("-reason and -for cannot be combined with -withdraw.");
+        throw usageError("-reason and -for cannot be combined with -disable.");
       }
       client().delete(ApiClient.path("/v1/notify/ack/{}", name));
       println(name + " is no longer acknowledged.");
@@ -61,7 +60,11 @@ public final class AckCommand extends ApiVerb {
     client()
         .put(
             ApiClient.path(
-                "/v1/notify/ack/{}?reason={}&author={}&for={}", name, reason, author, time));
+                "/v1/notify/ack/{}?reason={}&author={}&for={}",
+                name,
+                reason,
+                author,
+                Arguments.duration("-for", time)));
     println(
         name
             + " is acknowledged until it recovers or gets worse"

@@ -5,8 +5,13 @@ import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.FormatOption;
+import io.discovery.document.WrittenTime;
 import io.discovery.notify.NotifyJson.SilenceJson;
 import io.discovery.notify.NotifyJson.StatusJson;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,13 +36,16 @@ public final class SilenceCommand extends ApiVerb {
   @Option(names = "-reason", paramLabel = "<text>", description = "What is being done. Required.")
   private String reason = "";
 
-  @Option(names = "-for", paramLabel = "<time>", description = "How long it lasts. Default: 2h.")
+  @Option(
+      names = "-for",
+      paramLabel = "<duration>",
+      description = "How long it lasts. Default: 2h.")
   private String time = "2h";
 
   @Option(
       names = "-from",
       paramLabel = "<time>",
-      description = "When it starts, such as 2030-01-31T22:00+01:00. Default: now.")
+      description = "When it starts, such as 22:00, \"friday 22:00\" or 2h. Default: now.")
   private String from = "";
 
   @Option(
@@ -46,7 +54,9 @@ public final class SilenceCommand extends ApiVerb {
       description = "Who is responsible. Default: the user who runs the command.")
   private String author = Arguments.user();
 
-  @Option(names = "-end", description = "Ends its silences, also the future ones.")
+  @Option(
+      names = {"-disable", "-end"},
+      description = "Ends its silences, also the future ones.")
   private boolean end;
 
   @Override
@@ -70,15 +80,28 @@ public final class SilenceCommand extends ApiVerb {
     if (reason.isBlank()) {
       throw usageError("-reason is required: say what is being done.");
     }
+    String start = from.isEmpty() ? "" : start();
     client()
         .put(
             path
                 + ApiClient.path(
-                    "?reason={}&author={}&for={}&from={}", reason, author, time, from));
+                    "?reason={}&author={}&for={}&from={}",
+                    reason,
+                    author,
+                    Arguments.duration("-for", time),
+                    start));
     println(
         "The %s %s is silenced for %s from %s."
-            .formatted(kind, name, time, from.isEmpty() ? "now" : from));
+            .formatted(kind, name, time, from.isEmpty() ? "now" : start));
     warnIfUnknown(kind, name);
+  }
+
+  /** With the offset, which the server needs; a time without one is in this machine's zone. */
+  private String start() {
+    ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.SECONDS);
+    return WrittenTime.parse(from, now, WrittenTime.Direction.FUTURE)
+        .map(it -> DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(it.start()))
+        .orElseThrow(() -> new ApiException(WrittenTime.refusal("-from", from)));
   }
 
   /** A mistyped name silences nothing, but the name may also be of something that comes later. */

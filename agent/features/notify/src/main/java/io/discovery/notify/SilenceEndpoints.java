@@ -90,7 +90,7 @@ record SilenceEndpoints(AgentParts agent) implements Endpoints {
         new AlertCommands.AddSilence(silence, now),
         new HttpProblem(
             409,
-            "there are already %d silences; end some with \"discovery silence -end\""
+            "there are already %d silences; end some with \"discovery silence -disable\""
                 .formatted(AlertState.MAX_SILENCES)));
   }
 

@@ -42,19 +42,20 @@ class SilenceVerbsTest {
   void silencesAreAddedReplacedListedAndEnded() {
     String tomorrow = Phrases.time(System.currentTimeMillis() + 86_400_000).replace("Z", "+01:00");
     assertTrue(run("silence -service Web -reason first").err().contains("check the name"));
-    run("silence -service web -reason second -for 10m -author ann").succeeds();
+    run("silence web -reason second -for 1d -author ann").succeeds();
     run("silence -service web -reason later -author bob -from " + tomorrow).succeeds();
     assertPrints(
         "silence", "service web until \\S+ by ann: second\nservice web from .* by bob: later\n");
-    run("silence -node web -end").fails(1, "has no silence");
+    run("silence -node web -disable").fails(1, "has no silence");
     run("silence -service web -end").succeeds();
     assertPrints("silence", "Nothing is silenced.\n");
+    assertPrints("silence web -reason x -from 22:00", ".* for 2h from \\S+T22:00:00\\S+\n");
   }
 
   @Test
   void aSilenceThatWouldNotWorkIsRefused() {
     run("silence -node a -reason x -for soon").fails(1, "write 30m");
-    run("silence -node a -reason x -from 22:00").fails(1, "not a time with a zone");
+    run("silence -node a -reason x -from 25:00").fails(1, "Invalid -from", "write a duration");
     run("silence -node a -reason x -from 2001-01-01T00:00Z").fails(1, "must end in the future");
     run("silence -node web* -reason x").fails(1, "exact name");
   }
@@ -76,7 +77,7 @@ class SilenceVerbsTest {
         .forEach(each -> FeatureAgent.join(agent.parts().catalog().submit(each)));
     run("ack web -reason known -for 1h").succeeds();
     assertPrints("notify", ".* for ops; NOT delivered to dev, chat\n  ack .* until \\S+ known\n.*");
-    run("ack web -withdraw").succeeds();
+    run("ack -service web -disable").succeeds();
     run("ack web -withdraw").fails(1, "no acknowledged incident");
   }
 }

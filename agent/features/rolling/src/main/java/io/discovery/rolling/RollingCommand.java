@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rolling",
     customSynopsis = {
-      "discovery rolling [OPTIONS] -service <id> -- COMMAND...",
+      "discovery rolling [OPTIONS] -service <name> -- COMMAND...",
       "       discovery rolling [OPTIONS] -reboot [-- COMMAND...]",
       "       discovery rolling status|pause|resume|accept|allow|release|change ..."
     },
@@ -74,6 +74,7 @@ public final class RollingCommand extends TurnVerb {
     if (reboot != services().isEmpty() || (!reboot && command.isEmpty())) {
       throw usageError("Specify \"-service ID -- COMMAND\", \"-reboot\" or a subcommand.");
     }
+    resolveServices();
     TurnClient turn = new TurnClient(client());
     try {
       prepare(turn, "begin?" + (reboot ? "reboot&" : "") + query(), false);

@@ -18,6 +18,7 @@ import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.RollingJson.TurnJson;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -153,8 +154,8 @@ final class RollingControl {
   abstract static class Decision extends ApiVerb {
     @Mixin private Why why;
 
-    @Option(names = "-service", paramLabel = "<name>", description = "Default: all services.")
-    private String service = "";
+    @Option(names = "-service", paramLabel = "<name>", description = "Only this service.")
+    String service = "";
 
     /** Sends the decision, and returns its subject. */
     String send(String route) {
@@ -169,13 +170,47 @@ final class RollingControl {
     }
   }
 
+  /** A decision that lasts until it is ended. */
+  abstract static class Lasting extends Decision {
+    @Option(names = "-disable", description = "Ends it.")
+    private boolean disable;
+
+    abstract void begin();
+
+    /** The decisions of this kind, by the services that they are for. */
+    abstract Stream<String> of(StatusJson status);
+
+    @Override
+    protected final void run() {
+      if (!disable) {
+        begin();
+        return;
+      }
+      StatusJson status =
+          supported(client().send("GET", "/v1/rolling/status")).as(StatusJson.class);
+      // The servers end all kinds at once, and nobody expects "allow -disable" to end a pause.
+      if (status.decided().filter(service::equalsIgnoreCase).count()
+          > of(status).filter(service::equalsIgnoreCase).count()) {
+        throw new ApiException(
+            "That would also end another decision; see \"discovery rolling status\". To end all of"
+                + " them, use \"discovery rolling resume\".");
+      }
+      show("It has ended for " + send("resume") + ".");
+    }
+  }
+
   /** {@code rolling pause}. */
   @Command(
       name = "pause",
       description = "Pauses rollouts: only instances that are already unhealthy get a new turn.")
-  static final class Pause extends Decision {
+  static final class Pause extends Lasting {
     @Override
-    protected void run() {
+    Stream<String> of(StatusJson status) {
+      return status.pauses().stream().map(PauseJson::service);
+    }
+
+    @Override
+    void begin() {
       show("Restarts are paused for " + send("pause") + ". Turns in progress go on.");
     }
   }
@@ -197,29 +232,27 @@ final class RollingControl {
   /** {@code rolling accept}. */
   @Command(
       name = "accept",
+      customSynopsis = "discovery rolling accept [OPTIONS] SERVICE",
       description = {
         "Lets an intended change go on that has failed its turn although the checks pass.",
         "Examples are a removed service or check, a tightened firewall and a redirect to another"
             + " host. The machines still take turns, and their checks must still pass."
       })
-  static final class Accept extends ApiVerb {
-    @Mixin private Why why;
-
-    @Option(
-        names = "-service",
-        paramLabel = "<name>",
-        required = true,
-        description = "The service whose change is intended.")
-    private String service = "";
+  static final class Accept extends Lasting {
+    @Override
+    Stream<String> of(StatusJson status) {
+      return status.acceptances().stream().map(RollingJson.AcceptanceJson::service);
+    }
 
     @Override
-    protected void run() {
-      supported(
-          client()
-              .send(
-                  "PUT", ApiClient.path("/v1/rolling/accept?service={}&", service) + why.query()));
+    void begin() {
+      if (service.isEmpty()) {
+        throw usageError("Specify the service whose change is intended.");
+      }
       show(
-          "The change of " + service + " is accepted. Its checks and max_unavailable still apply.");
+          "The change of "
+              + send("accept")
+              + " is accepted. Its checks and max_unavailable still apply.");
     }
   }
 
@@ -229,7 +262,7 @@ final class RollingControl {
       description =
           "Allows a planned outage: every turn is granted, and instances do not have to be healthy"
               + " afterwards.")
-  static final class Allow extends Decision {
+  static final class Allow extends Lasting {
     @Option(
         names = "-for",
         paramLabel = "<duration>",
@@ -238,10 +271,14 @@ final class RollingControl {
     private Duration duration;
 
     @Override
-    protected void run() {
+    Stream<String> of(StatusJson status) {
+      return status.allowances().stream().map(AllowanceJson::service);
+    }
+
+    @Override
+    void begin() {
       show(
-          ("An outage of %s is allowed for %s. To end it earlier, run"
-                  + " \"discovery rolling resume\". If you used -service, repeat that option.")
+          "An outage of %s is allowed for %s. To end it earlier, repeat this with -disable."
               .formatted(
                   send("allow", "for=" + duration.toMillis() + "ms&"), Durations.format(duration)));
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The JSON of {@code /v1/rolling} and {@code /v1/agent/rolling}. */
 public interface RollingJson {
@@ -22,6 +23,15 @@ public interface RollingJson {
       List<PauseJson> pauses,
       List<AllowanceJson> allowances,
       List<AcceptanceJson> acceptances) {
+    /** The service of each pause, allowance and acceptance; empty for one about all services. */
+    Stream<String> decided() {
+      return Stream.of(
+              pauses.stream().map(PauseJson::service),
+              allowances.stream().map(AllowanceJson::service),
+              acceptances.stream().map(AcceptanceJson::service))
+          .flatMap(each -> each);
+    }
+
     /** Only what applies to a service; everything for the empty name. */
     StatusJson of(String service) {
       Predicate<String> applies =

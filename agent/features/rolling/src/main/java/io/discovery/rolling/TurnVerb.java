@@ -4,6 +4,7 @@ import io.discovery.catalog.acl.AclToken;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.InstanceIds;
 import io.discovery.rolling.TurnClient.Postponed;
 import io.discovery.rolling.TurnClient.Undecided;
 import io.discovery.rolling.core.LocalTurn.Phase;
@@ -36,8 +37,8 @@ abstract class TurnVerb extends ApiVerb {
 
   @Option(
       names = "-service",
-      paramLabel = "<id>",
-      description = "Id of an instance that the turn is for; may be repeated.")
+      paramLabel = "<name>",
+      description = "Service that the turn is for, or id of one of its instances; may be repeated.")
   private List<String> services = new ArrayList<>();
 
   @Option(
@@ -87,6 +88,15 @@ abstract class TurnVerb extends ApiVerb {
 
   final List<String> services() {
     return services;
+  }
+
+  /** Replaces the names of services by the ids of their instances on this machine. */
+  final void resolveServices() {
+    services =
+        services.stream()
+            .flatMap(it -> InstanceIds.all(client(), "", it).stream())
+            .distinct()
+            .toList();
   }
 
   Duration defaultTimeout() {

@@ -184,6 +184,12 @@ class RollingControlTest {
     rolling("allow -for soon").fails(2, "is not a duration");
     assertEquals(index, agent.parts().state().index());
     rolling("resume").fails(1, "There is no such pause");
+    rolling("accept").fails(2, "Specify the service");
+    rolling("pause web db").fails(2, "Unmatched argument");
+    rolling("pause  -reason unset").fails(2, "Unmatched argument");
+    rolling("pause web").succeeds();
+    rolling("allow web -disable").fails(1, "would also end another decision");
+    rolling("pause -disable web").succeeds();
     rolling("release web1").fails(1, "There is no such turn");
   }
 

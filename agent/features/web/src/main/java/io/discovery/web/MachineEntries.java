@@ -36,11 +36,29 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
   /**
    * What machines have in common.
    *
+   * @param name of its entry, which scripts may read
    * @param one the predicate for one machine
+   * @param cause empty if the predicate or the outputs of the checks tell it
    * @param remedy empty if the outputs of the checks have to tell it
    */
   private record Failure(
-      Entry.Kind kind, Status status, String one, String several, String remedy) {}
+      Entry.Kind kind,
+      String name,
+      Status status,
+      String one,
+      String several,
+      String cause,
+      String remedy) {
+    Failure(Entry.Kind kind, Status status, String one, String several, String remedy) {
+      this(kind, one, status, one, several, "", remedy);
+    }
+
+    static Failure down(Entry.Kind kind, String name, Status status, String cause, String remedy) {
+      String planned = status == Status.MAINTENANCE ? " in maintenance" : "";
+      return new Failure(
+          kind, name + planned, status, "is down" + planned, "are down" + planned, cause, remedy);
+    }
+  }
 
   Stream<Entry> all() {
     Map<String, Failure> byNode = new HashMap<>();
@@ -79,11 +97,13 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
           "");
     }
     if (absence != null) {
-      String what =
-          (absence.cause() == Absence.Cause.SHUT_DOWN ? "shut down" : "absent")
-              + (status == Status.MAINTENANCE ? " in maintenance" : "");
-      return new Failure(
-          Entry.Kind.ABSENT, status, "is " + what, "are " + what, "start the machine");
+      boolean stopped = absence.cause() == Absence.Cause.SHUT_DOWN;
+      return Failure.down(
+          Entry.Kind.ABSENT,
+          stopped ? "is shut down" : "is absent",
+          status,
+          stopped ? "the agent was stopped" : "the node was removed from the catalog",
+          "start the machine");
     }
     if (status == Status.MAINTENANCE) {
       return new Failure(
@@ -107,11 +127,11 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
           "run \"discovery doctor\" on the machine");
     }
     if (node.causes().stream().anyMatch(each -> each.check().id().equals(Check.SERF_HEALTH))) {
-      return new Failure(
+      return Failure.down(
           Entry.Kind.MACHINES,
-          status,
           "is unreachable",
-          "are unreachable",
+          status,
+          "the agent does not answer",
           "check the machine, its network and its agent");
     }
     String check =
@@ -160,6 +180,9 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
               .toList();
       details.add("Instances in DNS: " + Phrases.list(counts, SERVICES_LISTED));
     }
+    if (!failure.cause().isEmpty()) {
+      details.add("Cause: " + failure.cause());
+    }
     String remedy = failure.remedy();
     if (remedy.isEmpty()) {
       details.addAll(ServiceEntries.details(causes));
@@ -173,7 +196,7 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
     double loss = services.stream().mapToDouble(ServiceEntries::loss).sum();
     return new Entry(
         failure.kind(),
-        failure.one(),
+        failure.name(),
         status,
         new Entry.Text(summary, details, remedy),
         new Entry.Affected(names(services), machines, loss, timeline.since(causes, false)));

@@ -4,6 +4,7 @@ import io.discovery.api.json.Json;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
+import io.discovery.command.Response;
 import io.discovery.command.StatusText;
 import io.discovery.notify.core.Phrases;
 import io.discovery.web.OverviewJson.ProblemReport;
@@ -86,12 +87,13 @@ public final class StatusCommand extends ApiVerb {
 
   /** A stale read also works without a leader, which the list then reports. */
   private ProblemReport read() {
-    ProblemReport report =
-        client()
-            .withReadTimeout(timeout)
-            .get("/v1/overview?stale")
-            .as(OverviewJson.Overview.class)
-            .report();
+    Response answer = client().withReadTimeout(timeout).send("GET", "/v1/overview?stale");
+    if (answer.status() >= 500) {
+      throw new ApiException(
+          "The agent gets no answer from a server (%s). Check which servers run: discovery members"
+              .formatted(answer.text().strip()));
+    }
+    ProblemReport report = answer.ok().as(OverviewJson.Overview.class).report();
     if (report == null) {
       throw new ApiException(
           "The server that has answered is older than 0.5.0; upgrade the servers.");

@@ -109,11 +109,11 @@ class StatusTest {
         1,
         "WARNING: 3 services are degraded, 8 machines are down",
         "degraded queue is degraded: 1 of 8 instances in DNS",
-        "degraded 8 machines are unreachable",
+        "degraded 8 machines are down",
         "degraded cache is degraded: 7 of 8 instances in DNS");
     assertHas(status(1), "a0, a1, a2 and 5 more; all that have rack=a");
     instance("a1", "db", "passing");
-    assertHas(status(2), "machines are down\ncritical     db is down: 8 machines are unreachable");
+    assertHas(status(2), "machines are down\ncritical     db is down: 8 machines are down");
   }
 
   @Test
@@ -130,13 +130,13 @@ class StatusTest {
     assertList(0, "OK: All 2 services are healthy");
     shutDown("a", "db");
     assertList(
-        1, "WARNING: 1 service is degraded, 1 machine is down", "degraded machine a is shut down");
+        1, "WARNING: 1 service is degraded, 1 machine is down", "degraded machine a is down");
     shutDown("b", "db");
     apply(new ExpectedCommands.Retire("a", "kim"));
     assertList(
         2,
         "CRITICAL: 1 service is down, 1 machine is down",
-        "critical db is down: machine b is shut down");
+        "critical db is down: machine b is down");
     assertHas(api.get("/v1/overview/services").body(), "\"db\",\"Status\":\"critical\"");
     assertHas(api.get("/v1/overview/nodes").body(), "\"Instances\":1,\"Absent\":true");
     apply(new ExpectedCommands.Retire("b", "kim"));
@@ -150,7 +150,7 @@ class StatusTest {
         "a", "'Check': {'Name': '_node_maintenance', 'Type': 'maintenance', 'Status': 'critical'}");
     assertHas(status(0), "machine a is in maintenance");
     shutDown("a", "db");
-    assertHas(status(0), "machine a is shut down in maintenance");
+    assertHas(status(0), "machine a is down in maintenance");
   }
 
   @Test

@@ -117,7 +117,7 @@ final class CheckSteps {
     if (check.status() != CheckStatus.CRITICAL) {
       return Link.NODE.fine("the node " + node + " is alive");
     }
-    String text = "the agent on " + node + " cannot be reached by the other agents";
+    String text = node + " is down: its agent cannot be reached by the other agents";
     String remedy =
         "check that the machine and its agent are running (\"systemctl status discovery\"); if they"
             + " are, run \"discovery doctor\" on that node; if the node was removed permanently,"

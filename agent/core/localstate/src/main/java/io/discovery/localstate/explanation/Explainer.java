@@ -216,7 +216,7 @@ public final class Explainer {
     if (evidence.catalog().nodeLeft()) {
       steps.add(
           Link.NODE.stops(
-              "the node " + node + " has left the cluster",
+              node + " is down: its agent has left the cluster",
               "run this on that node: discovery doctor"));
       return;
     }

@@ -69,7 +69,7 @@ class ExplainerTest {
                 + ExplanationFixture.FILE),
         unanswered(
             fixture().registered("there;echo hi", WEB, UNHEALTHY, NODE_FAILED),
-            "the agent on there;echo hi cannot be reached",
+            "there;echo hi is down: its agent cannot be reached",
             "if they are, run \"discovery doctor\" on that node; if the node was removed"
                 + " permanently, run: discovery force-leave -prune 'there;echo hi'"));
   }
@@ -124,7 +124,7 @@ class ExplainerTest {
             "at_once"),
         unanswered(
             fixture().registered("there", WEB, UNHEALTHY, NODE_FAILED),
-            "the agent on there cannot be reached",
+            "there is down: its agent cannot be reached",
             "discovery force-leave -prune there"));
   }
 

@@ -3,7 +3,6 @@ package io.discovery.notify.core;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.MachineService;
-import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
@@ -12,7 +11,6 @@ import io.discovery.notify.core.Notification.Item;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -122,23 +120,12 @@ final class MachineReport {
     }
     int all = view.nodes().size();
     if (unreachable >= MANY && 4 * unreachable >= all) {
-      return "%d of %d machines are unreachable: probably the network has failed"
+      return "%d of %d machines seem down: probably the network has failed"
           .formatted(unreachable, all);
     }
-    if (unreachable == items.size()) {
-      return names + verb + "unreachable";
-    }
-    List<Absence.Cause> absent =
-        items.stream()
-            .map(each -> view.absence(FoldedNames.fold(each.node())))
-            .filter(Objects::nonNull)
-            .map(Absence::cause)
-            .toList();
-    if (!absent.isEmpty()) {
-      boolean isClean =
-          absent.size() == items.size()
-              && absent.stream().allMatch(Absence.Cause.SHUT_DOWN::equals);
-      return names + verb + (isClean ? "shut down" : "down");
+    if (unreachable == items.size()
+        || items.stream().anyMatch(each -> view.absence(FoldedNames.fold(each.node())) != null)) {
+      return names + verb + "down";
     }
     List<String> checks =
         items.stream()

@@ -190,7 +190,8 @@ public record MessageText(String subject, String body) {
   }
 
   private static String printable(String text) {
-    return text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]", " ");
+    return text.replaceAll(
+        "[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]", " ");
   }
 
   private static String cut(String text, int most) {

@@ -110,8 +110,7 @@ class NotifierTest {
     site.turn("a", Turn.State.HELD, true);
     site.machine("a", false);
     assertEquals(NOTHING, site.pass(590));
-    assertEquals(
-        List.of("[WARNING] a is unreachable; puppetmaster (2 still answer)"), site.pass(60));
+    assertEquals(List.of("[WARNING] a is down; puppetmaster (2 still answer)"), site.pass(60));
   }
 
   @Test
@@ -160,8 +159,7 @@ class NotifierTest {
     IntStream.range(0, 20).forEach(i -> site.service("a", "s" + i, true));
     site.machine("a", false);
     assertEquals(
-        List.of("[URGENT] a is unreachable; nobody answers for s0, s1, s10 and 17 more"),
-        site.pass(600));
+        List.of("[URGENT] a is down; nobody answers for s0, s1, s10 and 17 more"), site.pass(600));
     assertTrue(site.messages.getFirst().text().contains("puppetmaster (2 still answer)"));
     site.machine("a", true);
     assertEquals(NOTHING, site.pass(2));
@@ -174,8 +172,7 @@ class NotifierTest {
   @Test
   void aServiceThatDoesNotReturnWithItsMachineGetsItsOwnIncident() {
     site.machine("a", false);
-    assertEquals(
-        List.of("[WARNING] a is unreachable; puppetmaster (2 still answer)"), site.pass(60));
+    assertEquals(List.of("[WARNING] a is down; puppetmaster (2 still answer)"), site.pass(60));
     site.machine("a", true);
     site.service("a", "puppetmaster", false);
     assertEquals(
@@ -193,11 +190,10 @@ class NotifierTest {
       assertEquals(NOTHING, site.pass(1));
     }
     assertEquals(
-        List.of("[WARNING] 17 of 20 machines are unreachable: probably the network has failed"),
+        List.of("[WARNING] 17 of 20 machines seem down: probably the network has failed"),
         site.pass(600));
     IntStream.range(1, 17).forEach(i -> site.machine("n" + i, true));
-    assertEquals(
-        List.of("[WARNING] 16 of 17 machines are back; n0 is unreachable"), site.pass(HOUR));
+    assertEquals(List.of("[WARNING] 16 of 17 machines are back; n0 is down"), site.pass(HOUR));
     site.apply(new Command.DeregisterNode("n0"));
     assertTrue(site.pass(HOUR).getFirst().startsWith("[GONE] n0 left the cluster after"));
   }

@@ -87,10 +87,10 @@ class OpenIncidentsTest {
   void anAcknowledgedMachineIsReportedWhenNobodyElseAnswers() {
     site.service("n0", "web", true);
     site.machine("n0", false);
-    site.expect(60, "[WARNING] n0 is unreachable; web (9 still answer)");
+    site.expect(60, "[WARNING] n0 is down; web (9 still answer)");
     site.acknowledge("n0", 0);
     IntStream.range(1, 10).forEach(i -> site.maintenance("n" + i, true));
-    site.expect(120, "[URGENT] n0 is unreachable; nobody answers for web");
+    site.expect(120, "[URGENT] n0 is down; nobody answers for web");
   }
 
   @Test

@@ -29,7 +29,7 @@ class ServiceIncidentsTest {
     site.service("a", "web", true);
     site.expect(10);
     site.machine("b", false);
-    site.expect(60, "[WARNING] b is unreachable; web (1 still answers)");
+    site.expect(60, "[WARNING] b is down; web (1 still answers)");
   }
 
   @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Machines that leave cleanly. The machine a runs db and web, b and c run web. */
 class ShutdownsTest {
-  private static final String LOST = "[URGENT] a is shut down; nobody answers for db";
+  private static final String LOST = "[URGENT] a is down; nobody answers for db";
   private static final int HOUR = 3600;
 
   private final Site site = new Site();
@@ -75,14 +75,14 @@ class ShutdownsTest {
     site.expect(
         HOUR,
         "[URGENT] db: nobody answers, 1 of 1 down (a)",
-        "[WARNING] 1 of 2 machines are back; b is unreachable; web (2 still answer)");
+        "[WARNING] 1 of 2 machines are back; b is down; web (2 still answer)");
   }
 
   @Test
   void oneAmongSeveralIsReportedOnlyWhenItIsOverdue() {
     site.shutDown("b");
     site.expect(1195);
-    site.expect(10, "[WARNING] b is shut down; web (2 still answer)");
+    site.expect(10, "[WARNING] b is down; web (2 still answer)");
     site.apply(new ExpectedCommands.Retire("b", "ann"));
     site.expect(60, "[OK] b was removed after 20m 5s");
   }
@@ -110,7 +110,7 @@ class ShutdownsTest {
   void theShutdownOfThreeQuartersIsNoReboot() {
     site.boot("d", true, "web");
     List.of("b", "c", "d").forEach(site::shutDown);
-    site.expect(60, "[WARNING] b, c, d are shut down; web (1 still answers)");
+    site.expect(60, "[WARNING] b, c, d are down; web (1 still answers)");
   }
 
   @Test

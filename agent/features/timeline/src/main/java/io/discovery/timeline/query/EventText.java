@@ -96,9 +96,9 @@ final class EventText {
       case CHECK_WARNING -> "warns";
       case CHECK_CRITICAL -> "is critical";
       case MACHINE_JOINED -> "joined";
-      case MACHINE_FAILED -> "became unreachable";
+      case MACHINE_FAILED -> "went down: its agent does not answer";
       case MACHINE_RETURNED -> "returned";
-      case MACHINE_LEFT -> "left";
+      case MACHINE_LEFT -> "went down or was removed";
       case PUPPET_CHANGED -> "changed resources";
       case PUPPET_FAILED, TURN_FAILED -> "failed";
       case PUPPET_HELD -> "held changes";

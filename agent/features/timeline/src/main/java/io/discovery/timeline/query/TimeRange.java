@@ -2,6 +2,7 @@ package io.discovery.timeline.query;
 
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Query;
+import io.discovery.document.WrittenTime;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,17 +31,22 @@ record TimeRange(long since, long until) {
       if (!since.isEmpty() || !until.isEmpty()) {
         throw HttpProblem.bad("around cannot be combined with since or until: omit one of them");
       }
-      WrittenTime time = WrittenTime.parse("around", around, now);
+      WrittenTime time = time("around", around, now);
       Duration margin = time.form() == WrittenTime.Form.DAY ? Duration.ZERO : AROUND;
       return between(time.start().minus(margin), time.end().plus(margin), now);
     }
-    WrittenTime last = WrittenTime.parse("until", until.isEmpty() ? "now" : until, now);
+    WrittenTime last = time("until", until.isEmpty() ? "now" : until, now);
     if (since.isEmpty()) {
       ZonedDateTime end = last.end().isAfter(now) ? now : last.end();
       return between(end.minus(usual), end, now);
     }
-    WrittenTime first = WrittenTime.parse("since", since, now);
+    WrittenTime first = time("since", since, now);
     return between(first.start(), last.endAfter(first), now);
+  }
+
+  private static WrittenTime time(String name, String text, ZonedDateTime now) {
+    return WrittenTime.parse(text, now, WrittenTime.Direction.PAST)
+        .orElseThrow(() -> HttpProblem.bad(WrittenTime.refusal(name, text)));
   }
 
   private static TimeRange between(ZonedDateTime start, ZonedDateTime end, ZonedDateTime now) {

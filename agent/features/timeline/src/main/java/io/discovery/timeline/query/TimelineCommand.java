@@ -30,14 +30,14 @@ public final class TimelineCommand extends ApiVerb {
   /** The events of all pages are in memory before the oldest is printed. */
   private static final int MAX_EVENTS = 20_000;
 
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "SERVICE",
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = "A service, or else a machine.")
+  private String name = "";
+
+  @Option(
+      names = "-service",
+      paramLabel = "<name>",
       description = "Only this service, with the Puppet runs, turns and failures of its machines.")
   private String service = "";
-
-  @Option(names = "-service", paramLabel = "<name>", description = "The same as SERVICE.")
-  private String serviceOption = "";
 
   @Option(names = "-node", paramLabel = "<name>", description = "Only this machine.")
   private String node = "";
@@ -98,10 +98,10 @@ public final class TimelineCommand extends ApiVerb {
 
   @Override
   protected void run() {
-    if (!service.isEmpty() && !serviceOption.isEmpty()) {
-      throw usageError("Specify either SERVICE or -service.");
+    if (!name.isEmpty() && !service.isEmpty()) {
+      throw usageError("Specify either NAME or -service.");
     }
-    service += serviceOption;
+    service += name;
     ZoneId zone = ZoneId.systemDefault();
     String times =
         ApiClient.path("since={}&until={}&around={}&zone={}", since, until, around, zone.getId());

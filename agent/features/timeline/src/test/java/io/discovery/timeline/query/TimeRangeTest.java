@@ -57,7 +57,7 @@ class TimeRangeTest {
 
   @ParameterizedTest
   @CsvSource({
-    "since=3, write an age",
+    "since=3, write a duration",
     "since=25:00, Invalid since",
     "since=99999999999999999999h, Invalid since",
     "until=2027-02-30, Invalid until",

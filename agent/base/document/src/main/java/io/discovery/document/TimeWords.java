@@ -1,5 +1,6 @@
-package io.discovery.timeline.query;
+package io.discovery.document;
 
+import io.discovery.document.WrittenTime.Direction;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.Month;
@@ -32,14 +33,21 @@ final class TimeWords {
   private TimeWords() {}
 
   /** Leaves what it does not know as it is. */
-  static String rewrite(String written, LocalDate today) {
-    String text = written.strip().toLowerCase(Locale.ROOT).replaceAll(" +(at +)?", " ");
-    text = AMOUNT.matcher(text).replaceAll(TimeWords::amount);
-    text = text.replaceAll("(?<=\\d[wdhm]) (?=\\d)", "");
+  static String rewrite(String written, LocalDate today, Direction direction) {
+    String text = amounts(written);
     text = TWELVE_HOURS.matcher(text).replaceAll(TimeWords::clock);
-    text = DATE.matcher(text).replaceAll(found -> date(found, today));
+    text = DATE.matcher(text).replaceAll(found -> date(found, today, direction));
     text = WORD.matcher(text).replaceAll(TimeWords::weekday);
     return DAY_AFTER_TIME.matcher(text).replaceAll("$2 $1");
+  }
+
+  /** Rewrites only the durations: {@code 2 hours 30 min} becomes {@code 2h30m}. */
+  static String amounts(String written) {
+    String text = written.strip().toLowerCase(Locale.ROOT).replaceAll(" +(at +)?", " ");
+    return AMOUNT
+        .matcher(text)
+        .replaceAll(TimeWords::amount)
+        .replaceAll("(?<=\\d[wdhm]) (?=\\d)", "");
   }
 
   private static String amount(MatchResult found) {
@@ -51,22 +59,33 @@ final class TimeWords {
     return hour + (found.group(2) == null ? ":00" : found.group(2));
   }
 
-  /** Without a year, it is the last such day. */
-  private static String date(MatchResult found, LocalDate today) {
+  /** Without a year, it is the last or the next such day. */
+  private static String date(MatchResult found, LocalDate today, Direction direction) {
     boolean monthFirst = found.group(1) != null;
     int day = Integer.parseInt(found.group(monthFirst ? 2 : 3));
     return named(Month.values(), found.group(monthFirst ? 1 : 4))
         .map(month -> MonthDay.of(month, day))
-        .map(it -> it.atYear(today.getYear() - (it.isAfter(MonthDay.from(today)) ? 1 : 0)))
+        .map(
+            it ->
+                it.atYear(
+                    today.getYear()
+                        + switch (direction) {
+                          case PAST -> it.isAfter(MonthDay.from(today)) ? -1 : 0;
+                          case FUTURE -> it.isBefore(MonthDay.from(today)) ? 1 : 0;
+                        }))
         .map(LocalDate::toString)
         .orElse(found.group());
   }
 
   private static String weekday(MatchResult found) {
-    return named(DayOfWeek.values(), found.group()).map(EventText::word).orElse(found.group());
+    return named(DayOfWeek.values(), found.group()).map(TimeWords::word).orElse(found.group());
   }
 
   private static <T extends Enum<T>> Optional<T> named(T[] all, String beginning) {
-    return Stream.of(all).filter(each -> EventText.word(each).startsWith(beginning)).findFirst();
+    return Stream.of(all).filter(each -> word(each).startsWith(beginning)).findFirst();
+  }
+
+  private static String word(Enum<?> name) {
+    return name.name().toLowerCase(Locale.ROOT);
   }
 }
