@@ -1,8 +1,8 @@
 package io.discovery.api.model;
 
 /**
- * The last change on a machine before a failure that still lasts. All texts are empty if the
- * timeline has none.
+ * The last change on a machine before a failure that still lasts. A text is empty if the timeline
+ * does not know it.
  *
  * @param failed when the failure began
  * @param changed when the change began

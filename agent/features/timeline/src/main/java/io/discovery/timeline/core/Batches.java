@@ -10,8 +10,8 @@ public final class Batches {
   /** Longest time of a block or a file, ms: the unit in which events expire. */
   public static final long HOUR_MILLIS = 3_600_000;
 
-  /** A longer time without a sign of a leader is a gap, ms. Servers record one every minute. */
-  public static final long SILENCE_MILLIS = 90_000;
+  /** A longer time without a sign of a leader is a gap, ms. Servers record one every 5 s. */
+  public static final long SILENCE_MILLIS = 15_000;
 
   /** Approximate size at which a block ends, bytes; a part of a file. */
   private static final int BLOCK_BYTES = 64 << 10;

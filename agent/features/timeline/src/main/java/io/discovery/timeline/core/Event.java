@@ -46,6 +46,9 @@ public record Event(
     int count,
     long firstMillis) {
 
+  /** Most details of an event: as many as a turn has resources. */
+  public static final int MAX_DETAILS = 32;
+
   public Event {
     services = List.copyOf(services);
     details = List.copyOf(details);
@@ -84,6 +87,11 @@ public record Event(
   /** Its service if it has exactly one, or else an empty text. */
   public String service() {
     return services.size() == 1 ? services.getFirst() : "";
+  }
+
+  /** Whether it begins, continues or ends a time in which its service has no healthy instance. */
+  public boolean isOfTotalOutage() {
+    return before != null && after != null && (before.healthy() == 0 || after.healthy() == 0);
   }
 
   /** The actor for people, with the name of its token. */

@@ -69,7 +69,10 @@ public final class EventDecoder {
     upper = ascii.toUpperCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
     countsReader = selection.node().isEmpty() && reader instanceof CountsReader it ? it : null;
     for (int i = 0; i < KINDS.length; i++) {
-      selectedKinds[i] = selection.kinds().contains(KINDS[i]);
+      // Keys belong to no machine, and may be most of the events.
+      selectedKinds[i] =
+          selection.kinds().contains(KINDS[i])
+              && (selection.node().isEmpty() || KINDS[i].group() != EventKind.Group.KEY);
     }
   }
 

@@ -41,7 +41,15 @@ public enum EventKind {
   KEY_WRITTEN(Group.KEY),
   KEY_DELETED(Group.KEY),
   KEY_LOCKED(Group.KEY),
-  KEY_UNLOCKED(Group.KEY);
+  KEY_UNLOCKED(Group.KEY),
+  /** It has become a total outage. */
+  INCIDENT_ESCALATED(Group.INCIDENT),
+  /** Any other further message, or further machines; also a notice that opens no incident. */
+  INCIDENT_UPDATED(Group.INCIDENT),
+  /** A message has not reached a contact. */
+  INCIDENT_UNDELIVERED(Group.INCIDENT),
+  /** An instance has failed during a silence, whose author is the actor. */
+  INCIDENT_SILENCED(Group.INCIDENT);
 
   /** Kinds with the same components and permissions. */
   public enum Group {
@@ -55,7 +63,9 @@ public enum EventKind {
     PUPPET,
     /** Node, services, actor, reason or problem as text, resources as details. */
     TURN,
-    /** Its id as subject, services, summary as text, machines as details, node if it has one. */
+    /**
+     * Its id as subject, services, its message as text, machines as details, node if it has one.
+     */
     INCIDENT,
     /** The action as subject, such as {@code rolling.pause}; actor, text, perhaps node, service. */
     OPERATOR,

@@ -5,7 +5,12 @@ import io.discovery.acl.Requirement;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.registry.Check;
+import io.discovery.timeline.core.EventKind.Group;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +47,41 @@ public final class EventVisibility {
   /** Whether the reader may know the counts of a service, which include every machine. */
   public boolean showsCounts(String service) {
     return allNodes && reads(Resource.SERVICE, service);
+  }
+
+  /**
+   * What the reader lacks to see all events of a selection. It does not depend on the events, so it
+   * tells nothing about them.
+   *
+   * @param key the beginning of the selected keys; null if no key is selected
+   */
+  public List<String> lacks(Selection of, @Nullable String key) {
+    Set<Group> groups = of.kinds().stream().map(EventKind::group).collect(Collectors.toSet());
+    boolean ofAll =
+        !Collections.disjoint(groups, Set.of(Group.TURN, Group.INCIDENT, Group.OPERATOR));
+    boolean ofServices = ofAll || groups.contains(Group.INSTANCE) || groups.contains(Group.CHECK);
+    boolean ofCluster = of.node().isEmpty() && of.service().isEmpty();
+    List<String> lacking = new ArrayList<>();
+    if (!groups.equals(Set.of(Group.KEY)) && !reads(Resource.NODE, ofAll ? "" : of.node())) {
+      lacking.add("node:read on all machines");
+    }
+    if (ofServices && !reads(Resource.SERVICE, ofAll ? "" : of.service())) {
+      lacking.add("service:read on all services");
+    }
+    if (key != null
+        && groups.contains(Group.KEY)
+        && !reader.allows(new Requirement.Prefix(Resource.KEY, key, ofKeys))) {
+      lacking.add("key:" + (ofKeys == Level.LIST ? "list" : "read") + " on all selected keys");
+    }
+    if (ofCluster
+        && groups.contains(Group.OPERATOR)
+        && !reader.allows(Requirement.read(Resource.OPERATOR, ""))) {
+      lacking.add("operator:read");
+    }
+    if (ofCluster && groups.equals(Set.of(Group.OPERATOR)) && !acls) {
+      lacking.add("acl:read");
+    }
+    return lacking;
   }
 
   /** The event as the reader may see it; null if it is hidden. */

@@ -4,8 +4,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A time for which events may be missing; ms since the epoch. */
-public record Gap(long fromMillis, long toMillis) {
+/**
+ * A time of which the timeline has no record; ms since the epoch.
+ *
+ * @param hasAllEntries whether no log entry is missing, so that the catalog was the same at both
+ *     ends
+ */
+public record Gap(long fromMillis, long toMillis, boolean hasAllEntries) {
+  /** One in which the catalog may have changed. */
+  public Gap(long fromMillis, long toMillis) {
+    this(fromMillis, toMillis, false);
+  }
+
   /** Sorts the gaps, the oldest first, and joins those that touch. */
   public static List<Gap> joined(List<Gap> unsorted) {
     List<Gap> gaps = new ArrayList<>(unsorted);
@@ -14,8 +24,13 @@ public record Gap(long fromMillis, long toMillis) {
     for (Gap each : gaps) {
       if (joined.isEmpty() || joined.getLast().toMillis() < each.fromMillis()) {
         joined.add(each);
-      } else if (joined.getLast().toMillis() < each.toMillis()) {
-        joined.add(new Gap(joined.removeLast().fromMillis(), each.toMillis()));
+      } else {
+        Gap last = joined.removeLast();
+        joined.add(
+            new Gap(
+                last.fromMillis,
+                Math.max(last.toMillis, each.toMillis),
+                last.hasAllEntries && each.hasAllEntries));
       }
     }
     return joined;

@@ -35,8 +35,18 @@ public record Selection(
   public boolean matches(Event event) {
     return kinds.contains(event.kind())
         && overlaps(event.firstMillis(), event.millis())
-        && (node.isEmpty() || node.equalsIgnoreCase(event.node()) || Summaries.isOfAnyNode(event))
+        && (node.isEmpty() || includesNode(event))
         && (includesAny(event.services()) || Summaries.isOfAnyService(event));
+  }
+
+  /** An incident with more machines than its event can list may have any machine. */
+  private boolean includesNode(Event event) {
+    List<String> machines = event.details();
+    return node.equalsIgnoreCase(event.node())
+        || Summaries.isOfAnyNode(event)
+        || (event.kind().group() == EventKind.Group.INCIDENT
+            && (machines.size() == Event.MAX_DETAILS
+                || machines.stream().anyMatch(node::equalsIgnoreCase)));
   }
 
   private boolean includesAny(List<String> services) {

@@ -159,11 +159,14 @@ public final class Summaries {
       return;
     }
     kept.addAll(events.subList(0, count));
-    for (List<Event> each :
-        groups(
-            events.subList(count, events.size()), it -> isAction(it) ? it.subject() : it.kind())) {
+    for (List<Event> each : groups(events.subList(count, events.size()), Summaries::action)) {
       kept.add(summary(each));
     }
+  }
+
+  /** A total outage has a summary of its own, so that milder events do not hide it. */
+  private static Object action(Event event) {
+    return isAction(event) ? event.subject() : List.of(event.kind(), event.isOfTotalOutage());
   }
 
   private static Event summary(List<Event> events) {

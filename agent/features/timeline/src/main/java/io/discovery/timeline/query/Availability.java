@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the counts of a service's instances back from the present. An event tells them until the
- * next gap, and since the previous one. Used once.
+ * next gap that lacks entries, and since the previous one. Used once.
  */
 final class Availability implements CountsReader {
   /** The gaps at both ends of the timeline grow while it is read, usually by less than this, ms. */
@@ -184,11 +184,18 @@ final class Availability implements CountsReader {
     while (first > 0 && gaps.get(first - 1).toMillis() > time) {
       first--;
     }
-    if (first == gapsLeft) {
-      steps.add(time, reached, earlier == null ? later : earlier);
-    } else {
-      steps.add(gaps.get(gapsLeft - 1).toMillis(), reached, later);
-      steps.add(time, gaps.get(first).fromMillis(), earlier);
+    List<Gap> between = gaps.subList(first, gapsLeft);
+    long losses = between.stream().filter(each -> !each.hasAllEntries()).count();
+    Counts counts = losses == 0 && earlier != null ? earlier : later;
+    long end = reached;
+    for (Gap each : between.reversed()) {
+      steps.add(each.toMillis(), end, counts);
+      end = each.fromMillis();
+      if (!each.hasAllEntries()) {
+        losses--;
+        counts = losses == 0 ? earlier : null;
+      }
     }
+    steps.add(time, end, counts);
   }
 }

@@ -5,6 +5,7 @@ import io.discovery.api.http.Query;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.EventKind.Group;
+import io.discovery.timeline.core.EventVisibility;
 import io.discovery.timeline.core.Selection;
 import java.util.EnumSet;
 import java.util.List;
@@ -65,6 +66,19 @@ record EventFilter(String service, String node, String key, String by, Set<Event
         : new Selection(from, to, "", "", true, kinds);
   }
 
+  /** Says which permissions the reader lacks to see all selected events; empty if none. */
+  String hiddenFrom(EventVisibility reader) {
+    boolean hasKeys = !key.isEmpty() || (service.isEmpty() && node.isEmpty());
+    List<String> lacking = reader.lacks(withoutTime(), hasKeys ? key : null);
+    return lacking.isEmpty()
+        ? ""
+        : "Events may be hidden, because you lack " + String.join(", ", lacking) + ".";
+  }
+
+  private Selection withoutTime() {
+    return new Selection(0, Long.MAX_VALUE, service, node, true, kinds);
+  }
+
   /**
    * Selects among the events of {@link #selection}. With a key and a service or machine, the events
    * of both are selected.
@@ -80,6 +94,6 @@ record EventFilter(String service, String node, String key, String by, Set<Event
       // A summary without a name may include the key.
       return event.subject().startsWith(key) || event.subject().isEmpty();
     }
-    return new Selection(0, Long.MAX_VALUE, service, node, true, kinds).matches(event);
+    return withoutTime().matches(event);
   }
 }

@@ -80,7 +80,8 @@ final class EventPage {
         rows.json(),
         GapJson.within(range, source.gaps()),
         next,
-        List.of());
+        List.of(),
+        filter.hiddenFrom(visibility));
   }
 
   private boolean add(Event stored) {

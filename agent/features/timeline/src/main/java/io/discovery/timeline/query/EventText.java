@@ -10,19 +10,25 @@ import io.discovery.timeline.core.OperatorAction;
 import io.discovery.timeline.query.TimelineJson.EventJson;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Puts events into words, for the command, the page, {@code why} and notifications. */
 final class EventText {
   private static final int SERVICES_NAMED = 3;
+
+  /** The notifier takes a second or two to record that a silence has begun or expired, ms. */
+  private static final long LATE_MILLIS = 5_000;
 
   private EventText() {}
 
   /**
    * @param count number of the events for which it stands
    * @param first time of the first of them
+   * @param worst the lowest counts after any of them
    */
-  static EventJson json(Event of, int count, long first) {
+  static EventJson json(Event of, int count, long first, @Nullable Counts worst) {
     Group group = of.kind().group();
     String kind = word(group);
     String time = TimelineJson.time(of.millis());
@@ -31,9 +37,10 @@ final class EventText {
         kind,
         group == Group.OPERATOR ? of.subject() : of.kind().label().substring(kind.length() + 1),
         status(of),
-        group == Group.PUPPET && of.durationMillis() >= 1_000
-            ? join(summary(of), "; began ", age(of.durationMillis()), " earlier")
-            : summary(of),
+        join(
+            summary(of),
+            earlier(of),
+            Objects.equals(worst, of.after()) ? "" : counts(", at worst ", worst)),
         details(of),
         of.node(),
         of.service(),
@@ -46,6 +53,19 @@ final class EventText {
         first == of.millis() ? time : TimelineJson.time(first));
   }
 
+  /** A run is reported at its end, and a silence may begin while no server runs. */
+  private static String earlier(Event of) {
+    return switch (of.kind().group()) {
+      case PUPPET ->
+          of.durationMillis() < 1_000 ? "" : join("; began ", age(of.durationMillis()), " earlier");
+      case OPERATOR ->
+          of.durationMillis() < LATE_MILLIS
+              ? ""
+              : join("; that was ", age(of.durationMillis()), " earlier");
+      default -> "";
+    };
+  }
+
   static String summary(Event of) {
     String node = of.node().isEmpty() ? "several machines" : of.node();
     String by = prefixed(" by ", of.by());
@@ -53,7 +73,8 @@ final class EventText {
     String version = of.version().isEmpty() ? "" : join(" (", of.version(), ")");
     String verb = verb(of);
     return switch (of.kind().group()) {
-      case INSTANCE -> join(instance(of), " on ", node, " ", verb, cause(of), by, counts(of));
+      case INSTANCE ->
+          join(instance(of), " on ", node, " ", verb, cause(of), by, counts("; ", of.after()));
       case CHECK -> join("check", prefixed(" ", of.check()), " on ", node, " ", verb);
       case MACHINE, LEADER -> join(node, " ", verb, prefixed(", removed", by), text);
       case PUPPET -> join("Puppet on ", node, version, text.isEmpty() ? prefixed(" ", verb) : text);
@@ -66,7 +87,7 @@ final class EventText {
               verb,
               of.kind() == EventKind.TURN_STARTED ? by : "",
               text);
-      case INCIDENT -> join("incident ", verb, text);
+      case INCIDENT -> join("incident ", verb, by, text);
       case OPERATOR -> join(verb, target(of), by, text);
       case KEY -> join(key(of), " ", verb, by, text, version);
     };
@@ -107,6 +128,10 @@ final class EventText {
       case TURN_DONE -> "is done";
       case TURN_ENDED -> "was released or withdrawn";
       case INCIDENT_OPENED -> "opened";
+      case INCIDENT_ESCALATED -> "became a total outage";
+      case INCIDENT_UPDATED -> "updated";
+      case INCIDENT_UNDELIVERED -> "not delivered";
+      case INCIDENT_SILENCED -> "silenced" + target(of);
       case INCIDENT_CLOSED ->
           of.durationMillis() == 0 ? "closed" : "closed after " + age(of.durationMillis());
       case OPERATOR_ACTION -> action(of.subject());
@@ -158,9 +183,8 @@ final class EventText {
     };
   }
 
-  private static String counts(Event of) {
-    Counts after = of.after();
-    return after == null ? "" : "; " + after.healthy() + " of " + after.total() + " healthy";
+  private static String counts(String prefix, @Nullable Counts of) {
+    return of == null ? "" : prefix + of.healthy() + " of " + of.total() + " healthy";
   }
 
   private static List<String> details(Event of) {
@@ -186,11 +210,14 @@ final class EventText {
           MACHINE_FAILED,
           PUPPET_FAILED,
           TURN_FAILED,
-          INCIDENT_OPENED ->
+          INCIDENT_OPENED,
+          INCIDENT_ESCALATED,
+          INCIDENT_UNDELIVERED ->
           "critical";
-      case CHECK_WARNING, PUPPET_HELD -> "warning";
+      case CHECK_WARNING, PUPPET_HELD, INCIDENT_UPDATED -> "warning";
       case INSTANCE_ENTERED -> of.cause() == Cause.PROTECTION ? "warning" : "passing";
       case INSTANCE_RECOVERED, CHECK_PASSING, MACHINE_RETURNED, TURN_DONE -> "passing";
+      case INCIDENT_SILENCED -> "maintenance";
       default -> "info";
     };
   }

@@ -46,12 +46,14 @@ final class LastChange {
   /** Blocks. */
   LastChangeJson read(Reading source) {
     source.scan(new Selection(0, Long.MAX_VALUE, "", node, true), this::add);
-    if (failure == null || change == null) {
+    if (failure == null) {
       return new LastChangeJson("", "", "");
     }
+    String failed = hasLoss(source, failure) ? "" : TimelineJson.time(failure.millis());
+    if (change == null) {
+      return new LastChangeJson(failed, "", "");
+    }
     long began = Math.min(began(change), failure.millis());
-    long reported = change.millis();
-    boolean incomplete = source.gaps().stream().anyMatch(gap -> gap.toMillis() > reported);
     List<String> details = change.details();
     return new LastChangeJson(
         TimelineJson.time(failure.millis()),
@@ -62,7 +64,12 @@ final class LastChange {
                 : " before the failure: ")
             + EventText.summary(change)
             + (details.isEmpty() ? "" : ": " + EventText.list(details, DETAILS_NAMED))
-            + (incomplete ? "; the timeline has a gap since then" : ""));
+            + (hasLoss(source, change) ? "; the timeline has a gap since then" : ""));
+  }
+
+  private static boolean hasLoss(Reading source, Event since) {
+    return source.gaps().stream()
+        .anyMatch(gap -> !gap.hasAllEntries() && gap.toMillis() > since.millis());
   }
 
   private boolean add(Event stored) {

@@ -113,6 +113,7 @@ public final class TimelineCommand extends ApiVerb {
     } else {
       PageJson found = events(times);
       format.print(found, () -> printer.print(found));
+      failIf(found.events().isEmpty() && !found.hidden().isEmpty());
     }
   }
 
@@ -137,7 +138,8 @@ public final class TimelineCommand extends ApiVerb {
       page = page(older, limit - events.size());
       events.addAll(page.events());
     }
-    return new PageJson(page.since(), page.until(), events, page.gaps(), page.next(), notes);
+    return new PageJson(
+        page.since(), page.until(), events, page.gaps(), page.next(), notes, page.hidden());
   }
 
   private PageJson page(String times, int wanted) {

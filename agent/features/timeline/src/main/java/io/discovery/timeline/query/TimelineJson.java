@@ -21,6 +21,7 @@ public final class TimelineJson {
    * @param gaps of the whole selected time, the oldest first
    * @param next the parameter {@code cursor} for older events; empty if there are none
    * @param notes why a page may be empty, for people
+   * @param hidden which permissions the client lacks to see all events, for people; else empty
    */
   public record PageJson(
       String since,
@@ -28,9 +29,10 @@ public final class TimelineJson {
       List<EventJson> events,
       List<GapJson> gaps,
       String next,
-      List<String> notes) {
+      List<String> notes,
+      String hidden) {
     PageJson withNotes(List<String> others) {
-      return new PageJson(since, until, events, gaps, next, others);
+      return new PageJson(since, until, events, gaps, next, others, hidden);
     }
   }
 

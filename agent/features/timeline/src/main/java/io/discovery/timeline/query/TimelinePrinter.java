@@ -66,7 +66,9 @@ record TimelinePrinter(Lines out, ZoneId zone, boolean all) {
         out.show(INDENT, "  and " + (size - shown) + " more; -all shows them");
       }
     }
-    if (page.events().isEmpty()) {
+    if (page.events().isEmpty() && !page.hidden().isEmpty()) {
+      out.show("You may read no such event " + span(page.since(), page.until()) + ".");
+    } else if (page.events().isEmpty()) {
       out.show(
           "No such event is recorded "
               + span(page.since(), page.until())
@@ -76,6 +78,9 @@ record TimelinePrinter(Lines out, ZoneId zone, boolean all) {
     }
     if (!all && page.events().stream().anyMatch(each -> each.count() > 1)) {
       out.show("Repetitions are folded; -all lists them.");
+    }
+    if (!page.hidden().isEmpty()) {
+      out.show(page.hidden());
     }
     page.notes().forEach(out::show);
   }

@@ -8,9 +8,8 @@
  * keys, the others share three lines.
  *
  * <p>Availability is rounded down to three decimals, and each step of its plot shows the worst
- * known moment. The time before a gap is unknown if the service has no event since the previous
- * gap. For the last change before a failure, notifications wait at most one second, and {@code why}
- * about two.
+ * known moment. The time before a gap is unknown if it lacks log entries, and the service has no
+ * event since the previous such gap.
  */
 @NullMarked
 package io.discovery.timeline.query;

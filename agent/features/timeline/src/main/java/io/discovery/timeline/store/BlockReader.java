@@ -59,8 +59,10 @@ final class BlockReader {
       if (length < 0 || length > end - at - PREFIX_BYTES) {
         throw new IOException("an event is longer than its block");
       }
+      int nodes = intAt(at + 2 * Integer.BYTES);
+      // An incident of several machines has no bit for them.
       if ((intAt(at + Integer.BYTES) & serviceBits) == serviceBits
-          && (intAt(at + 2 * Integer.BYTES) & nodeBits) == nodeBits) {
+          && (nodes == 0 || (nodes & nodeBits) == nodeBits)) {
         if (count == found.length) {
           found = Arrays.copyOf(found, 2 * count);
         }

@@ -1,5 +1,6 @@
 package io.discovery.timeline.store;
 
+import io.discovery.timeline.core.Batches;
 import io.discovery.timeline.core.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +25,11 @@ record Segment(long number, BlockFormat.Extent extent, boolean compact) {
 
   int bytes() {
     return extent.bytes();
+  }
+
+  /** Whether it has times well outside its span, which a single header might not show. */
+  boolean hasClockStep() {
+    return extent.latest() - extent.earliest() > span().durationMillis() + Batches.SILENCE_MILLIS;
   }
 
   /** The space that these take on the disk. */

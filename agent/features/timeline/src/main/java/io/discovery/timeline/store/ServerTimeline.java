@@ -30,7 +30,10 @@ public final class ServerTimeline implements Feature.Running {
   private static final System.Logger LOG = System.getLogger("io.discovery.timeline");
 
   /** Two ticks are well within {@link io.discovery.timeline.core.Batches#SILENCE_MILLIS}. */
-  private static final Duration TICK = Duration.ofSeconds(30);
+  private static final Duration TICK = Duration.ofSeconds(5);
+
+  /** Events that take longer to arrive are lost, and a disk that takes longer hangs. */
+  private static final Duration OVERDUE = Duration.ofSeconds(30);
 
   /** Keeps the loop's first step out of the start, and joins the gaps of one catch-up. */
   private static final Duration SETTLE = Duration.ofSeconds(1);
@@ -50,8 +53,10 @@ public final class ServerTimeline implements Feature.Running {
   private volatile long nextTick;
   private final AtomicLong recordedIndex = new AtomicLong();
 
-  /** The index at the last tick, whose events have had time to arrive; 0 without a leader. */
-  private long applied;
+  /** An index whose events had not arrived at a tick, or 0. */
+  private long awaited;
+
+  private long awaitedUntil;
 
   public ServerTimeline(Feature.Host host, Scheduler scheduler) {
     this.scheduler = scheduler;
@@ -128,23 +133,15 @@ public final class ServerTimeline implements Feature.Running {
   }
 
   private Duration step() {
-    long settled = applied;
     boolean ticks = scheduler.nanos() >= nextTick;
     if (ticks) {
-      PublishedState state = agent.catalog().published();
-      applied = state.knownLeader() ? state.snapshot().index() : 0;
       nextTick = scheduler.nanos() + TICK.toNanos();
     }
     String cluster = agent.servers().cluster();
     long due = nextTick;
     try {
-      if (ticks && settled > 0 && applied > 0 && !cluster.isEmpty()) {
-        if (store.confirm(scheduler.millis(), UUID.fromString(cluster), settled)) {
-          writes.clear();
-        } else {
-          missing.set(true);
-        }
-        recordedIndex.accumulateAndGet(settled, Math::max);
+      if (ticks && !cluster.isEmpty()) {
+        confirm(UUID.fromString(cluster));
       }
       store.maintain(scheduler.millis());
       if (!cluster.isEmpty()) {
@@ -155,6 +152,32 @@ public final class ServerTimeline implements Feature.Running {
       warn(upkeep, e);
     }
     return scheduler.until(due);
+  }
+
+  /** Records that there is a leader, as soon as the events of the applied entries are stored. */
+  private void confirm(UUID cluster) throws IOException {
+    PublishedState state = agent.catalog().published();
+    long applied = state.snapshot().index();
+    if (!state.knownLeader() || applied == 0) {
+      awaited = 0;
+      return;
+    }
+    long recorded = recordedIndex.get();
+    if (awaited == 0 && recorded < applied) {
+      awaited = applied;
+      awaitedUntil = scheduler.nanos() + OVERDUE.toNanos();
+    }
+    if (recorded < awaited && scheduler.nanos() < awaitedUntil) {
+      return;
+    }
+    long index = Math.max(recorded, awaited);
+    awaited = 0;
+    if (store.confirm(scheduler.millis(), cluster, index)) {
+      writes.clear();
+    } else {
+      missing.set(true);
+    }
+    recordedIndex.accumulateAndGet(index, Math::max);
   }
 
   private void warn(WarnOnChange problem, IOException e) {
@@ -179,7 +202,7 @@ public final class ServerTimeline implements Feature.Running {
   @Override
   public List<Fault> faults() {
     // The loop waits for every write, so it is late if the disk hangs.
-    boolean hangs = scheduler.nanos() - nextTick > TICK.toNanos();
+    boolean hangs = scheduler.nanos() - nextTick > OVERDUE.toNanos();
     return List.of(
         Fault.of(
             Risk.TIMELINE,

@@ -43,7 +43,7 @@ final class TimelineStore {
   private volatile boolean loaded;
 
   /** When this server was last known to follow a leader. */
-  private long confirmed;
+  private volatile long confirmed;
 
   /** What has been deleted up to this time is not copied again. */
   private long deleted;
@@ -156,7 +156,7 @@ final class TimelineStore {
       return true;
     }
     files.replace(List.of(), bytes);
-    if (old != null && !newest.compact()) {
+    if (old != null && !newest.compact() && !newest.hasClockStep()) {
       files.replace(List.of(newest), BlockFormat.encode(old));
     }
     return continues;
@@ -233,7 +233,7 @@ final class TimelineStore {
     byte[] buffer = spare == null ? new byte[BlockFormat.MAX_BYTES] : spare;
     List<Gap> gaps =
         new Scan(files, buffer, selection, now - retention.keepMillis(), reader)
-            .run(now, cancelled);
+            .run(now, confirmed, cancelled);
     spareBuffer.set(buffer);
     return gaps;
   }

@@ -80,6 +80,16 @@ class AvailabilityTest {
   }
 
   @Test
+  void aTimeWithoutALeaderIsUnknown_butNotTheTimeAroundIt() {
+    events.gaps.add(new Gap(events.at(120), events.at(130), true));
+    events.gaps.add(new Gap(events.at(150), events.at(160), true));
+    check(HEALTHY, "22?22?2222", 100.0);
+    events.gaps.add(gap(170, 180));
+    events.add(50, web("a", 1, 0));
+    check(HEALTHY, "00?00?0?22", 28.571);
+  }
+
+  @Test
   void aFileThatTurnsOutToBeDamagedIsAGap() {
     events.add(110, web("a", 1, 2));
     events.damaged.add(gap(150, 170));

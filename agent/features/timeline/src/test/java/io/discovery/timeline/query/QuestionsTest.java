@@ -16,6 +16,7 @@ import io.discovery.runtime.Scheduler;
 import io.discovery.timeline.TimelineFeature;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.Event.Cause;
+import io.discovery.timeline.core.Event.Counts;
 import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.Gap;
 import io.discovery.timeline.query.TimelineJson.AvailabilityJson;
@@ -37,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 class QuestionsTest {
   private static final String READER =
       "node_prefix '' { policy = 'read' } service_prefix '' { policy = 'read' }"
-          + " key_prefix '' { policy = 'read' } agent_prefix '' { policy = 'read' }";
+          + " key_prefix '' { policy = 'read' } agent_prefix '' { policy = 'read' }"
+          + " operator = 'read'";
 
   private final RecordedEvents events =
       new RecordedEvents(Instant.parse("2026-01-05T02:00:00Z").toEpochMilli());
@@ -183,6 +185,25 @@ class QuestionsTest {
   }
 
   @Test
+  void foldingKeepsTheWorstMoment() {
+    for (int i = 0; i < 9; i++) {
+      int healthy = i == 4 ? 0 : i == 3 ? 1 : 2;
+      events.add(
+          1, web("a", 2, 1).counts(new Counts(healthy + 1, 3, 3), new Counts(healthy, 3, 3)));
+    }
+
+    assertEquals(
+        List.of(
+            "2 of 3 healthy",
+            "2 of 3 healthy, at worst 1 of 3 healthy",
+            "0 of 3 healthy",
+            "2 of 3 healthy"),
+        json("web", PageJson.class).events().stream()
+            .map(it -> it.summary().split("; ", -1)[1])
+            .toList());
+  }
+
+  @Test
   void anImportAndOutputsThatNeverRepeatLeaveRoomForOtherEvents() {
     events.add(1, web("b", 2, 1).text("refused"));
     for (int i = 0; i < 1_500; i++) {
@@ -219,7 +240,7 @@ class QuestionsTest {
         json("cache.service.consul -node=web1", PageJson.class).notes());
     assertEquals(List.of(), json("Cache -node=WEB1.example.lan", PageJson.class).notes());
     String narrow = agent.token("node 'web1' { policy = 'read' }");
-    assertTrue(run(narrow, "-node=web1").succeeds().endsWith("is registered now.\n"));
+    assertTrue(run(narrow, "-node=web1 -kind=machine").succeeds().endsWith("is registered now.\n"));
   }
 
   @Test
@@ -234,6 +255,11 @@ class QuestionsTest {
     for (String refused : List.of("db", "-node=c", "-key=web/limit", "web -availability")) {
       run(token, refused).fails(1, "403");
     }
+    assertTrue(shown.contains("Events may be hidden, because you lack node:read"), shown);
+    assertEquals("", json("", PageJson.class).hidden());
+    String withoutNodes = agent.token("service 'web' { policy = 'read' }");
+    run(withoutNodes, "web").fails(1);
+    run(withoutNodes, "").fails(1);
     HttpResponse<String> anonymous = agent.api.get(LastChangeJson.PATH + "?node=a&id=web");
     assertEquals(403, anonymous.statusCode());
   }

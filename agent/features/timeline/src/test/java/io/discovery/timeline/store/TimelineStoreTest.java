@@ -29,6 +29,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TimelineStoreTest {
   private static final Retention RETENTION = new Retention(24 * HOUR, 1 << 20);
@@ -111,15 +113,12 @@ class TimelineStoreTest {
   @Test
   void aQuietTimeIsNoGap_butOneWithoutALeaderIs() throws IOException {
     record(0, key("a"));
-    for (int i = 0; i < 10; i++) {
-      now += 30_000;
-      server.store.confirm(now, CLUSTER, 1);
-    }
+    followLeader(10);
     long stopped = commit(1, key("b")).millis();
-    commit(HOUR, Event.of(EventKind.LEADER_ELECTED));
+    commit(20_000, Event.of(EventKind.LEADER_ELECTED));
     server.restart();
     server.append(now, log);
-    assertEquals(List.of(new Gap(stopped, now)), server.gaps(START, now));
+    assertEquals(List.of(new Gap(stopped, now, true)), server.gaps(START, now));
     assertEquals(List.of(new Gap(now, now + HOUR)), server.gaps(now, now + HOUR));
   }
 
@@ -135,8 +134,51 @@ class TimelineStoreTest {
 
     server.copyFrom(now, other, 10);
     other.copyFrom(now, server, 10);
-    assertEquals(List.of(new Gap(START, now)), server.gaps(START, now));
-    assertEquals(List.of(new Gap(START, now)), other.gaps(START, now));
+    assertEquals(List.of(new Gap(START, now, true)), server.gaps(START, now));
+    assertEquals(List.of(new Gap(START, now, true)), other.gaps(START, now));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {24 * HOUR, HOUR / 6, -HOUR / 6, -24 * HOUR})
+  void aWrongClockLeavesAGapOnlyWhileItIsWrong(long error) throws IOException {
+    record(0, key("a"));
+    followLeader(150);
+    long wrong = now;
+    record(error, key("b"));
+    followLeader(1);
+    record(1_000 - error, key("c"));
+    followLeader(20);
+    now += 1_000;
+
+    assertEquals(List.of(new Gap(wrong, wrong + 6_000, true)), server.gaps(START, now));
+  }
+
+  private void followLeader(int ticks) throws IOException {
+    for (int i = 0; i < ticks; i++) {
+      now += 5_000;
+      server.store.confirm(now, CLUSTER, log.size());
+    }
+  }
+
+  @Test
+  void anEntryFromTheFutureDoesNotHideTheLossOfTheLeader() throws IOException {
+    record(0, key("a"));
+    followLeader(1);
+    server.append(now, List.of(key("b").at(2, 0, now + 24 * HOUR).build()));
+
+    assertEquals(List.of(), server.gaps(START, now));
+    assertEquals(List.of(new Gap(now, now + HOUR, true)), server.gaps(now, now + HOUR));
+  }
+
+  @Test
+  void eachMachineOfAnIncidentFindsIt() throws IOException {
+    Event two = record(0, Event.of(EventKind.INCIDENT_OPENED).details(List.of("a", "b")));
+    record(1, Event.of(EventKind.INCIDENT_OPENED).details(List.of("a", "c")));
+    record(1, key("b"));
+    List<Event> found = new ArrayList<>();
+    server.store.scan(now, new Selection(0, now, "", "B", true), found::add, () -> false);
+
+    assertEquals(List.of(two), found);
   }
 
   @Test
@@ -216,7 +258,7 @@ class TimelineStoreTest {
       each.append(now, log);
       each.copyFrom(now, late, 10);
       assertEquals(log, each.events(now, ""));
-      assertEquals(List.of(new Gap(START, now)), each.gaps(START, now));
+      assertEquals(List.of(new Gap(START, now, true)), each.gaps(START, now));
     }
   }
 

@@ -9,7 +9,7 @@ import { Icon, Unavailable, rank, statusWord } from './widgets.js';
 /**
  * @typedef {{Time: string, Kind: string, Status: string, Summary: string, Details: string[], Node: string, Service: string, Key: string, Count: number, First: string}} Entry
  * @typedef {{From: string, Until: string, Reason: string}} Gap
- * @typedef {{Since: string, Until: string, Events: Entry[], Gaps: Gap[], Next: string, Notes: string[]}} Listing
+ * @typedef {{Since: string, Until: string, Events: Entry[], Gaps: Gap[], Next: string, Notes: string[], Hidden?: string}} Listing
  */
 
 /** @type {Record<string, string>} */
@@ -81,7 +81,7 @@ const GapRow = ({ gap }) => html`
   </li>`;
 
 /** @param {{listing: Listing}} props */
-export function Events({ listing: { Events: events, Gaps: gaps, Next: next, Notes: notes } }) {
+export function Events({ listing: { Events: events, Gaps: gaps, Next: next, Notes: notes, Hidden: hidden } }) {
   const rows = events.map((event) => ({ at: Date.parse(event.Time), row: html`<${EventRow} key="${event.Time} ${event.Summary}" event=${event} />` }));
   for (const gap of gaps) {
     const at = Date.parse(gap.Until);
@@ -91,7 +91,8 @@ export function Events({ listing: { Events: events, Gaps: gaps, Next: next, Note
   }
   return html`
     <ol class="card events">
-      ${events.length === 0 && html`<li class="muted">No events in this time, or none that you may read. ${notes.join(' ')}</li>`}
+      ${events.length === 0 && html`<li class="muted">No events in this time${hidden && ' that you may read'}. ${notes.join(' ')}</li>`}
+      ${hidden && html`<li class="muted">${hidden}</li>`}
       ${rows.flatMap(({ at, row }, i) => (i > 0 && day(at) === day(rows[i - 1].at) ? [row] : [html`<li class="day">${day(at)}</li>`, row]))}
     </ol>`;
 }

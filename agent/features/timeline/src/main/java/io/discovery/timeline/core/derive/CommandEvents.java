@@ -9,7 +9,6 @@ import io.discovery.catalog.FleetCommands;
 import io.discovery.catalog.Origin;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.alerts.Silence;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.OperatorAction;
@@ -67,9 +66,10 @@ final class CommandEvents {
       case AlertCommands.Withdraw c -> ofIncidents(event, c.name(), events);
       case AlertCommands.AddSilence c ->
           events
-              .byClient(silenced(event, c.silence().target(), events), c.silence().author())
+              .byClient(
+                  SilenceEvents.onTarget(event, c.silence().target(), events), c.silence().author())
               .text(c.silence().reason());
-      case AlertCommands.EndSilences c -> silenced(event, c.target(), events);
+      case AlertCommands.EndSilences c -> SilenceEvents.onTarget(event, c.target(), events);
       case ExpectedCommands.Retire c ->
           events.onMachine(events.byClient(event, c.author()), c.node());
       case ExpectedCommands.Leave c ->
@@ -103,12 +103,5 @@ final class CommandEvents {
             .flatMap(each -> each.machines().stream())
             .anyMatch(name::equalsIgnoreCase);
     return isMachine ? events.onMachine(event, name) : event.service(name);
-  }
-
-  private static Event.Builder silenced(
-      Event.Builder event, Silence.Target target, EntryEvents events) {
-    return target.kind() == Silence.Kind.NODE
-        ? events.onMachine(event, target.name())
-        : event.service(target.name());
   }
 }

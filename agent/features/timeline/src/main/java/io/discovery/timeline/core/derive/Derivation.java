@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Derives the events of one entry after another. Except for {@link Outages}, they depend only on
- * that entry, so any entries may be left out. Belongs to one thread.
+ * Derives the events of one entry after another. Except for {@link Outages} and {@link
+ * SilenceEvents}, they depend only on that entry, so any entries may be left out. Belongs to one
+ * thread.
  */
 public final class Derivation {
   private final boolean onlyPassing;
@@ -20,6 +21,7 @@ public final class Derivation {
   private final Map<String, Tally> tallies = new HashMap<>();
 
   private final Outages outages = new Outages();
+  private final SilenceEvents silences = new SilenceEvents();
   private volatile boolean derivesIncidents;
   private long index;
 
@@ -55,6 +57,7 @@ public final class Derivation {
     if (before.index() != index) {
       tallies.clear();
       outages.clear();
+      silences.clear();
     }
     if (!client.equals(entry.origin().client())) {
       client = entry.origin().client();
@@ -76,10 +79,12 @@ public final class Derivation {
     if (before.alerts() != after.alerts()) {
       IncidentEvents.add(events);
     }
+    SilenceEvents.addCoveredFailures(events);
     if (before.kv() != after.kv()) {
       KeyEvents.add(events);
     }
     // Last, so that the other events have the same ordinals on all servers.
+    silences.addBeginningsAndEnds(events);
     List<Event.Builder> incidents = outages.take();
     if (derivesIncidents && !incidents.isEmpty()) {
       incidents.forEach(events::add);

@@ -23,9 +23,6 @@ final class EntryEvents {
   /** Most services of an event: more than a usual machine has. */
   private static final int MAX_SERVICES = 128;
 
-  /** Most details of an event: as many as a turn has resources. */
-  private static final int MAX_DETAILS = 32;
-
   /** Characters of an accessor id that tell tokens apart. */
   private static final int ACCESSOR_PREFIX = 8;
 
@@ -65,7 +62,8 @@ final class EntryEvents {
               .toList());
     }
     if (!given.details().isEmpty()) {
-      event.details(given.details().stream().limit(MAX_DETAILS).map(EntryEvents::line).toList());
+      event.details(
+          given.details().stream().limit(Event.MAX_DETAILS).map(EntryEvents::line).toList());
     }
     events.add(event.build());
   }

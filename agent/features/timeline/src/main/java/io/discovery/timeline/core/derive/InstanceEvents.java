@@ -154,6 +154,7 @@ final class InstanceEvents {
             failedBefore,
             failed(tally, after, service),
             changes.values().stream().anyMatch(Change::wasExpectedToWork),
+            from,
             to),
         events.entry.wallMillis());
     if (tally.isEmpty()) {

@@ -29,6 +29,7 @@ final class Outages {
       long failedBefore,
       long failed,
       boolean unplanned,
+      Event.Counts before,
       Event.Counts counts) {}
 
   /** By folded name, for the services that have failed instances; ms since the epoch. */
@@ -41,6 +42,8 @@ final class Outages {
     if (start == NOT_OPEN && step.unplanned() && step.failed() > step.failedBefore()) {
       start = now;
       found.add(event(EventKind.INCIDENT_OPENED, step));
+    } else if (start != NOT_OPEN && step.before().healthy() > 0 && step.counts().healthy() == 0) {
+      found.add(event(EventKind.INCIDENT_ESCALATED, step));
     }
     if (step.failed() > 0) {
       starts.put(folded, start);
@@ -70,10 +73,8 @@ final class Outages {
 
   private static Event.Builder event(EventKind kind, Step step) {
     Event.Counts counts = step.counts();
-    return Event.of(kind)
+    return IncidentEvents.onMachines(Event.of(kind), step.machines())
         .service(step.service())
-        .node(step.machines().size() == 1 ? step.machines().getFirst() : "")
-        .details(step.machines())
         .text(step.service() + ": " + counts.healthy() + " of " + counts.total() + " healthy");
   }
 }

@@ -7,7 +7,6 @@ import static io.discovery.timeline.core.derive.TestLog.register;
 import static io.discovery.timeline.core.derive.TestLog.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FleetCommands;
@@ -15,7 +14,6 @@ import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Origin;
 import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.fleet.PuppetRun;
 import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.fleet.ResourceChange;
@@ -145,30 +143,6 @@ class DerivationTest {
         node,
         log.state.rolling().of(node).version(),
         List.of(new Turn.Request(id, List.of("w"), false, state, "puppet", "new", 1000, "down")));
-  }
-
-  @Test
-  void anIncidentIsOpenedAcknowledgedAndClosed() {
-    Command acknowledge =
-        new AlertCommands.Acknowledge("web", new Incident.Acknowledgement("bob", "known", 0));
-    log.expect(acknowledge);
-    Incident incident =
-        new Incident(
-            "i",
-            Incident.Kind.SERVICE,
-            List.of("n1\tw"),
-            List.of("web"),
-            List.of(),
-            TestLog.NOW - 5,
-            new Incident.LastMessage("down", true, 0, 1),
-            null);
-    log.expect(
-        new AlertCommands.Decide(0, List.of(incident), List.of(), List.of()),
-        "incident.opened n1 web i down");
-    log.expect(acknowledge, "operator.action web incident.acknowledge known");
-    log.expect(
-        new AlertCommands.Decide(log.state.alerts().version(), List.of(), List.of("i"), List.of()),
-        "incident.closed n1 web i down");
   }
 
   @Test

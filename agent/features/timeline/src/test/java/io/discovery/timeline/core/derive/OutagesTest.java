@@ -54,7 +54,7 @@ class OutagesTest {
   @Test
   void anIncidentLastsFromTheFirstFailureToTheLastRecovery() {
     expect(result("a", CheckStatus.CRITICAL), "incident.opened 0 web: 1 of 2 healthy");
-    expect(new Command.DeregisterNode("b"));
+    expect(new Command.DeregisterNode("b"), "incident.escalated 0 web: 0 of 2 healthy");
     expect(result("a", CheckStatus.PASSING));
     expect(result("b", CheckStatus.PASSING), "incident.closed 3 web: 2 of 2 healthy");
   }
