@@ -62,6 +62,7 @@ if [ -d /run/systemd/system ]; then
     for unit in discovery-puppet.path discovery-tls.path; do
         ! systemctl --quiet is-enabled "$unit" || systemctl restart "$unit" || :
     done
+    systemctl try-restart discovery-puppet.service || :
     # The path unit only sees later changes, but Puppet often runs already.
     /usr/libexec/discovery/puppet-state || :
     if [ "$1" != 1 ]; then

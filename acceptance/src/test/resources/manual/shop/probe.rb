@@ -95,10 +95,16 @@ def views
   }.transform_values(&:value).merge(Instances: instances.transform_values(&:value))
 end
 
+# The summary of the last run that had neither --tags nor another manifest.
+def whole_run
+  summary = read(SUMMARY)
+  @whole_run = summary.match?(/^  (partial: 1|run_mode: user)/) ? @whole_run.to_s : summary
+end
+
 # A run is read before its effects, so that it is never reported without them.
 def truth
   idle = File.exist?('/run/puppet/agent.pid') && !File.exist?('/var/cache/puppet/state/agent_catalog_run.lock')
-  summary = read(SUMMARY)
+  summary = whole_run
   {
     Idle: idle,
     Run: Time.at(summary[/^  last_run: (\d+)/, 1].to_i).utc.strftime('%FT%TZ'),

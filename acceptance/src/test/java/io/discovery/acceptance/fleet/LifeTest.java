@@ -67,7 +67,7 @@ class LifeTest extends Scenario {
   private void enter(LastingState state) {
     state.enter(site);
     if (state.holdsChange()) {
-      site.observer.awaitKnownFailure();
+      site.assertFleetStates(state == LastingState.FAILED ? "failed" : "held");
     }
   }
 
@@ -75,6 +75,9 @@ class LifeTest extends Scenario {
   private void leave(LastingState state) {
     state.leave(site);
     site.settle();
+    if (state.holdsChange()) {
+      site.assertFleetStates("ok");
+    }
   }
 
   private void live(Pair pair) {

@@ -1,6 +1,7 @@
 package io.discovery.acceptance.fleet;
 
 import static io.discovery.acceptance.fleet.SiteObserver.FRONT;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Page;
 import io.discovery.history.promises.Facts.Agent;
@@ -221,6 +222,25 @@ final class ShopSite implements AutoCloseable {
     observer.await(
         "the Puppet daemons wait on " + hosts,
         () -> hosts.stream().allMatch(host -> observer.last(host, "Idle").equals("true")));
+  }
+
+  /**
+   * The page and {@code discovery fleet} show the state that follows from the files of each web
+   * server, and one of them has this state.
+   */
+  void assertFleetStates(String occurring) {
+    List<String> states = new ArrayList<>();
+    for (String host : hosts(webServers())) {
+      boolean hasHead = observer.last(host, "Commit").equals(observer.head);
+      String state = hasHead ? (hasBadCommit() ? "failed" : "ok") : "held";
+      observer.await(host + " is " + state, () -> observer.stateOnPage(host).equals(state));
+      String version = hasHead ? observer.head : observer.last(host, "Commit");
+      shell(
+          FRONT,
+          "discovery fleet | grep -E '^%s\\S* +%s +\\S+ +%s\\b'".formatted(host, version, state));
+      states.add(state);
+    }
+    assertTrue(states.contains(occurring), states::toString);
   }
 
   /** Lets time pass, with regular runs of Puppet, until the checker has decided. */

@@ -30,9 +30,6 @@ final class SiteObserver {
   /** The server that has the balancer, and whose agent is asked for the views. */
   static final String FRONT = "c";
 
-  /** {@code fleet} lists a held machine with the commit that it has not applied. */
-  private static final String KNOWN_FAILURE = "promise 3: fleet shows \\w+ as current";
-
   private static final int PROBE_PORT = 9000;
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
@@ -55,7 +52,6 @@ final class SiteObserver {
   private final Set<String> breaches = new TreeSet<>();
   private final Set<String> pending = new TreeSet<>();
   private final Set<String> agentsDown = new HashSet<>();
-  private boolean knownFailureSeen;
   private long skipped;
 
   private long now() {
@@ -117,10 +113,9 @@ final class SiteObserver {
     }
   }
 
-  /** Fails once the known failure is repaired, which should then be removed here. */
-  void awaitKnownFailure() {
-    knownFailureSeen = false;
-    await("the known failure " + KNOWN_FAILURE, () -> knownFailureSeen);
+  /** Returns the state of a machine in the data of the page's view of Puppet. */
+  String stateOnPage(String host) {
+    return answers.getOrDefault(FRONT, new Json(null)).get("Fleet").get(host).get("State").text();
   }
 
   /** Returns whether all observations agree with the facts within that time, or one is a breach. */
@@ -168,8 +163,6 @@ final class SiteObserver {
     checker.lasting(Promises::deadlines);
     breaches.addAll(checker.takeBreaches());
     pending.addAll(checker.takePending());
-    breaches.removeIf(each -> each.matches(KNOWN_FAILURE));
-    knownFailureSeen |= pending.removeIf(each -> each.matches(KNOWN_FAILURE));
   }
 
   private void record(String host, Json answer) {

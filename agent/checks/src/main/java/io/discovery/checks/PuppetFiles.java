@@ -40,6 +40,14 @@ public record PuppetFiles(
         state.disabled());
   }
 
+  /**
+   * The directory with the files of a run since the last whole one that has applied only a part of
+   * the catalog, or another manifest.
+   */
+  public static Path ofPartialRun(Path directory) {
+    return directory.resolve("partial");
+  }
+
   /** A number that changes with the files, and is 0 without any. Blocks, but reads none. */
   public static long fingerprint(Path directory) {
     long mark = 0;
@@ -53,17 +61,16 @@ public record PuppetFiles(
   private static PuppetRun runOf(RunSummary of) {
     RunSummary.Report report = of.report();
     String failure = String.join(", ", PuppetVerdict.failures(of));
-    boolean held = report != null && report.held();
     PuppetRun.Outcome outcome;
     if (of.resources() == 0 || (report != null && report.aborted() && of.changed() == 0)) {
       outcome = PuppetRun.Outcome.NO_CATALOG;
-    } else if (report == null ? of.noopEvents() > 0 : report.noop()) {
-      // Only a report tells a single resource with noop from a held run, or one in noop mode.
+    } else if (report == null ? of.noopEvents() > 0 && !of.held() : report.noop()) {
+      // Only a report tells a single resource with noop from a run in noop mode.
       outcome = PuppetRun.Outcome.NOOP;
     } else if (!failure.isEmpty()) {
       outcome = PuppetRun.Outcome.FAILED;
     } else {
-      outcome = held ? PuppetRun.Outcome.HELD : PuppetRun.Outcome.APPLIED;
+      outcome = of.held() ? PuppetRun.Outcome.HELD : PuppetRun.Outcome.APPLIED;
     }
     return new PuppetRun(
         of.lastRun() - of.seconds(),
@@ -74,7 +81,7 @@ public record PuppetFiles(
         of.failed(),
         of.noopEvents(),
         outcome,
-        held,
+        of.held(),
         failure);
   }
 

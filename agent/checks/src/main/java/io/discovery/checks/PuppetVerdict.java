@@ -152,7 +152,7 @@ final class PuppetVerdict {
     String text =
         when + ": " + plural(run.resources(), "resource") + ", " + run.changed() + " changed";
     RunSummary.Report report = run.report();
-    if (report != null && report.held()) {
+    if (run.held()) {
       text +=
           "; changes to guarded resources are held until this machine's turn (see \"discovery"
               + " rolling status\")";

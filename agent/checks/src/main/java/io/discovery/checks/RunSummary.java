@@ -30,6 +30,7 @@ import org.yaml.snakeyaml.reader.StreamReader;
  * @param lastRun when the run ended, seconds since the epoch
  * @param seconds how long it took, rounded up; 0 if that is unknown
  * @param resources how many the catalog had; 0: there was no catalog
+ * @param held whether guarded changes wait for the machine's turn, a metric of the Puppet module
  * @param report null if the run wrote none, or if the summary is Puppet's own file
  */
 record RunSummary(
@@ -43,6 +44,7 @@ record RunSummary(
     long noopEvents,
     String configVersion,
     String environment,
+    boolean held,
     @Nullable Report report) {
   /** Deepest nesting that is read. A summary has two levels; later versions may have more. */
   private static final int MAX_DEPTH = 8;
@@ -55,7 +57,6 @@ record RunSummary(
    *
    * @param failed whether its {@code status} is {@code failed}
    * @param aborted whether Puppet stopped before the end of the catalog
-   * @param held whether guarded changes wait for the machine's turn
    * @param noop whether the whole run was in noop mode
    * @param cachedCatalogStatus {@code not_used}, {@code explicitly_requested} or {@code on_failure}
    */
@@ -63,7 +64,6 @@ record RunSummary(
       boolean failed,
       boolean aborted,
       boolean postrunFailed,
-      boolean held,
       boolean noop,
       String cachedCatalogStatus) {}
 
@@ -124,15 +124,10 @@ record RunSummary(
           count("resources.changed"),
           count("events.failure"),
           count("events.noop"),
-          version(),
+          scalars.getOrDefault("version.config", "").strip(),
           scalars.getOrDefault("application.converged_environment", ""),
+          count("discovery.held") > 0,
           sections.contains("report") ? report() : null);
-    }
-
-    private String version() {
-      String source = scalars.get("version.config_yaml");
-      String decoded = source == null ? null : ConfigVersion.decode(source);
-      return (decoded == null ? scalars.getOrDefault("version.config", "") : decoded).strip();
     }
 
     private long seconds() {
@@ -149,7 +144,6 @@ record RunSummary(
           "failed".equals(scalars.get("report.status")),
           "false".equals(scalars.get("report.transaction_completed")),
           "failed".equals(scalars.get("report.postrun_command")),
-          "postponed".equals(scalars.get("report.turn")),
           "true".equals(scalars.get("report.noop")),
           scalars.getOrDefault("report.cached_catalog_status", "not_used"));
     }

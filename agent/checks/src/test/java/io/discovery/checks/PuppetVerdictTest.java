@@ -105,13 +105,15 @@ class PuppetVerdictTest {
           agent-compile | status: failed, transaction_completed: false | CRITICAL | failed: no catalog was applied; see
           agent-ok      | status: failed, transaction_completed: true  | CRITICAL | failed: its report has the status \"failed\"; see
           failed        | status: failed, transaction_completed: true  | CRITICAL | failed: 2 of 10 resources failed; see
-          agent-ok      | status: unchanged, turn: postponed           | PASSING  | guarded resources are held until this machine's turn
+          agent-ok      | status: unchanged}\\ndiscovery: {held: 1      | PASSING  | guarded resources are held until this machine's turn
           agent-ok      | status: unchanged, postrun_command: failed   | CRITICAL | failed: postrun_command failed; see
           agent-ok      |                                              | PASSING  | 0 changed; there is no report, so this check cannot tell whether Puppet used a cached catalog
           """)
   void theReportShowsFailuresThatTheSummaryDoesNot(
       String run, @Nullable String report, CheckStatus status, String part) throws Exception {
-    String text = text("8.10-" + run) + (report == null ? "" : "report: {" + report + "}\n");
+    String text =
+        text("8.10-" + run)
+            + (report == null ? "" : "report: {" + report.translateEscapes() + "}\n");
     PuppetVerdict.Found found = new PuppetVerdict.Found.Run(RunSummary.read(text));
     CheckResult result =
         PuppetVerdict.evaluate(new PuppetVerdict.State("/d", found, null, false), HOUR, RUN);

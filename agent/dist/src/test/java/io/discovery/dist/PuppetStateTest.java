@@ -1,18 +1,18 @@
 package io.discovery.dist;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.checks.PuppetFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script that copies the state of Puppet for the agent. */
 @Tag("slow")
+@Tag("tools")
 class PuppetStateTest {
   private static final Path SCRIPT = Path.of("src/main/deb/puppet-state").toAbsolutePath();
   private static final Path REAL = Path.of("src/test/resources/io/discovery/dist/summaries");
@@ -72,7 +73,9 @@ class PuppetStateTest {
   void summariesOfPuppetAreCopiedCompletely(String name) throws Exception {
     Files.copy(REAL.resolve(name), debian.resolve(SUMMARY));
     assertEquals("", runScript());
-    assertEquals(Files.readString(REAL.resolve(name)), published(SUMMARY));
+    Path alone = Files.createDirectory(dir.resolve("original"));
+    Files.copy(REAL.resolve(name), alone.resolve(SUMMARY));
+    assertEquals(requireNonNull(PuppetFiles.read(alone).run()), PuppetFiles.read(out).run());
   }
 
   @ParameterizedTest
@@ -81,15 +84,13 @@ class PuppetStateTest {
       textBlock =
           """
           events:\\n  failure: !!java.lang.Runtime {}     | events:
-          events:\\n  failure: &a 1                       | failure
+          events:\\n  failure: !ruby/object:File {a: b}   | events:
+          events:\\n  failure: &a 1                       | &
           events:\\n  failure: *a                         | failure
-          events:\\n  failure: {a: b}                     | failure
           events:\\n  failure: [1, 2]                     | failure
-          events:\\n  failure: 1 # 2                      | failure
-          events:\\n  failure: 'it''s'                    | failure
-          events:\\n  failure: "a\\\\x41"                 | failure
-          events:\\n    failure: 1                        | failure
-          events:\\n  "failure": 1                        | failure
+          events:\\n  failure: 1 # remark                 | remark
+          events:\\n  "fail ure": 1                       | fail
+          events:\\n  ? [failure]\\n  : 1                 | failure
           logs:\\n  failure: 1                            | failure
           <<: *a\\n  failure: 1                           | failure
           """)
@@ -104,6 +105,7 @@ class PuppetStateTest {
 
   @Test
   void onlyTheNamesOfChangedFilesPackagesAndServicesAreCopied() throws Exception {
+    summary(debian, 1, Instant.EPOCH);
     String status =
         """
           %s:
@@ -159,7 +161,7 @@ class PuppetStateTest {
   @Test
   void theOutcomeIsTakenFromBothEndsOfAHugeReport() throws Exception {
     summary(debian, 1, Instant.EPOCH);
-    String resources = ("  " + "x".repeat(1021) + "\n").repeat(65 << 10);
+    String resources = ("  a: " + "x".repeat(1018) + "\n").repeat(65 << 10);
     report(debian, "status: changed\nresource_statuses:\n" + resources + CACHED, Instant.now());
     assertEquals("", runScript());
     assertTrue(published(SUMMARY).endsWith("report:\n  status: changed\n  " + CACHED));
@@ -188,17 +190,32 @@ class PuppetStateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"production 3c4d5e6", "Zoë", "a\n    b", "|-\n    a\n\n    b", "'it''s", "*a"})
-  void anUnusualCatalogVersionIsCopiedInHexadecimal(String yaml) throws Exception {
-    String source = "  config: " + yaml;
+  @CsvSource(
+      delimiter = '>',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          a1 Zoë 🐍\\n    fix          > a1 Zoë 🐍 fix
+          'a2: it''s "so"'            > a2: it's "so"
+          "a3\\\\e[1m\\\\x7f"             > a3 [1m
+          |\\n    a4\\n    b            > a4 b
+          !binary |-\\n    Wm/Dqw==    > Zoë
+          "-"                         > -
+          """)
+  void aVersionInAnyStyleOfYamlIsShownOnOneLine(String yaml, String shown) throws Exception {
     Files.writeString(
         debian.resolve(SUMMARY),
-        "---\nversion:\n" + source + "\n  puppet: 8.10.0\ntime:\n  last_run: 1\n");
+        "version:\n  config: " + yaml.translateEscapes() + "\ntime:\n  last_run: 1\n");
     runScript();
-    String digits = HexFormat.of().formatHex(source.getBytes(StandardCharsets.UTF_8));
-    assertTrue(published(SUMMARY).contains("  config_yaml: " + digits + "\n"), published(SUMMARY));
-    assertFalse(published(SUMMARY).contains(source), published(SUMMARY));
+    assertEquals(shown, requireNonNull(PuppetFiles.read(out).run()).version());
+  }
+
+  @Test
+  void aDeeplyNestedReportIsNotReadToItsEnd() throws Exception {
+    summary(debian, 1, Instant.EPOCH);
+    report(debian, CACHED + "logs: " + "[".repeat(1 << 20), Instant.now());
+    assertEquals("", runScript());
+    assertTrue(published(SUMMARY).endsWith(CACHED));
   }
 
   @Test
@@ -272,7 +289,6 @@ class PuppetStateTest {
           {"disabled_message":"a\\x"}                 | (the reason is in agent_disabled.lock
           nonsense                                    | (the reason is in agent_disabled.lock
           """)
-  @Tag("tools")
   void aDisabledAgentIsReportedWhateverTheReason(String content, String expected) throws Exception {
     Files.writeString(debian.resolve(DISABLED), content);
     runScript();

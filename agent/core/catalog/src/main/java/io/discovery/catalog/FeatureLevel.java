@@ -82,6 +82,9 @@ public final class FeatureLevel {
   /** The first level at which agents report Puppet's runs and lookups. */
   public static final int FLEET = 13;
 
+  /** The first level at which agents report runs of a part of the catalog. */
+  public static final int PARTIAL_RUNS = 14;
+
   /** The first level with silences, and with acknowledgements that end. */
   public static final int SILENCES = 13;
 
@@ -137,6 +140,7 @@ public final class FeatureLevel {
       case Command.Rolling _ -> ROLLING;
       case Command.External _ -> EXTERNAL;
       case Command.Expected _ -> EXPECTED;
+      case FleetCommands.ReportPuppet c when c.status().hasPartialRun() -> PARTIAL_RUNS;
       case Command.Fleet _ -> FLEET;
     };
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends the reports of this machine to the servers, one at a time. Belongs to one loop. */
 final class Reporter {
-  /** A step looks at the times of two files. A run is reported before a failure is notified. */
+  /** A step looks at the times of four files. A run is reported before a failure is notified. */
   static final Duration INTERVAL = Duration.ofSeconds(2);
 
   /** The interval while the agent waits to stop. */
@@ -86,6 +86,9 @@ final class Reporter {
         || !(ended.result().join().result() instanceof Command.Result.Done)) {
       // The registration of the node fails for the same reasons, and logs them.
       pausedUntil = nanos + pauses.next().toNanos();
+      if (ended.report() instanceof FleetCommands.ReportPuppet report) {
+        runs.failed(report);
+      }
       return;
     }
     pauses.reset();

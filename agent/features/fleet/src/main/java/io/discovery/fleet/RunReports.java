@@ -1,6 +1,7 @@
 package io.discovery.fleet;
 
 import io.discovery.catalog.FleetCommands;
+import io.discovery.catalog.fleet.PuppetRun;
 import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.fleet.ResourceChange;
 import io.discovery.checks.PuppetFiles;
@@ -32,6 +33,7 @@ final class RunReports {
   private long fingerprint;
   private @Nullable PuppetFiles files;
   private int stepsToWait;
+  private @Nullable Long partialFingerprint;
   private @Nullable Waiting newest;
 
   RunReports(String node, Path directory) {
@@ -56,10 +58,27 @@ final class RunReports {
         newest = new Waiting(status, sample(files.resources()));
         waiting.add(newest);
       }
-      if (waiting.size() > MAX_WAITING) {
-        waiting.removeFirst();
+    }
+    readPartialRun(maxAge(checks));
+    while (waiting.size() > MAX_WAITING) {
+      waiting.removeFirst();
+    }
+  }
+
+  /** The servers do not store such a run, so one from before the agent's start is not repeated. */
+  private void readPartialRun(Duration maxAge) {
+    Path partial = PuppetFiles.ofPartialRun(directory);
+    long now = PuppetFiles.fingerprint(partial);
+    if (partialFingerprint != null && partialFingerprint != now) {
+      PuppetFiles found = PuppetFiles.read(partial);
+      PuppetRun run = found.run();
+      if (run != null) {
+        String disabled = files == null ? null : files.disabled();
+        PuppetStatus status = new PuppetStatus(run.asPartial(), disabled, maxAge.toSeconds());
+        waiting.add(new Waiting(status, sample(found.resources())));
       }
     }
+    partialFingerprint = now;
   }
 
   /** The machine is overdue when its check of Puppet says so. */
@@ -95,6 +114,13 @@ final class RunReports {
 
   void accepted(FleetCommands.ReportPuppet report) {
     waiting.removeFirstOccurrence(new Waiting(report.status(), report.resources()));
+  }
+
+  /** Older servers refuse a partial run, which must not hold up the other reports. */
+  void failed(FleetCommands.ReportPuppet report) {
+    if (report.status().hasPartialRun()) {
+      accepted(report);
+    }
   }
 
   /** Reports the newest state again. */

@@ -54,7 +54,7 @@ public final class FleetChange {
   }
 
   private static MachineRecord withPuppet(MachineRecord old, PuppetStatus status, long now) {
-    PuppetRun run = status.run() == null ? old.lastRun() : status.run();
+    PuppetRun run = status.run() == null || status.hasPartialRun() ? old.lastRun() : status.run();
     return new MachineRecord(
         now,
         new PuppetStatus(run, status.disabled(), status.overdueSeconds()),

@@ -35,13 +35,29 @@ public record PuppetRun(
     NOOP,
     FAILED,
     /** There was none, or the run was aborted before its first change. */
-    NO_CATALOG
+    NO_CATALOG,
+    /** Applied only a part of it, or another manifest. Such a run is an event, but no state. */
+    PARTIAL
   }
 
   public PuppetRun {
     version = ReportedText.of(version);
     environment = ReportedText.of(environment);
     failure = ReportedText.of(failure);
+  }
+
+  public PuppetRun asPartial() {
+    return new PuppetRun(
+        started,
+        ended,
+        version,
+        environment,
+        changed,
+        failed,
+        pending,
+        Outcome.PARTIAL,
+        held,
+        failure);
   }
 
   public boolean isFailure() {
@@ -53,7 +69,7 @@ public record PuppetRun(
     return switch (outcome) {
       case APPLIED, FAILED -> !held;
       case NOOP -> pending == 0 && !isFailure();
-      case HELD, NO_CATALOG -> false;
+      case HELD, NO_CATALOG, PARTIAL -> false;
     };
   }
 

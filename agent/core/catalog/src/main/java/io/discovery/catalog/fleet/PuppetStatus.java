@@ -14,4 +14,8 @@ public record PuppetStatus(
   public PuppetStatus {
     disabled = disabled == null ? null : ReportedText.of(disabled);
   }
+
+  public boolean hasPartialRun() {
+    return run != null && run.outcome() == PuppetRun.Outcome.PARTIAL;
+  }
 }

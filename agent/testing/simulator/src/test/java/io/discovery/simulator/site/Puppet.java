@@ -143,7 +143,7 @@ final class Puppet {
         Host.PUPPET + "/last_run_summary.yaml",
         """
         {version: {config: %s}, time: {last_run: %d}, resources: {total: 9, changed: %d},
-         events: {noop: %d}, report: {noop: %s, turn: %s}}
+         events: {noop: %d}, report: {noop: %s}, discovery: {held: %d}}
         """
             .formatted(
                 catalog.id(),
@@ -151,7 +151,7 @@ final class Puppet {
                 changed ? 1 : 0,
                 catalog.equals(applied) ? 0 : 1,
                 mode == Mode.NOOP,
-                held ? "postponed" : "none"));
+                held ? 1 : 0));
   }
 
   private void install(Commit catalog) {

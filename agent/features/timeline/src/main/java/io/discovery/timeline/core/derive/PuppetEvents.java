@@ -73,6 +73,9 @@ final class PuppetEvents {
     if (run.held()) {
       parts.add("guarded changes wait for a turn");
     }
+    if (run.outcome() == PuppetRun.Outcome.PARTIAL) {
+      parts.add("not a run of the whole catalog");
+    }
     return String.join(", ", parts);
   }
 
