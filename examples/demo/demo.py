@@ -129,7 +129,7 @@ def cluster(machines: Machines) -> None:
 
 def service(machines: Machines) -> None:
     say("""Each web machine gets a file, as discovery::service writes it in Puppet. It needs no reload.
-        webctl starts and stops a small web server, in place of systemctl. Puppet's reports are simulated.""")
+        webctl starts and stops a small web server, in place of systemctl. Puppet's reports are recordings.""")
     run("echo 1 >version")
     began = time.time()
     port = machines.ports["web"]

@@ -1,10 +1,12 @@
-"""Stands in for Puppet: writes the extract of a run that an installed agent gets from the unit discovery-puppet."""
+"""Stands in for Puppet: replays what the unit discovery-puppet has copied of real runs. RunOutcomeTest records them."""
 
+import re
+import shutil
 import time
 from pathlib import Path
 
 COMMITS = {"1": "1a2b3c4d", "2": "2b3c4d5e", "broken": "3c4d5e6f"}
-RESOURCES = ("File[/srv/web/version]", "Service[web]")
+RUNS = Path(__file__).resolve().with_name("runs")
 
 
 def config_version() -> str:
@@ -12,30 +14,14 @@ def config_version() -> str:
     return f"production {COMMITS[Path('version').read_text().strip()]}"
 
 
-def report_run(machine: str, began: float, outcome: str = "changed") -> None:
-    """Reports a run that ends now. Its outcome is changed, unchanged or held."""
+def report_run(machine: str, began: float, run: str = "changed") -> None:
+    """Reports one of the recorded runs, with the current version, as if it ended now."""
     directory = Path(machine, "puppet")
     directory.mkdir(exist_ok=True)
-    counts = {each: len(RESOURCES) if each == outcome else 0 for each in ("changed", "held")}
-    effect = "\theld" if outcome == "held" else ""
-    lines = [f"{each}\tProfile::Web{effect}\n" for each in RESOURCES if outcome != "unchanged"]
-    (directory / "changed_resources").write_text("".join(lines))
+    shutil.copy(RUNS / run / "changed_resources", directory)
     now = time.time()
-    summary = f"""\
-version:
-  config: "{config_version()}"
-application:
-  converged_environment: production
-resources:
-  changed: {counts["changed"]}
-  total: 120
-time:
-  total: {now - began:.1f}
-  last_run: {int(now)}
-events:
-  noop: {counts["held"]}
-"""
-    if outcome == "held":
-        summary += "report:\n  turn: postponed\n"
+    summary = (RUNS / run / "last_run_summary.yaml").read_text()
+    summary = re.sub("config: .*", f'config: "{config_version()}"', summary)
+    summary = re.sub("total: .*\n  last_run: .*", f"total: {now - began:.1f}\n  last_run: {int(now)}", summary)
     (directory / "next").write_text(summary)
     (directory / "next").replace(directory / "last_run_summary.yaml")

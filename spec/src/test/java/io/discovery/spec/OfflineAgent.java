@@ -29,6 +29,13 @@ record OfflineAgent(PuppetVersion version, Path home) {
     return Ruby.command(version, home, "puppet", arguments.toArray(String[]::new)).run().output();
   }
 
+  /** Applies a manifest with the agent's directories, as an operator does. */
+  void apply(String manifest) {
+    List<String> arguments = new ArrayList<>(List.of("apply", "-e", manifest));
+    arguments.addAll(settings());
+    Ruby.command(version, home, "puppet", arguments.toArray(String[]::new)).run().expectSuccess();
+  }
+
   /** The facts come from a file, because Facter is slow and probes the network. */
   List<String> settings() {
     List<String> settings =

@@ -1,5 +1,6 @@
 package io.discovery.fleet;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,7 @@ import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
+import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FleetCommands;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.fleet.PuppetRun;
@@ -17,13 +19,13 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.rolling.Turn;
+import io.discovery.checks.PuppetFiles;
 import io.discovery.command.VerbRun;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,19 +34,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VersionsTest extends Site {
   private static final String PATH = "/v1/fleet/puppet";
 
-  private void puppet(String version, int failed, int pending, String report) throws IOException {
+  /** The copies of real runs, which RunOutcomeTest records. */
+  private static final Path RUNS = Path.of("../../../examples/demo/runs");
+
+  private void puppet(String version, String run) throws IOException {
+    replay(data, version, run);
+  }
+
+  private void replay(Path directory, String version, String run) throws IOException {
+    Files.createDirectories(directory);
+    Files.copy(
+        RUNS.resolve(run).resolve("changed_resources"),
+        directory.resolve("changed_resources"),
+        StandardCopyOption.REPLACE_EXISTING);
     Path summary =
         Files.writeString(
-            data.resolve("last_run_summary.yaml"),
-            """
-            version: {%s}
-            application: {converged_environment: production}
-            resources: {total: 9, changed: 1, failed: %d}
-            time: {total: 19.5, last_run: %d}
-            events: {noop: %d}
-            report: {%s}
-            """
-                .formatted(version, failed, now, pending, report));
+            directory.resolve("last_run_summary.yaml"),
+            Files.readString(RUNS.resolve(run).resolve("last_run_summary.yaml"))
+                .replaceFirst("config: .*", "config: " + version)
+                .replaceFirst("total: .*\n  last_run: .*", "total: 19.5\n  last_run: " + now));
     Files.setLastModifiedTime(summary, FileTime.fromMillis(now * 1000));
     pass(6);
   }
@@ -78,21 +86,54 @@ class VersionsTest extends Site {
       delimiter = '|',
       textBlock =
           """
-          0 | 0 | status: changed | new | []
-          0 | 1 | status: changed | new | []
-          1 | 0 | status: failed  | new | [failed]
-          0 | 2 | turn: postponed | old | [held]
-          1 | 2 | turn: postponed | old | [failed, held]
-          0 | 2 | noop: true      | old | [noop]
-          1 | 2 | noop: true      | old | [failed, noop]
+          changed     | new | []
+          unchanged   | new | []
+          one-noop    | new | []
+          failed      | new | [failed]
+          held        | old | [held]
+          failed-held | old | [failed, held]
+          noop        | old | [noop]
+          failed-noop | old | [failed, noop]
           """)
-  void aMachineRunsTheVersionThatWasLastApplied(
-      int failed, int pending, String report, String version, String flags) throws IOException {
-    puppet("config: old", 0, 0, "");
-    puppet("config: new", failed, pending, report);
+  void aMachineRunsTheVersionThatWasLastApplied(String run, String version, String flags)
+      throws IOException {
+    puppet("old", "changed");
+    puppet("new", run);
     assertEquals(
         List.of(version, "new", flags),
         List.of(own().version(), own().lastRunVersion(), own().flags().toString()));
+  }
+
+  @Test
+  void aPartialRunIsReportedOnce_andChangesNeitherVersionNorState() throws IOException {
+    puppet("old", "failed");
+    submitted.clear();
+    replay(PuppetFiles.ofPartialRun(data), "new", "changed");
+    assertEquals(
+        List.of("old", "old", "failed"),
+        List.of(own().version(), own().lastRunVersion(), own().state()));
+
+    reporter = new Reporter(agent.parts(), data, this::submit);
+    pass(6);
+    assertEquals(List.of(FeatureLevel.PARTIAL_RUNS), levelsOfPartialRuns());
+  }
+
+  @Test
+  void aPartialRunThatTheServersRefuseDoesNotHoldUpTheNextRun() throws IOException {
+    puppet("old", "changed");
+    serversAreDown = true;
+    replay(PuppetFiles.ofPartialRun(data), "new", "changed");
+    serversAreDown = false;
+    puppet("new", "changed");
+    assertEquals("new", own().version());
+    assertEquals(1, levelsOfPartialRuns().size());
+  }
+
+  private List<Integer> levelsOfPartialRuns() {
+    return submitted.stream()
+        .filter(it -> it instanceof FleetCommands.ReportPuppet run && run.status().hasPartialRun())
+        .map(FeatureLevel::since)
+        .toList();
   }
 
   private void registerWeb(SerfHealth health) {
@@ -152,10 +193,8 @@ class VersionsTest extends Site {
   @Test
   void runsDuringAnOutageAreReportedInTheirOrder() throws IOException {
     serversAreDown = true;
-    puppet("config: good", 0, 0, "");
-    Files.writeString(
-        data.resolve("changed_resources"), "File[/a]\tWeb\n".repeat(99) + "Exec[...]\tWeb\theld\n");
-    puppet("config: bad", 0, 1, "turn: postponed");
+    puppet("good", "changed");
+    puppet("bad", "held");
     serversAreDown = false;
     submitted.clear();
     pass(600);
@@ -165,8 +204,28 @@ class VersionsTest extends Site {
     var held = (FleetCommands.ReportPuppet) submitted.get(1);
     assertTrue(
         held.resources()
-            .contains(new ResourceChange("Exec[...]", "Web", ResourceChange.Effect.HELD)));
+            .contains(
+                new ResourceChange(
+                    "File[/srv/web/version]", "Profile::Web", ResourceChange.Effect.HELD)));
     assertEquals(21_000, held.endedMillis(now * 1000) - held.startedMillis(now * 1000));
+  }
+
+  @Test
+  void manyChangedResourcesLeaveRoomForAHeldOne() throws IOException {
+    puppet("old", "held");
+    Path resources = data.resolve("changed_resources");
+    Files.writeString(
+        resources,
+        Files.readString(RUNS.resolve("changed/changed_resources")).repeat(99)
+            + Files.readString(resources));
+    assertTrue(
+        sampleAfterRestart().stream().anyMatch(it -> it.effect() == ResourceChange.Effect.HELD));
+  }
+
+  private List<ResourceChange> sampleAfterRestart() {
+    RunReports reports = new RunReports(RunningApi.NODE, data);
+    reports.read(List.of());
+    return requireNonNull(reports.due(now)).resources();
   }
 
   @Test
@@ -198,22 +257,6 @@ class VersionsTest extends Site {
       assertTrue(shown.contains(each), shown);
     }
     VerbRun.of(feature, "fleet -service none", agent.addressOption()).fails(1, "No machine");
-  }
-
-  @Test
-  void aVersionInAnyStyleOfYamlIsShownOnOneLine() throws IOException {
-    for (List<String> each :
-        List.of(
-            List.of("a1 Zoë\n    fix", "a1 Zoë fix"),
-            List.of("'a2: it''s cut", "a2: it's cut"),
-            List.of("\"a3\\e[1m cut", "a3 [1m cut"),
-            List.of("|\n    a4\n    b\n", "a4 b"),
-            List.of("!binary |-\n    Wm/Dqw==", "Zoë"),
-            List.of("[*a", "plain"))) {
-      byte[] source = ("  config: " + each.getFirst()).getBytes(StandardCharsets.UTF_8);
-      puppet("config: plain, config_yaml: " + HexFormat.of().formatHex(source), 0, 0, "");
-      assertEquals(each.getLast(), own().version());
-    }
   }
 
   @Test

@@ -1,0 +1,31 @@
+---
+version:
+  config: 1799082495
+  puppet: 8.10.0
+application:
+  run_mode: agent
+  initial_environment: production
+  converged_environment: production
+resources:
+  changed: 0
+  corrective_change: 0
+  failed: 0
+  failed_to_restart: 0
+  out_of_sync: 0
+  restarted: 0
+  scheduled: 0
+  skipped: 0
+  total: 20
+time:
+  total: 0.854128134
+  last_run: 1799082497
+changes:
+  total: 0
+events:
+  failure: 0
+  success: 0
+  total: 0
+report:
+  status: unchanged
+  transaction_completed: true
+  cached_catalog_status: explicitly_requested
