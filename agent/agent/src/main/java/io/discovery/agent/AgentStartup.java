@@ -144,7 +144,7 @@ final class AgentStartup implements AutoCloseable {
     first.listening();
     // A second agent fails to bind the ports above, and so leaves the first one's file unchanged.
     pid.write();
-    DatacenterMembership.join(members, config);
+    DatacenterMembership.join(members, config, local.statusesWritten());
     followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
     running.forEach(each -> each.start(serving));
     var faults = new AgentFaults(agent, running, definitions, config.get(ServerKeys.EXPECT));

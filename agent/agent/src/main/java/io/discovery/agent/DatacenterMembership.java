@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -156,13 +157,18 @@ final class DatacenterMembership {
    * agent must not: if it were no member, the cluster would not notice its failure, and DNS would
    * return its services for ever.
    */
-  static void join(Gossip gossip, AgentConfig config) throws IOException {
+  static void join(Gossip gossip, AgentConfig config, CompletionStage<?> statusesWritten)
+      throws IOException {
     int port = config.get(NetworkKeys.GOSSIP_PORT);
     if (port < 0) {
       return;
     }
+    if (!statusesWritten.toCompletableFuture().isDone()) {
+      gossip.statusesOutdated();
+    }
     try {
       gossip.start();
+      var _ = statusesWritten.thenRun(gossip::statusesWritten);
     } catch (IOException e) {
       IOException why =
           ClientListeners.withPortHolder(

@@ -74,6 +74,7 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   private final LocalViews views = new LocalViews();
   private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
 
+  private final CompletableFuture<@Nullable Void> written = new CompletableFuture<>();
   private volatile Function<Command, CompletionStage<CatalogAccess.Applied>> writer;
 
   /** The last number of members; written by one thread. */
@@ -119,6 +120,11 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   /** Reads the stored registrations; completes when they are in effect. */
   public CompletionStage<@Nullable Void> start() {
     return store.read().thenCompose(this::processed);
+  }
+
+  /** Completes when the catalog has no status from before a crash or a reboot. */
+  public CompletionStage<@Nullable Void> statusesWritten() {
+    return written;
   }
 
   /** Completes when the local state has processed the input. */
@@ -327,6 +333,9 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
 
   private void execute(Output output) {
     views.publish(output.view());
+    if (!state.isCatalogOutdated()) {
+      written.complete(null);
+    }
     history.add(output.findings(), output.view().checks().keySet(), System.currentTimeMillis());
     for (long run : output.stop()) {
       CheckRun handle = runs.remove(run);

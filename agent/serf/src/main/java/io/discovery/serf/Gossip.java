@@ -57,6 +57,9 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
   private final JoinRetry joinRetry;
   private volatile @Nullable GossipThread thread;
 
+  /** Whether this member has the tag of {@link Tags#starting}. Written under this object's lock. */
+  private volatile boolean starting;
+
   /** Receives events. It is called on the gossip thread and must return at once. */
   public interface Listener {
     /** The member list changed. */
@@ -112,11 +115,24 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     joinRetry.start(before.others().stream().map(Endpoint::toString).toList());
   }
 
+  /** Tells the leader not to trust the node's statuses yet. Call before {@link #start}. */
+  public synchronized void statusesOutdated() {
+    starting = true;
+  }
+
+  /** Takes that back. Call after {@link #start}. */
+  public synchronized void statusesWritten() {
+    if (starting) {
+      starting = false;
+      var _ = offer(new Input.Retag(encryption.tags()));
+    }
+  }
+
   private Settings member(Keyring keyring) {
     return new Settings(
         settings.node(),
         settings.advertised(),
-        encryption.tags(),
+        starting ? Tags.starting(encryption.tags()) : encryption.tags(),
         new SecureRandom().nextLong(),
         keyring,
         settings.timing(),
@@ -383,6 +399,10 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
   }
 
   private CompletionStage<@Nullable Void> end(Input input) {
+    synchronized (this) {
+      // No tags may replace those of a restart.
+      starting = false;
+    }
     joinRetry.close();
     return offer(input) ? events.left() : CompletableFuture.completedStage(null);
   }

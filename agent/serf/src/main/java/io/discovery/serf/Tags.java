@@ -28,6 +28,9 @@ public final class Tags {
   /** Marks an agent that restarts. Consul agents have no such tag and ignore it. */
   private static final String RESTARTS = "restarts";
 
+  /** Marks an agent whose node may have statuses from before a crash or a reboot. */
+  private static final String STARTS = "starts";
+
   /** Marks an agent that fetches the gossip keys from the servers. */
   private static final String MANAGED_KEYS = "managed_keys";
 
@@ -85,16 +88,28 @@ public final class Tags {
 
   /** Returns the tags of an agent from its stop until it has started again. */
   static Map<String, String> restarting(Map<String, String> usual) {
-    Map<String, String> tags = new TreeMap<>(usual);
-    tags.put(RESTARTS, "1");
-    return tags;
+    return with(usual, RESTARTS);
+  }
+
+  /** Returns the tags of an agent from a crash or reboot until it has written its statuses. */
+  static Map<String, String> starting(Map<String, String> usual) {
+    return with(usual, STARTS);
   }
 
   /** Returns the tags of an agent that fetches the gossip keys from the servers. */
   static Map<String, String> withManagedKeys(Map<String, String> usual) {
+    return with(usual, MANAGED_KEYS);
+  }
+
+  private static Map<String, String> with(Map<String, String> usual, String mark) {
     Map<String, String> tags = new TreeMap<>(usual);
-    tags.put(MANAGED_KEYS, "1");
+    tags.put(mark, "1");
     return tags;
+  }
+
+  /** Whether the member has yet to write its statuses after a crash or a reboot. */
+  public static boolean isStarting(Member member) {
+    return member.tags().containsKey(STARTS);
   }
 
   /** Whether the member fetches the gossip keys from the servers. */

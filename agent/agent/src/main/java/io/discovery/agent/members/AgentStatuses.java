@@ -52,7 +52,8 @@ public final class AgentStatuses {
                 each.name(),
                 each.tags().getOrDefault(Member.ID, ""),
                 each.endpoint().address().getHostAddress(),
-                withRestarts(each)));
+                withRestarts(each),
+                Tags.isStarting(each)));
       }
     }
     return new Reconciliation.Input(leads, catalog, self.name(), agents, true);

@@ -4,6 +4,7 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.checkpoint.Checkpoint;
 import io.discovery.localstate.checkpoint.CheckpointSchedule;
+import io.discovery.localstate.checkpoint.Resumption;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.intervention.Intervention;
@@ -49,6 +50,7 @@ public final class LocalState {
   private boolean filesIncomplete;
   private boolean storeRead;
   private boolean begun;
+  private boolean interrupted;
   private long last = Long.MIN_VALUE;
 
   public LocalState(Settings settings) {
@@ -113,6 +115,9 @@ public final class LocalState {
       antiEntropy.plan(step);
     }
     pendingCallers.finish(antiEntropy, step);
+    if (interrupted && isComplete() && antiEntropy.catalog().seen()) {
+      interrupted = !antiEntropy.states().areSettled();
+    }
     var active = interventions.view();
     LocalView view =
         new LocalView(
@@ -144,6 +149,11 @@ public final class LocalState {
     return isComplete()
         ? Optional.of(announcements.checkpoint(fromFiles, checks.results(last, now), now))
         : Optional.empty();
+  }
+
+  /** Whether the catalog may still have statuses from before a crash or a reboot. */
+  public boolean isCatalogOutdated() {
+    return !storeRead || interrupted;
   }
 
   private boolean isComplete() {
@@ -207,6 +217,7 @@ public final class LocalState {
         ownership.restored(restored, step);
         interventions.restored(restored.interventions(), restored.wallClock(), step);
         storeRead = true;
+        interrupted = restored.resumption().kind() == Resumption.Kind.INTERRUPTION;
         nowComplete(step.now);
       }
       case Input.Request request -> {

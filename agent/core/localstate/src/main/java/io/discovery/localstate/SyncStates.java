@@ -134,4 +134,9 @@ final class SyncStates {
   List<SyncItem> dirty() {
     return List.copyOf(dirty);
   }
+
+  /** Whether every item is equal in the catalog, or cannot be written for now. */
+  boolean areSettled() {
+    return entries.keySet().stream().allMatch(item -> isPaused(item) || refusals.containsKey(item));
+  }
 }

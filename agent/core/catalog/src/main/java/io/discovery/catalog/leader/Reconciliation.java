@@ -80,8 +80,14 @@ public final class Reconciliation {
    *
    * @param id UUID of its node, or empty
    * @param address IP address
+   * @param starting whether it has yet to write its statuses after a crash or a reboot
    */
-  public record Agent(String name, String id, String address, MemberStatus memberStatus) {}
+  public record Agent(
+      String name, String id, String address, MemberStatus memberStatus, boolean starting) {
+    public Agent(String name, String id, String address, MemberStatus memberStatus) {
+      this(name, id, address, memberStatus, false);
+    }
+  }
 
   /**
    * The input of one step.
@@ -142,6 +148,9 @@ public final class Reconciliation {
 
   /** Agents that restart, with the time since when they are away. */
   private final Map<String, Long> restartingSince = new HashMap<>();
+
+  /** Agents that are back after a failure, with the time since when their statuses are awaited. */
+  private final Map<String, Long> startingSince = new HashMap<>();
 
   /** Living agents whose node this server has seen. */
   private final Set<String> registered = new HashSet<>();
@@ -234,6 +243,9 @@ public final class Reconciliation {
       restartingSince.keySet().retainAll(agents.keySet());
       registered.removeIf(name -> !hasStatus(name, MemberStatus.ALIVE));
       removedSince.keySet().retainAll(registered);
+      startingSince
+          .keySet()
+          .removeIf(name -> !registered.contains(name) || health(name) != CheckStatus.CRITICAL);
       returnedSince.keySet().removeIf(name -> !hasStatus(name, MemberStatus.LEFT));
       unseen.keySet().removeIf(name -> agents.containsKey(name) || health(name) == null);
       int left = MAX_AT_ONCE - departures.size();
@@ -262,7 +274,7 @@ public final class Reconciliation {
       }
       switch (agent.memberStatus()) {
         case ALIVE -> {
-          if (mayBeLeaving(name, node)) {
+          if (mayBeLeaving(name, node) || awaitsStatuses(name, agent, node)) {
             return;
           }
           SerfHealth shown = SerfHealth.of(node);
@@ -308,16 +320,29 @@ public final class Reconciliation {
       }
       return registered.contains(name)
           && !name.equals(FoldedNames.fold(input.self()))
-          && waitsForGossip(removedSince, name);
+          && waits(removedSince, name, GOSSIP_LAG_NANOS);
     }
 
     /** A node that has a health is from before its agent left. */
     private boolean mayBeJoining(String name) {
-      return health(name) == null && waitsForGossip(returnedSince, name);
+      return health(name) == null && waits(returnedSince, name, GOSSIP_LAG_NANOS);
     }
 
-    private boolean waitsForGossip(Map<String, Long> since, String name) {
-      long until = since.computeIfAbsent(name, _ -> now) + GOSSIP_LAG_NANOS;
+    /**
+     * A failed node has the statuses from before its failure, or those of the machine that had its
+     * name. The wait ends, so that an agent that cannot write is reported as such.
+     */
+    private boolean awaitsStatuses(String name, Agent agent, @Nullable NodeEntry node) {
+      if (node == null || health(name) != CheckStatus.CRITICAL) {
+        return false;
+      }
+      String id = node.node().value().id();
+      boolean replaced = !id.isEmpty() && !id.equals(agent.id()) && !node.services().isEmpty();
+      return (agent.starting() || replaced) && waits(startingSince, name, RESTART_NANOS);
+    }
+
+    private boolean waits(Map<String, Long> since, String name, long nanos) {
+      long until = since.computeIfAbsent(name, _ -> now) + nanos;
       if (now < until) {
         wakeAt = Math.min(wakeAt, until);
       }

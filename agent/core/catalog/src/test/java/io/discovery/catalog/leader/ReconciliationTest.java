@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes of agents that join, fail, leave and are forgotten. */
 class ReconciliationTest {
@@ -111,6 +113,25 @@ class ReconciliationTest {
     assertEquals(1, settle());
     assertEquals("CRITICAL: Agent not live or unreachable, services [web]", shown("web1"));
     member("web1", MemberStatus.ALIVE);
+    assertEquals(1, settle());
+    assertEquals("PASSING: Agent alive and reachable, services [web]", shown("web1"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aCrashedAgentIsCriticalUntilItHasWrittenItsStatuses(boolean writes) {
+    member("web1", MemberStatus.ALIVE);
+    registers("web1", "id-web1");
+    settle();
+    member("web1", MemberStatus.FAILED);
+    settle();
+    members.put("web1", new Agent("web1", "id-web1", "10.0.0.1", MemberStatus.ALIVE, true));
+    assertEquals(new Output(List.of(), clock + Reconciliation.RESTART_NANOS), step(true));
+    if (writes) {
+      member("web1", MemberStatus.ALIVE);
+    } else {
+      clock += Reconciliation.RESTART_NANOS;
+    }
     assertEquals(1, settle());
     assertEquals("PASSING: Agent alive and reachable, services [web]", shown("web1"));
   }

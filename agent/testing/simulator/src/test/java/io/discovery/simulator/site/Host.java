@@ -201,14 +201,6 @@ final class Host {
         && faults.size() == Collections.frequency(faults, Fault.GOSSIP_BLOCKED);
   }
 
-  /**
-   * A known failure of promise 1: from the return of a machine whose node has stayed in the catalog
-   * until its agent's first write, its instances have the statuses from before.
-   */
-  boolean hasJustReturned() {
-    return site.world.now() - repairedAt < 5 * Site.SECOND;
-  }
-
   boolean hasFault() {
     return !faults.isEmpty();
   }

@@ -96,9 +96,6 @@ final class Observer {
       if (each.puppet.restartsWithoutCommit() && each.web().works()) {
         recordFacts();
         names.add(each.name);
-      } else if (each.hasJustReturned() && !each.web().works()) {
-        recordFacts();
-        names.remove(each.name);
       }
     }
     promises.answer(resolver.name, names);

@@ -125,7 +125,7 @@ final class Truth {
   private Verdict verdict(ServiceInstance instance, boolean member) {
     Host host = instance.host;
 
-    if (host.agent != null && (host.hasJustReturned() || !host.serves())) {
+    if (host.agent != null && !host.serves()) {
       return Verdict.ANY;
     }
     if (!host.runs() || (host.isSound() && site.mayWrite(host) && !instance.works())) {
