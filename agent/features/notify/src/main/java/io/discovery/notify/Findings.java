@@ -14,6 +14,7 @@ import io.discovery.notify.core.MessageText;
 import io.discovery.notify.core.Notification;
 import io.discovery.notify.core.Notification.Item;
 import io.discovery.notify.core.Phrases;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -62,7 +64,8 @@ final class Findings {
     notifications.stream()
         .flatMap(Findings::described)
         .limit(MAX_CHANGES)
-        .forEach(item -> changes.computeIfAbsent(item, this::lastChange));
+        .forEach(
+            item -> changes.computeIfAbsent(item, it -> lastChange(it, TIMELINE_TIMEOUT_SECONDS)));
     Map<Item, List<String>> found = new HashMap<>();
     notifications.forEach(each -> found.putAll(ofAgents(each)));
     found.forEach(
@@ -74,16 +77,34 @@ final class Findings {
     return found;
   }
 
+  /** Returns when some of the described failures began, as far as the timeline knows. Blocks. */
+  Map<Item, Long> starts(List<Notification> notifications, Predicate<Item> wanted) {
+    Map<Item, CompletableFuture<Optional<LastChangeJson>>> asked = new HashMap<>();
+    notifications.stream()
+        .flatMap(each -> each.items().stream().limit(MessageText.MAX_ITEMS))
+        .filter(wanted)
+        .forEach(item -> asked.computeIfAbsent(item, it -> lastChange(it, TIMEOUT_SECONDS)));
+    Map<Item, Long> starts = new HashMap<>();
+    asked.forEach(
+        (item, answer) ->
+            answer
+                .join()
+                .map(LastChangeJson::failed)
+                .filter(time -> !time.isEmpty())
+                .ifPresent(time -> starts.put(item, Instant.parse(time).toEpochMilli())));
+    return starts;
+  }
+
   private static Stream<Item> described(Notification notification) {
     return notification.items().stream()
         .limit(MessageText.MAX_ITEMS)
         .filter(item -> !item.isAbsentMachine());
   }
 
-  private CompletableFuture<Optional<LastChangeJson>> lastChange(Item item) {
+  private CompletableFuture<Optional<LastChangeJson>> lastChange(Item item, long seconds) {
     String query =
         "?node=" + PercentEncoding.encode(item.node()) + "&id=" + PercentEncoding.encode(item.id());
-    return ask(LastChangeJson.PATH + query, LastChangeJson.class, TIMELINE_TIMEOUT_SECONDS);
+    return ask(LastChangeJson.PATH + query, LastChangeJson.class, seconds);
   }
 
   private Map<Item, List<String>> ofAgents(Notification notification) {

@@ -57,7 +57,7 @@ final class NotifyLoop {
   private static final int MAX_OWN = 16;
 
   /** A wall clock that differs by more from the loop's time, ms, was set, and is followed. */
-  private static final long CLOCK_STEP_MILLIS = 60_000;
+  private static final long CLOCK_STEP_MILLIS = 5_000;
 
   private final Notifications.Server server;
   private final Channels channels;
@@ -306,7 +306,7 @@ final class NotifyLoop {
           "a server runs a version of discovery that does not support notifications; upgrade all"
               + " servers");
     }
-    if (!decisions.isEmpty()) {
+    if (!decisions.isEmpty() && !backdate(decisions, present.timing())) {
       decide(present, published.snapshot().alerts().version(), decisions);
     }
     Snapshot state = server.catalog().published().snapshot();
@@ -326,6 +326,18 @@ final class NotifyLoop {
       present.heartbeatUrl().ifPresent(this::startHeartbeat);
     }
     return true;
+  }
+
+  /** Asks the timeline for failures from before the start, and returns whether one was older. */
+  private boolean backdate(Decisions decisions, Timing timing) {
+    boolean older = false;
+    for (Map.Entry<Notification.Item, Long> each :
+        findings
+            .starts(decisions.notifications(), it -> notifier.mayBeOlder(it, timing))
+            .entrySet()) {
+      older |= notifier.backdate(each.getKey(), each.getValue());
+    }
+    return older;
   }
 
   private void decide(NotifySettings present, long version, Decisions decisions) {

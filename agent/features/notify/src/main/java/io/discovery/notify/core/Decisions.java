@@ -56,6 +56,8 @@ public final class Decisions {
   /** Folded names of the services of which the contacts know that nobody answers. */
   private final Set<String> reportedOutages = new HashSet<>();
 
+  private boolean needsEntry;
+
   Decisions(long now, Snapshot state, Signals signals, Timing timing, List<String> globalContacts) {
     this.now = now;
     this.state = state;
@@ -112,7 +114,12 @@ public final class Decisions {
   }
 
   public boolean isEmpty() {
-    return open.isEmpty() && closed.isEmpty() && settled.isEmpty();
+    return open.isEmpty() && closed.isEmpty() && settled.isEmpty() && !needsEntry;
+  }
+
+  /** Asks for a log entry even without a change. */
+  void requireEntry() {
+    needsEntry = true;
   }
 
   boolean isFull() {
@@ -276,6 +283,10 @@ public final class Decisions {
     return incident.acknowledgement() == null
         ? timing.remind() > 0 && now - incident.last().timeMillis() >= timing.remind()
         : !incident.isAcknowledged(now);
+  }
+
+  boolean isSilenced(Signals.InstanceId key) {
+    return silences.hasNode(key.node()) || silences.hasService(key.service());
   }
 
   /** Whether nobody answers for the service, and that is not silenced. */

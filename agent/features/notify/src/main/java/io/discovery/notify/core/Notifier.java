@@ -1,5 +1,6 @@
 package io.discovery.notify.core;
 
+import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ public final class Notifier {
   private boolean started;
   private long startedAt;
   private long leadingSince;
+  private long lastStep;
   private List<String> unreported = List.of();
   private Map<String, PresentState> presentStates = Map.of();
 
@@ -39,6 +41,7 @@ public final class Notifier {
       started = true;
       startedAt = now;
       leadingSince = now;
+      lastStep = now;
     }
     signals.observe(now, state, timing);
     missing.observe(now, state, timing);
@@ -54,6 +57,12 @@ public final class Notifier {
       risks.decide(out);
       removed.decide(out, signals);
     }
+    // The timeline learns of the beginning and the end of a silence only with a log entry.
+    if (state.alerts().silences().stream()
+        .anyMatch(it -> it.isActive(now) != it.isActive(lastStep))) {
+      out.requireEntry();
+    }
+    lastStep = now;
     unreported =
         out.notifications().stream()
             .filter(each -> each.event() == Notification.Event.PROBLEM)
@@ -62,6 +71,26 @@ public final class Notifier {
     presentStates = out.presentStates();
     boolean decides = leads && now - leadingSince >= timing.settle();
     return decides ? out : new Decisions(now, state, signals, timing, contacts);
+  }
+
+  /** Whether the failure was there when this notifier started, and so may be older than it says. */
+  public boolean mayBeOlder(Notification.Item item, Timing timing) {
+    return item.sinceMillis() - startedAt < timing.hold();
+  }
+
+  /**
+   * Takes the real beginning of such a failure.
+   *
+   * @return whether that is earlier, so that the decisions of the last step are outdated
+   */
+  public boolean backdate(Notification.Item item, long since) {
+    String node = FoldedNames.fold(item.node());
+    Signal signal =
+        item.id().isEmpty()
+            ? signals.machines.get(node)
+            : signals.instances.get(
+                new Signals.InstanceId(node, FoldedNames.fold(item.service()), item.id()));
+    return signal != null && signal.backdate(since);
   }
 
   /** The open incidents as they were at the last step, by id, on any server. */

@@ -96,7 +96,8 @@ final class RemovedServices {
                 .flatMap(each -> each.reported().unanswered().stream())
                 .anyMatch(service::equalsIgnoreCase);
     return !endsOutage
-        && out.incidents(Incident.Kind.SERVICE).stream().noneMatch(each -> each.concerns(service))
+        && out.incidents(Incident.Kind.SERVICE).stream()
+            .noneMatch(each -> each.services().getFirst().equalsIgnoreCase(service))
         && !out.silences.cover(List.of(removal.node()), List.of(service));
   }
 

@@ -27,6 +27,7 @@ final class ServiceIncidents {
   private final Decisions out;
   private final Signals signals;
   private final CatalogView view;
+  private final SharedPorts shared;
   private final long now;
   private final Timing timing;
 
@@ -34,6 +35,7 @@ final class ServiceIncidents {
     this.out = out;
     this.signals = signals;
     view = signals.view();
+    shared = new SharedPorts(out, signals);
     now = out.now;
     timing = out.timing;
   }
@@ -48,10 +50,11 @@ final class ServiceIncidents {
           if (signal.isBad(now, timing)
               && !signal.isExplained(now, timing)
               && isInService(key)
-              && !signals.isExplainedByMachine(now, key, signal, timing)) {
+              && (!signals.isExplainedByMachine(now, key, signal, timing) || cannotWait(key))) {
             bad.computeIfAbsent(key.service(), _ -> new LinkedHashMap<>()).put(key, signal);
           }
         });
+    shared.merge(bad);
     for (Incident incident : out.incidents(Incident.Kind.SERVICE)) {
       String service = FoldedNames.fold(incident.services().getFirst());
       Map<InstanceId, Signal> ofService = bad.remove(service);
@@ -71,6 +74,28 @@ final class ServiceIncidents {
             begin(due, since, report(service, reported));
           }
         });
+  }
+
+  /**
+   * A total outage that no message has named does not wait for the services of a returned machine
+   * to start, unless that is a reboot in a turn.
+   */
+  private boolean cannotWait(InstanceId key) {
+    if (isMachineBad(key.node())
+        || out.state.rolling().isRebooting(key.node(), now)
+        || !out.isUnreportedOutage(key.service(), timing.hold())) {
+      return false;
+    }
+    // If another machine took the last instance along, its own message comes first.
+    return out.isUnreportedOutage(key.service(), timing.batched())
+        || view.health(key.service()).downOn().stream()
+            .map(FoldedNames::fold)
+            .noneMatch(this::isMachineBad);
+  }
+
+  private boolean isMachineBad(String node) {
+    Signal machine = signals.machines.get(node);
+    return machine != null && machine.isBad(now, timing);
   }
 
   /** An outage that outlasts the return of its machines continues their incident. */
@@ -117,17 +142,13 @@ final class ServiceIncidents {
   private List<InstanceId> due(Map<InstanceId, Signal> failing) {
     Map<InstanceId, Long> since = new LinkedHashMap<>();
     failing.forEach((key, signal) -> since.put(key, signal.since(now, timing)));
-    since.keySet().removeIf(this::isSilenced);
+    since.keySet().removeIf(out::isSilenced);
     return Batch.due(now, since, timing.hold(), timing);
-  }
-
-  private boolean isSilenced(InstanceId key) {
-    return out.silences.hasNode(key.node()) || out.silences.hasService(key.service());
   }
 
   /** Whether a message about a further instance, or about its failed machine, may soon be due. */
   private boolean hasPendingFailure(String service, Map<InstanceId, Signal> further) {
-    return !further.keySet().stream().allMatch(this::isSilenced)
+    return !further.keySet().stream().allMatch(out::isSilenced)
         || view.health(service).downOn().stream()
             .map(FoldedNames::fold)
             .anyMatch(this::hasJustFailed);
@@ -312,6 +333,8 @@ final class ServiceIncidents {
                     view.failures(key.node(), key.id())));
           }
         });
+    List<String> others = shared.of(failing.keySet()).stream().map(this::name).toList();
+    List<String> services = Stream.concat(Stream.of(name), others.stream()).toList();
     List<String> nodes = items.stream().map(Item::node).distinct().toList();
     if (failing.values().stream().noneMatch(each -> each.isSteady(now, timing))
         && failing.values().stream().anyMatch(each -> each.isFlapping(now, timing))) {
@@ -322,7 +345,7 @@ final class ServiceIncidents {
       return new Report(
           name + " is flapping on " + Phrases.list(nodes, NODES_NAMED),
           false,
-          List.of(name),
+          services,
           items,
           List.of(quiet));
     }
@@ -338,6 +361,21 @@ final class ServiceIncidents {
         .distinct()
         .forEach(
             node -> notes.addAll(RestartNotes.of(out.state, node, it -> it.concerns(service))));
-    return new Report(summary(service), view.isUnanswered(service), List.of(name), items, notes);
+    if (!others.isEmpty()) {
+      notes.add(
+          "These fail on the same port: "
+              + Phrases.list(others, MachineReport.SERVICES_LISTED)
+              + ".");
+    }
+    List<String> unanswered = others.stream().filter(view::isUnanswered).toList();
+    return new Report(
+        summary(service)
+            + (unanswered.isEmpty()
+                ? ""
+                : "; nobody answers for " + Phrases.list(unanswered, NODES_NAMED)),
+        services.stream().anyMatch(view::isUnanswered),
+        services,
+        items,
+        notes);
   }
 }

@@ -31,6 +31,19 @@ final class Signal {
     }
   }
 
+  /** Moves the beginning of the present failure back, and returns whether it was later. */
+  boolean backdate(long since) {
+    boolean moves = failing && since < changedAt;
+    changedAt = moves ? since : changedAt;
+    return moves;
+  }
+
+  /** Keeps the failures so far from counting as flapping. */
+  void forgetFailures() {
+    failures.clear();
+    flapping = false;
+  }
+
   /** Notes that another message covers this failure now. */
   void explain(long now) {
     explainedAt = now;

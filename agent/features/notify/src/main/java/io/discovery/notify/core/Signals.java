@@ -4,6 +4,7 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.Contacts;
+import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,6 +153,12 @@ final class Signals {
       }
     }
     on(name).forEach((key, signal) -> signal.set(now, failing.contains(key), timing));
+    Absence absence = view.absence(name);
+    if (absence != null && absence.cause() == Absence.Cause.SHUT_DOWN) {
+      // Planned stops are no flapping, nor are the services that stop and start with them.
+      Stream.concat(Stream.ofNullable(machines.get(name)), on(name).values().stream())
+          .forEach(Signal::forgetFailures);
+    }
   }
 
   /** Whether the machine itself works and is not in maintenance, whatever its services do. */

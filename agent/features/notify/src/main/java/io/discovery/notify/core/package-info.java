@@ -39,6 +39,7 @@
  *   <li>One notice in 20 hold times names all services that were removed since the last one. None
  *       is sent for a removal during a silence, or if the end of an incident tells of it. If the
  *       leader has restarted since the removal, only the global contacts get it.
+ *   <li>Failures from before the start of a server get their beginning from the timeline.
  *   <li>A message about an instance that is not silenced also counts the silenced ones.
  *   <li>The incidents about a missing leader, and about failures that the leader does not report,
  *       exist only in the memory of the server that reports them.

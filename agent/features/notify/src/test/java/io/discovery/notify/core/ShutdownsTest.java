@@ -124,6 +124,48 @@ class ShutdownsTest {
   }
 
   @Test
+  void severalPlannedStopsAreNoFlapping() {
+    for (int i = 0; i < 6; i++) {
+      site.service("b", "web", false);
+      site.expect(5);
+      site.shutDown("b");
+      site.expect(20);
+      site.boot("b", false, "web");
+      site.expect(40);
+      site.service("b", "web", true);
+      site.expect(20);
+    }
+    site.expect(HOUR);
+  }
+
+  @Test
+  void aTotalOutageDoesNotWaitForTheServicesOfAReturnedMachine() {
+    site.service("a", "db", false);
+    site.machine("a", false);
+    site.expect(1);
+    site.machine("a", true);
+    site.expect(31, "[URGENT] db: nobody answers, 1 of 1 down (a)");
+    site.expect(100);
+    site.service("a", "db", true);
+    site.expect(HOUR, "[OK] db has recovered after 2m 12s: 1 of 1 answer");
+  }
+
+  @Test
+  void aFailureFromBeforeARestartOfTheServerKeepsItsBeginning() {
+    long failed = site.now;
+    site.service("a", "db", false);
+    site.expect(20);
+    site.restartServer();
+    site.expect(1);
+    var item = new Notification.Item("A", "db", "db", site.now - 1000, List.of());
+
+    assertTrue(site.notifier.mayBeOlder(item, Site.TIMING));
+    assertTrue(site.notifier.backdate(item, failed));
+    site.expect(60, "[URGENT] db: nobody answers, 1 of 1 down (a)");
+    assertEquals(failed, site.messages.getFirst().sinceMillis());
+  }
+
+  @Test
   void aShutdownInMaintenanceSendsNothing() {
     site.maintenance("a", true);
     site.shutDown("a");

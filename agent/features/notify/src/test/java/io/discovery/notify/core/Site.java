@@ -20,6 +20,7 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.rolling.Turn;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -33,7 +34,11 @@ final class Site {
   Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
   long now = 1_700_000_000_000L;
   final List<AlertMessage> messages = new ArrayList<>();
-  private Notifier notifier = new Notifier(false);
+
+  /** By service; others have no port. */
+  final Map<String, Integer> ports = new HashMap<>();
+
+  Notifier notifier = new Notifier(false);
   private int taken;
   @Nullable NotifierBug bug;
 
@@ -76,7 +81,8 @@ final class Site {
   }
 
   void service(String node, String name, boolean passing) {
-    register(node, List.of(Service.of(name, name, 80)), "check:" + name, name, passing, "tcp");
+    Service service = Service.of(name, name, ports.getOrDefault(name, 0));
+    register(node, List.of(service), "check:" + name, name, passing, "tcp");
   }
 
   void risk(String node, Risk risk) {

@@ -57,6 +57,9 @@ final class TrueSite {
   TrueSite(Site site, Random random) {
     this.site = site;
     this.random = random;
+    if (random.nextBoolean()) {
+      SERVICES.forEach(each -> site.ports.put(each, 80));
+    }
   }
 
   /** The machines on which the service should run. */
