@@ -215,8 +215,8 @@ class RunOutcomeTest {
             "report:",
             "status: changed",
             "transaction_completed: true",
-            "cached_catalog_status: explicitly_requested",
-            "postrun_command: failed"),
+            "postrun_command: failed",
+            "cached_catalog_status: explicitly_requested"),
         outcome(version, NOTIFY, REQUESTED, "--postrun_command=/bin/false"));
   }
 
