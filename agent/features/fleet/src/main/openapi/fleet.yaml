@@ -12,3 +12,8 @@ operations:
     query:
       service-dc: string; The datacenter of the service. With it, only the answering datacenter lists its machines.
     200: fleet.FleetJson.ServiceConsumers
+  GET /v1/fleet/lookups/{node}:
+    description: Lists only the services that the client may read.
+    path: string; Name of the machine.
+    uses: [consistency]
+    200: LookupsJson

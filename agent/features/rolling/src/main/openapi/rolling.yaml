@@ -46,6 +46,7 @@ operations:
     uses: [blocking, consistency]
     query:
       explain: present; Adds why each turn waits, and the names of its services.
+      reboot: present; Adds why a reboot would have to wait, as the obstacle `reboot`.
       targets: present; Adds the addresses of the instances in a turn, and the machines that try them.
     200: RollingJson.NodeJson
   PUT /v1/rolling/permit/{node}:

@@ -22,6 +22,11 @@ operations:
     query:
       only: enum<failing maintenance unchecked empty>; `unchecked` have an instance without a check, `empty` no instance.
     200: OverviewEndpoints.Nodes
+  GET /v1/overview/instances:
+    query:
+      node: string; Only those on this machine. This or `service` is required.
+      service: string; Only those of this service.
+    200: list<InstanceHealthJson>
   GET /v1/operator/activity:
     200: OverviewEndpoints.Activity
   PUT /v1/operator/maintenance/{node}:

@@ -236,7 +236,10 @@ class WhyTest extends Scenario {
         .run()
         .requireSuccess();
     explained("out", "intervention", "it is under maintenance by al until 2", "-service out");
-    first.command("drain", "-service=drained", "-for=30m", "-author=al").run().requireSuccess();
+    awaitOutput(first, "serves   out: maintenance, NOT in DNS", "why", "server1");
+    awaitOutput(first, "it is under maintenance by al", "why", "-node=server1");
+    awaitOutput(first, "  Puppet   unknown", "timeline", "server1");
+    first.command("drain", "drained", "-for=30m", "-author=al").run().requireSuccess();
     explained("drained", "intervention", "it is drained by al until 2", "discovery drain -disable");
     first.http().put("/v1/agent/service/maintenance/out?enable=false", "").requireSuccess();
     Eventually.awaitTrue("the service is in DNS again", () -> dig("out").equals(List.of("1")));

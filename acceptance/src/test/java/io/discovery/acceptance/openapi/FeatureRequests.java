@@ -109,6 +109,7 @@ record FeatureRequests(CheckedClient api, Path home) {
     api.await("fleet/puppet", "\"LastRun\"");
     api.get("health/service/web");
     api.await("fleet/consumers/web", "\"Via\"");
+    api.get("fleet/lookups/nodea");
     api.get("sd/prometheus?service=web&tag=blue", "sd/instances");
   }
 
@@ -155,7 +156,8 @@ record FeatureRequests(CheckedClient api, Path home) {
 
   private void web() throws IOException {
     api.get("/ui/index.html", "/ui/app.js", "agent/caller?key=app", "operator/activity");
-    api.get("overview/services?search=web&limit=5", "overview/nodes");
+    api.get(
+        "overview/services?search=web&limit=5", "overview/nodes", "overview/instances?service=web");
     api.put("operator/maintenance/appliance?enable=true&reason=test");
     api.put("operator/weight/nodea?service=web&enable=true&weight=5");
     api.await("audit/key/app%2Fcolor", "nodea");

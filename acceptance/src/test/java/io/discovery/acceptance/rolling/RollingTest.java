@@ -255,6 +255,8 @@ class RollingTest {
         1, "killed after 1s", rolling(a, "-service=db -timeout=1s", "tail", "-f", "/dev/null"));
     assertSays(1, "no service with the id", rolling(a, "-service=bd", "true"));
     assertSays(2, "Specify \"-service", rolling(a, "-service=db"));
+    assertSays(
+        1, "db: down, because no other machine", a.command("rolling", "-reboot", "-dry-run").run());
     String last = "Warning: this removes the last healthy instance of db.";
     assertSays(0, last, a.command("drain", "-service=db").run());
     a.command("drain", "-disable", "-service=db").run().requireSuccess();
@@ -272,12 +274,20 @@ class RollingTest {
     c.signal("TERM");
     c.awaitEnd();
     assertSays(POSTPONED, "c reboots", rolling(b, "-service=cache -wait=1s", "true"));
+    assertSays(
+        1,
+        "would have to wait: cache is allowed",
+        b.command("rolling", "-reboot", "-dry-run").run());
 
     Path file = c.definitions().resolveSibling("data/rolling.json");
     String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
     Files.writeString(file, Files.readString(file).replace(boot, "earlier"));
     c.start().ready();
     assertSays(POSTPONED, "c reboots", rolling(b, "-service=cache -wait=1s", "true"));
+    assertSays(
+        1,
+        "would have to wait: cache is allowed",
+        b.command("rolling", "-reboot", "-dry-run").run());
     Files.writeString(up(c, "queue"), "");
     assertSays(0, "Restarted", rolling(b, "-service=cache", "true"));
     awaitAnswers("queue", 2);

@@ -121,6 +121,10 @@ class WebPageTest extends Scenario {
     browser.await(".problem.maintenance", "cache is in maintenance", "new disk");
     browser.await(".problem .badge", "Critical Degraded Maintenance");
     browser.await("h1", "1 service is down, 1 service is degraded");
+    browser.go("services");
+    browser.click("Availability");
+    browser.await("th[aria-sort]", "Availability");
+    browser.await("tbody tr:first-child", "cache", "%");
   }
 
   @Test
@@ -341,7 +345,7 @@ class WebPageTest extends Scenario {
       browser.fill("[name=reason]", "disk & more");
       browser.fill("[name=author]", "ops");
       browser.click("Start " + noun);
-      browser.await(".instance.maintenance", "not in DNS", "disk & more", "by ops until 2");
+      browser.await(".instance.maintenance", "not in DNS", "disk & more", "by ops until ");
       browser.click("End " + noun);
       browser.click("End " + noun);
       browser.await(".instance.unknown", "No check", "in DNS");
@@ -377,7 +381,7 @@ class WebPageTest extends Scenario {
       browser.click("Start silence");
       browser.await(".notice", "Machine db1 is silenced", "by dba: moving it");
     }
-    browser.await("main", "Absent", "Retire db1");
+    browser.await("main", "Down", "Retire db1");
     String _ = browser.run("location.hash = '#/services/ledger'");
     browser.await(".absent", "ledger on db1", "Retire db1");
     String _ = browser.run("location.hash = '#/'");

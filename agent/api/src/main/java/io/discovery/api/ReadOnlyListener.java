@@ -51,6 +51,7 @@ public final class ReadOnlyListener {
           "/v1/operator/activity",
           "/v1/operator/autopilot/health",
           "/v1/overview",
+          "/v1/overview/instances",
           "/v1/overview/nodes",
           "/v1/overview/services",
           "/v1/sd/prometheus",

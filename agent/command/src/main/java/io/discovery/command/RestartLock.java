@@ -54,6 +54,11 @@ public final class RestartLock {
     return deadline.until(this::mayRestart);
   }
 
+  /** Why the quorum forbids a restart of this server now; empty if it does not. Takes no lock. */
+  public String obstacle() {
+    return needsNoLock() || othersHaveQuorum() ? "" : waitsFor;
+  }
+
   /**
    * A server that waits for an unhealthy one leaves the lock to it, because it may need a restart.
    */

@@ -20,6 +20,11 @@ public record UnknownNames(HttpExchange exchange, Registry registry) {
     if (name.isEmpty() || registry.services().containsKey(FoldedNames.fold(name))) {
       return List.of();
     }
+    if (registry.findNode(name) != null
+        && exchange.grant().effective().allows(Requirement.read(Resource.NODE, name))) {
+      return List.of(
+          "No service \"" + name + "\" is registered now; that is the name of a machine.");
+    }
     String outsideDns = ExplanationRequest.of(name, "", List.of()).service();
     return note(Resource.SERVICE, "service", name, outsideDns, registry.services().keySet());
   }

@@ -3,12 +3,15 @@ package io.discovery.cli.services;
 import io.discovery.api.model.ExplanationJson;
 import io.discovery.api.model.ExplanationJson.Instance;
 import io.discovery.api.model.ExplanationJson.Step;
+import io.discovery.api.model.InstanceHealthJson;
 import io.discovery.api.model.LastChangeJson;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
+import io.discovery.command.MachineSummary;
+import io.discovery.command.MachineSummary.Machine;
 import io.discovery.command.Response;
 import io.discovery.command.StatusText;
 import io.discovery.notify.NotifyCommand;
@@ -19,7 +22,9 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,9 +33,12 @@ import picocli.CommandLine.Option;
 /** {@code why}: explains why DNS returns a service or not; cause and remedy come first. */
 @Command(
     name = "why",
+    customSynopsis = "discovery why [OPTIONS] SERVICE",
     description = {
       "Explains why DNS does or does not return a service or prepared query, and how to fix it.",
-      "Exits with 0 if DNS returns the service, else with 1."
+      "Given a machine, it shows what that serves and uses, and its last Puppet run.",
+      "Exits with 0 if DNS returns the service, else with 1. With only -node, exits with 0 if the"
+          + " machine is up and all its instances are healthy."
     })
 public final class WhyCommand extends ApiVerb {
   private static final String STOPS = "stops";
@@ -50,7 +58,7 @@ public final class WhyCommand extends ApiVerb {
   @Option(
       names = "-node",
       paramLabel = "<name>",
-      description = "Only the instances on this node, with details from that node's agent.")
+      description = "Only the instances on this machine; without a service, the machine itself.")
   private String node = "";
 
   @Option(names = "-tag", paramLabel = "<tag>", description = "Explains a query with this tag.")
@@ -65,13 +73,16 @@ public final class WhyCommand extends ApiVerb {
 
   @Option(
       names = "-service",
-      required = true,
       paramLabel = "<name>",
       description = "Name of the service, or a full DNS name such as db.query.consul.")
-  private String service;
+  private String service = "";
 
   @Override
   protected void run() {
+    if (service.isEmpty()) {
+      explainNode();
+      return;
+    }
     String path = ApiClient.path("/v1/agent/why/{}?node={}&tag={}", service, node, tag);
     Response answer = client().get(path);
     ExplanationJson explanation = answer.as(ExplanationJson.class);
@@ -83,6 +94,57 @@ public final class WhyCommand extends ApiVerb {
       format.printJson(answer);
       return;
     }
+    // The exit status and the JSON remain those of a service, for scripts that ask about one.
+    boolean unknown = instances.isEmpty() && (node + tag + explanation.query()).isEmpty();
+    Optional<Machine> machine = unknown ? MachineSummary.find(client(), service) : Optional.empty();
+    if (machine.isPresent()) {
+      show("No service is named " + service + ", but a machine is.\n");
+      print(MachineSummary.read(client(), machine.get()));
+    } else {
+      print(explanation, answered);
+    }
+  }
+
+  private void explainNode() {
+    if (node.isEmpty()) {
+      throw usageError("Specify a service or a machine.");
+    }
+    Machine machine =
+        MachineSummary.find(client(), node)
+            .orElseThrow(
+                () ->
+                    new ApiException(
+                        "No server tells of a machine \""
+                            + node
+                            + "\"; see \"discovery catalog nodes\"."));
+    MachineSummary summary = MachineSummary.read(client(), machine);
+    format.print(summary, () -> print(summary));
+    failIf(!summary.servesAll());
+  }
+
+  private void print(MachineSummary summary) {
+    summary.print(out());
+    Stream.ofNullable(summary.serves())
+        .flatMap(List::stream)
+        .filter(each -> !each.healthy())
+        .map(InstanceHealthJson::service)
+        .distinct()
+        .limit(MAX_EXAMPLES)
+        .forEach(name -> printFailures(name, summary.machine().name()));
+  }
+
+  private void printFailures(String name, String machine) {
+    ExplanationJson found =
+        client()
+            .get(ApiClient.path("/v1/agent/why/{}?node={}", name, machine))
+            .as(ExplanationJson.class);
+    List<Instance> failing = found.instances().stream().filter(each -> !each.answered()).toList();
+    Map<Instance, String> changes = changes(failing, found.datacenter());
+    failing.forEach(each -> print(each, false, changes));
+  }
+
+  private void print(ExplanationJson explanation, long answered) {
+    List<Instance> instances = explanation.instances();
     show(
         (explanation.query().isEmpty() ? explanation.service() : "query " + explanation.query())
             + " is ",

@@ -1,5 +1,7 @@
 package io.discovery.fleet;
 
+import io.discovery.api.model.LookupsJson;
+import io.discovery.api.model.LookupsJson.UsedService;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
@@ -71,6 +73,37 @@ final class Consumers {
             .orElse(0);
     long since = first == 0 ? 0 : Math.max(first, now - LookupHistory.KEPT.toSeconds());
     return new ServiceConsumers(service, FleetJson.time(since), merged(found), notes(since));
+  }
+
+  /** The other direction: what a machine has asked any agent of this datacenter for. */
+  LookupsJson by(String machine, Predicate<String> showsService) {
+    List<UsedService> found = new ArrayList<>();
+    state
+        .fleet()
+        .machines()
+        .forEach(
+            (node, record) -> {
+              for (LastLookup each : record.lookups().all()) {
+                ServiceLookup lookup = each.lookup();
+                // Most lookups are an agent's own, and need no search for their client.
+                if (lookup.client().isEmpty() && !node.equalsIgnoreCase(machine)) {
+                  continue;
+                }
+                ServiceConsumer consumer = consumer(name(node), each);
+                if (consumer.node().equalsIgnoreCase(machine)
+                    && consumer.datacenter().equals(datacenter)
+                    && showsService.test(lookup.service())) {
+                  found.add(
+                      new UsedService(
+                          lookup.service(),
+                          lookup.datacenter(),
+                          consumer.via().getFirst(),
+                          consumer.last()));
+                }
+              }
+            });
+    found.sort(Comparator.comparing(UsedService::last).reversed());
+    return new LookupsJson(state.fleet().of(machine).lookups().since() > 0, found);
   }
 
   private ServiceConsumer consumer(String agent, LastLookup of) {

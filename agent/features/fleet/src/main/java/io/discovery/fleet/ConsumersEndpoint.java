@@ -13,6 +13,7 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.http.UnknownNames;
 import io.discovery.api.json.Json;
+import io.discovery.api.model.LookupsJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * {@code /v1/fleet/consumers}: who has asked for a service. A datacenter records the lookups of its
@@ -55,7 +57,25 @@ record ConsumersEndpoint(
             PATH,
             Permission.SERVICE_READ,
             this::consumers,
-            "The machines that have asked for a service.");
+            "The machines that have asked for a service.")
+        .get(
+            LookupsJson.PATH,
+            Permission.NODE_READ,
+            this::lookups,
+            "The services that a machine has asked for.");
+  }
+
+  private void lookups(HttpExchange exchange) {
+    String node = exchange.tail("Missing node name");
+    exchange.require(Requirement.read(Resource.NODE, node));
+    Predicate<String> shows = name -> exchange.shows(Requirement.read(Resource.SERVICE, name));
+    ReadOptions.of(exchange.query())
+        .whenCurrent(
+            exchange,
+            agent.catalog(),
+            () ->
+                exchange.json(
+                    new Consumers(agent.state(), agent.datacenter(), _ -> true).by(node, shows)));
   }
 
   private void consumers(HttpExchange exchange) {

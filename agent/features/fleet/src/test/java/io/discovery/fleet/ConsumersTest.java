@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.RunningApi;
+import io.discovery.api.model.LookupsJson;
 import io.discovery.backend.RecentLookups;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.catalog.fleet.ServiceLookup;
@@ -41,6 +42,19 @@ class ConsumersTest extends Site {
         .parts()
         .lookups()
         .note(new ServiceLookup(service, datacenter, ServiceLookup.Via.DNS, client));
+  }
+
+  @Test
+  void aMachineUsesWhatItHasAskedAnyAgentFor() {
+    note("db", "", "");
+    note("web", "paris", "lb1");
+    pass(6);
+    for (String each : List.of(RunningApi.NODE + " db", "LB1 webparis")) {
+      LookupsJson found = get(LookupsJson.PATH + each.split(" ", -1)[0], LookupsJson.class);
+      assertEquals(
+          List.of(each.split(" ", -1)[1]),
+          found.services().stream().map(it -> it.service() + it.datacenter()).toList());
+    }
   }
 
   @ParameterizedTest

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,6 +56,13 @@ public final class RollingCommand extends TurnVerb {
               + " command is \"systemctl reboot\".")
   private boolean reboot;
 
+  @Option(
+      names = "-dry-run",
+      description =
+          "With -reboot: only says what the reboot would cost. Exits with 1 if a service would be"
+              + " down, and else with 75 if the turn would have to wait.")
+  private boolean dryRun;
+
   @Parameters(paramLabel = "COMMAND", description = "The program and its arguments, after --.")
   private List<String> command = new ArrayList<>();
 
@@ -74,6 +82,10 @@ public final class RollingCommand extends TurnVerb {
     if (reboot != services().isEmpty() || (!reboot && command.isEmpty())) {
       throw usageError("Specify \"-service ID -- COMMAND\", \"-reboot\" or a subcommand.");
     }
+    if (dryRun) {
+      dryRun();
+      return;
+    }
     resolveServices();
     TurnClient turn = new TurnClient(client());
     try {
@@ -91,6 +103,21 @@ public final class RollingCommand extends TurnVerb {
     } else if (!failure.isEmpty()) {
       throw new ApiException(failure);
     }
+  }
+
+  private void dryRun() {
+    if (!reboot) {
+      throw usageError("-dry-run needs -reboot.");
+    }
+    var self = client().self().config();
+    RebootCost cost = RebootCost.read(client(), self.nodeName());
+    cost.print(out());
+    String quorum =
+        self.server() ? new RestartLock(client(), new Deadline(SETTLING), out()).obstacle() : "";
+    List<String> obstacles =
+        Stream.of(cost.obstacle(), quorum).filter(it -> !it.isEmpty()).toList();
+    obstacles.forEach(each -> show("It would have to wait: " + each));
+    setExitStatus(cost.causesOutage() ? FAILED : obstacles.isEmpty() ? 0 : POSTPONED);
   }
 
   /** The lock stays until its session expires; by then the others see that this server is down. */

@@ -55,13 +55,13 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
         .whenCurrent(
             exchange,
             agent.catalog(),
-            () -> exchange.json(new Rollouts(agent.state()).status(System.currentTimeMillis())));
+            () -> exchange.json(new Rollouts(agent).status(System.currentTimeMillis())));
   }
 
   private void node(HttpExchange exchange) {
     String node = exchange.tail("Missing node name");
     exchange.require(Requirement.read(Resource.NODE, node));
-    if (exchange.query().has("targets")) {
+    if (exchange.query().has("targets") || exchange.query().has("reboot")) {
       exchange.requireWholeRegistry();
     }
     TopicWait.then(
@@ -73,7 +73,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
 
   private NodeJson turns(HttpExchange exchange, String node) {
     Snapshot state = agent.state();
-    Rollouts rollouts = new Rollouts(state);
+    Rollouts rollouts = new Rollouts(state, agent.settings().page().onlyPassing());
     Map<String, String> obstacles = new TreeMap<>();
     Map<String, List<String>> names = new TreeMap<>();
     if (exchange.query().has("explain") && readsAll(exchange)) {
@@ -86,6 +86,9 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
           .of(node)
           .turns()
           .forEach(turn -> names.put(turn.request().id(), List.copyOf(turn.instances().values())));
+    }
+    if (exchange.query().has("reboot")) {
+      obstacles.put(RebootCost.REBOOT, rollouts.obstacleOfReboot(node));
     }
     boolean targets = exchange.query().has("targets");
     return new NodeJson(

@@ -92,7 +92,7 @@ public final class RollingFeature implements Feature {
       TurnNotes notes = new TurnNotes(agent, note);
       notes.addOwn(turns.current(), service);
       if (agent.info().identity().server() && RollingEndpoints.readsAll(exchange)) {
-        notes.addOthers(new Rollouts(agent.state()).status(Scheduler.SYSTEM.millis()), service);
+        notes.addOthers(new Rollouts(agent).status(Scheduler.SYSTEM.millis()), service);
       }
     }
 

@@ -49,6 +49,8 @@ public interface RollingJson {
    *
    * @param done the machines that have completed a turn, and have no open one
    * @param notBegun the machines of the service that have not asked for a turn
+   * @param down the machines of the service that are down now, whatever their progress
+   * @param failing the other machines whose instance has failed
    */
   record RolloutJson(
       String service,
@@ -59,7 +61,9 @@ public interface RollingJson {
       int maxUnavailable,
       List<TurnJson> turns,
       List<String> done,
-      List<String> notBegun) {}
+      List<String> notBegun,
+      List<String> down,
+      List<String> failing) {}
 
   /**
    * An open turn.

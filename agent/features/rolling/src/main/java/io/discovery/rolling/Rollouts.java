@@ -1,13 +1,18 @@
 package io.discovery.rolling;
 
+import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.health.ServiceHealth;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.rolling.Acceptance;
 import io.discovery.catalog.rolling.BudgetState;
 import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.rolling.Standby;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.RollingJson.PauseJson;
 import io.discovery.rolling.RollingJson.RolloutJson;
@@ -33,10 +38,16 @@ final class Rollouts {
   private static final int NAMED = 3;
 
   private final Snapshot state;
+  private final boolean onlyPassing;
   private final Map<String, RestartBudget> budgets = new HashMap<>();
 
-  Rollouts(Snapshot state) {
+  Rollouts(AgentParts agent) {
+    this(agent.state(), agent.settings().page().onlyPassing());
+  }
+
+  Rollouts(Snapshot state, boolean onlyPassing) {
     this.state = state;
+    this.onlyPassing = onlyPassing;
   }
 
   /** A turn with the name of its node. */
@@ -140,6 +151,16 @@ final class Rollouts {
       }
     }
     open.forEach(it -> done.remove(it.node()));
+    Set<String> down = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    Set<String> failing = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    for (ServiceHealth.Member each : ServiceHealth.of(state, service, onlyPassing).members()) {
+      NodeEntry node = state.registry().findNode(each.node());
+      if (node == null || SerfHealth.hasFailed(node)) {
+        down.add(each.node());
+      } else if (each.state().isDown() && !Standby.is(each.instance())) {
+        failing.add(each.node());
+      }
+    }
     return new RolloutJson(
         service,
         summary,
@@ -149,7 +170,9 @@ final class Rollouts {
         budget.limit(),
         open.stream().map(it -> json(it, open)).toList(),
         List.copyOf(done),
-        List.copyOf(notBegun));
+        List.copyOf(notBegun),
+        List.copyOf(down),
+        List.copyOf(failing));
   }
 
   private static String names(List<String> all) {
@@ -213,6 +236,22 @@ final class Rollouts {
         .distinct()
         .limit(NAMED)
         .collect(Collectors.joining("; "));
+  }
+
+  /** The same for a reboot that the node would ask for now. */
+  String obstacleOfReboot(String node) {
+    SortedMap<String, String> instances = new TreeMap<>();
+    state
+        .registry()
+        .node(node)
+        .ifPresent(
+            it ->
+                it.services().forEach((id, service) -> instances.put(id, service.value().name())));
+    Turn.Request request =
+        new Turn.Request("", List.of(), /* reboot= */ true, Turn.State.WAITING, "", "", 0, "");
+    return obstacle(
+        node,
+        new Turn(request, instances, state.index() + 1, state.clusterTime(), Turn.Admission.NONE));
   }
 
   private RestartBudget budget(String service) {

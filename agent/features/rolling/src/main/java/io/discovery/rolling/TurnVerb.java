@@ -23,7 +23,7 @@ abstract class TurnVerb extends ApiVerb {
   static final Duration SETTLING = Duration.ofSeconds(20);
 
   /** {@code EX_TEMPFAIL} of sysexits.h. */
-  private static final int POSTPONED = 75;
+  static final int POSTPONED = 75;
 
   /** A slot that is free is granted within this time. */
   private static final Duration PROMPT = Duration.ofSeconds(1);

@@ -75,8 +75,7 @@ class RollingControlTest {
   void eachMachineOfARolloutIsDoneHasAnOpenTurnOrHasNotBegun() {
     others.declare("web1", WAITING, DONE);
     others.declare("web3", WAITING);
-    RollingJson.RolloutJson web =
-        new Rollouts(agent.parts().state()).status(0).rollouts().getFirst();
+    RollingJson.RolloutJson web = new Rollouts(agent.parts()).status(0).rollouts().getFirst();
     assertEquals(List.of("web1"), web.done());
     assertEquals(List.of("web3"), web.turns().stream().map(RollingJson.TurnJson::node).toList());
     assertEquals(List.of("web2", "web4"), web.notBegun());
@@ -93,7 +92,7 @@ class RollingControlTest {
   }
 
   private int rolloutsAt(long millis) {
-    return new Rollouts(agent.parts().state()).status(millis).rollouts().size();
+    return new Rollouts(agent.parts()).status(millis).rollouts().size();
   }
 
   @Test
@@ -115,13 +114,13 @@ class RollingControlTest {
     nodes.forEach(node -> others.declare(node, WAITING));
     rolling("allow").succeeds();
     long now = agent.parts().state().clusterTime();
-    RollingJson.StatusJson status = new Rollouts(agent.parts().state()).status(now);
+    RollingJson.StatusJson status = new Rollouts(agent.parts()).status(now);
     assertEquals(
         "0 of 4 restarted, waiting for web1, web2, web3 and 1 more",
         status.rollouts().getFirst().summary());
     long end = now + Duration.ofHours(1).toMillis();
     assertEquals(RollingJson.time(end), status.allowances().getFirst().until());
-    assertEquals(List.of(), new Rollouts(agent.parts().state()).status(end).allowances());
+    assertEquals(List.of(), new Rollouts(agent.parts()).status(end).allowances());
   }
 
   @Test

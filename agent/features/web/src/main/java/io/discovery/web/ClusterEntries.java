@@ -16,6 +16,7 @@ import io.discovery.web.HealthSummary.Cause;
 import io.discovery.web.HealthSummary.Status;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,7 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
     List<Entry> all = new ArrayList<>();
     addRisks(all);
     addGit(all);
-    addRollouts(all);
+    all.addAll(rollouts(/* failed= */ false));
     addMissing(all);
     for (AlertState.Failure each : state.alerts().failures().values()) {
       String remedy =
@@ -132,7 +133,12 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
     }
   }
 
-  private void addRollouts(List<Entry> all) {
+  /**
+   * One entry for the services that wait for the same machines.
+   *
+   * @param failed whether those with a failed turn are wanted, or those that are only held
+   */
+  List<Entry> rollouts(boolean failed) {
     Map<String, List<Open>> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (RollingState.NodeTurns own : state.rolling().nodes().values()) {
       for (Turn turn : own.turns()) {
@@ -144,40 +150,49 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
         }
       }
     }
-    byService.forEach((service, open) -> addRollout(all, service, open));
+    Map<List<Open>, List<String>> byCause = new LinkedHashMap<>();
+    byService.forEach(
+        (service, open) -> {
+          // A failed turn is the cause of those that wait.
+          List<Open> stuck = open.stream().filter(each -> each.hasFailed(open)).toList();
+          if (!failed) {
+            stuck =
+                stuck.isEmpty()
+                    ? open.stream().filter(each -> each.turn().isOverdue(now)).toList()
+                    : List.of();
+          }
+          if (!stuck.isEmpty()) {
+            byCause.computeIfAbsent(stuck, _ -> new ArrayList<>()).add(service);
+          }
+        });
+    return byCause.entrySet().stream()
+        .map(it -> rollout(it.getValue(), it.getKey(), failed))
+        .toList();
   }
 
-  /** A failed turn is the cause of those that wait. */
-  private void addRollout(List<Entry> all, String service, List<Open> open) {
-    List<Open> failed = open.stream().filter(each -> each.hasFailed(open)).toList();
-    List<Open> stuck =
-        failed.isEmpty()
-            ? open.stream().filter(each -> each.turn().isOverdue(now)).toList()
-            : failed;
-    if (stuck.isEmpty()) {
-      return;
-    }
+  private static Entry rollout(List<String> services, List<Open> stuck, boolean failed) {
     List<String> nodes = stuck.stream().map(Open::node).distinct().toList();
-    String named = Phrases.list(nodes, Entry.NAMED);
     String summary =
-        failed.isEmpty()
-            ? "changes on " + named + " are held"
-            : "the turn of " + named + " has failed";
+        failed ? failedTurn(nodes) : "changes on " + Phrases.list(nodes, Entry.NAMED) + " are held";
     List<String> details =
-        failed.stream()
-            .limit(Entry.LINES)
+        stuck.stream()
+            .limit(failed ? Entry.LINES : 0)
             .map(each -> each.node() + ": " + each.turn().request().problem())
             .toList();
-    all.add(
-        new Entry(
-            Entry.Kind.ROLLOUT,
-            service,
-            Status.WARNING,
-            new Entry.Text(service + ": " + summary, details, "run: discovery rolling status"),
-            Entry.Affected.of(
-                List.of(service),
-                nodes,
-                stuck.stream().mapToLong(Open::since).min().orElseThrow())));
+    return new Entry(
+        Entry.Kind.ROLLOUT,
+        services.getFirst(),
+        Status.WARNING,
+        new Entry.Text(
+            Phrases.list(services, Entry.NAMED) + ": " + summary,
+            details,
+            "run: discovery rolling status"),
+        Entry.Affected.of(
+            services, nodes, stuck.stream().mapToLong(Open::since).min().orElseThrow()));
+  }
+
+  static String failedTurn(List<String> nodes) {
+    return "the turn of " + Phrases.list(nodes, Entry.NAMED) + " has failed";
   }
 
   private void addMissing(List<Entry> all) {

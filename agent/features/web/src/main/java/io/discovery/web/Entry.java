@@ -6,14 +6,17 @@ import io.discovery.web.HealthSummary.Status;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One entry of the {@link ProblemList}: a cause with all that it affects.
  *
  * @param name unique among the entries of its kind
+ * @param parts the entries that this one stands for besides, because they have the same cause
  */
-record Entry(Kind kind, String name, Status status, Text text, Affected affected) {
+record Entry(
+    Kind kind, String name, Status status, Text text, Affected affected, List<Entry> parts) {
   /** Names in a summary, as in the subject of a message. */
   static final int NAMED = 3;
 
@@ -61,8 +64,21 @@ record Entry(Kind kind, String name, Status status, Text text, Affected affected
     }
   }
 
+  Entry(Kind kind, String name, Status status, Text text, Affected affected) {
+    this(kind, name, status, text, affected, List.of());
+  }
+
+  /** This entry and its parts. */
+  Stream<Entry> withParts() {
+    return Stream.concat(Stream.of(this), parts.stream().flatMap(Entry::withParts));
+  }
+
   /** Whether the incident reports this entry, or a part of it. */
   boolean isReportedBy(Incident incident) {
+    return withParts().anyMatch(each -> each.isItselfReportedBy(incident));
+  }
+
+  private boolean isItselfReportedBy(Incident incident) {
     if (kind == Kind.INCIDENT) {
       return incident.id().equals(name);
     }
@@ -81,7 +97,7 @@ record Entry(Kind kind, String name, Status status, Text text, Affected affected
     };
   }
 
-  private boolean hasService(String service) {
+  boolean hasService(String service) {
     return affected.services().stream().anyMatch(service::equalsIgnoreCase);
   }
 

@@ -22,6 +22,7 @@ import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceEntry;
 import io.discovery.web.HealthSummary.Problem;
@@ -47,9 +48,6 @@ import org.jspecify.annotations.Nullable;
 record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onlyPassing)
     implements Endpoints {
   private static final int MAX_TAGS = 8;
-
-  /** The servers' own service, whose check is that of their membership. */
-  private static final String SERVERS = "consul";
 
   /**
    * A part of the list of services.
@@ -82,9 +80,16 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
    * A node with its health.
    *
    * @param unchecked instances without a check of their own
+   * @param down whether its agent has failed or left
    */
   private record NodeRow(
-      String name, String status, String address, int instances, boolean absent, int unchecked) {}
+      String name,
+      String status,
+      String address,
+      int instances,
+      boolean absent,
+      int unchecked,
+      boolean down) {}
 
   private record Activity(String server, List<HistoryRecorder.Interval> intervals) {}
 
@@ -99,7 +104,9 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
             exchange -> read(snapshot -> problems(snapshot, exchange, cache)),
             "All that is wrong, worst first.")
         .read("/services", Permission.SERVICE_READ, this::services, "Services with their health.")
-        .read("/nodes", Permission.NODE_READ, this::nodes, "Nodes with their health.");
+        .read("/nodes", Permission.NODE_READ, this::nodes, "Nodes with their health.")
+        .read(
+            "/instances", Permission.SERVICE_READ, this::instances, "Instances with their health.");
     routes
         .at("/v1/operator/activity", Route.Scope.CLUSTER)
         .get(
@@ -119,6 +126,15 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
   private CatalogRead nodes(HttpExchange exchange) {
     Selection<NodeRow> wanted = Selection.of(exchange.query(), nodeFilters());
     return read(snapshot -> nodes(snapshot, wanted));
+  }
+
+  private CatalogRead instances(HttpExchange exchange) {
+    String node = exchange.query().text("node");
+    String service = exchange.query().text("service");
+    if (node.isEmpty() && service.isEmpty()) {
+      throw HttpProblem.bad("Missing name: add ?node=NAME or ?service=NAME");
+    }
+    return read(snapshot -> new InstanceRows(snapshot, onlyPassing).of(node, service));
   }
 
   private static CatalogRead read(CatalogRead.Body body) {
@@ -227,7 +243,8 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
         node.address(),
         instances,
         entry == null,
-        entry == null ? 0 : (int) unchecked(entry).count());
+        entry == null ? 0 : (int) unchecked(entry).count(),
+        entry == null || SerfHealth.hasFailed(entry));
   }
 
   private static Map<String, Predicate<ServiceRow>> serviceFilters() {
@@ -260,7 +277,7 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
     }
     return node.services().values().stream()
         .map(Versioned::value)
-        .filter(it -> !checked.contains(it.id()) && !it.name().equals(SERVERS));
+        .filter(it -> !checked.contains(it.id()) && !it.name().equals(InstanceRows.SERVERS));
   }
 
   private static Status statusOf(@Nullable Problem problem) {

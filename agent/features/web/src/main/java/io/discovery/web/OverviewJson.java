@@ -66,6 +66,7 @@ final class OverviewJson {
    * @param incidents ids in {@code /v1/notify/status}
    * @param acknowledged whether it has incidents, and all are acknowledged
    * @param service only for the kind {@code service}
+   * @param rollouts the services whose failed or held rollouts belong to the entry
    */
   record ReportEntry(
       String kind,
@@ -81,7 +82,8 @@ final class OverviewJson {
       List<String> incidents,
       boolean acknowledged,
       boolean silenced,
-      Optional<ProblemJson> service) {}
+      Optional<ProblemJson> service,
+      List<String> rollouts) {}
 
   record ProblemJson(
       String kind,
@@ -167,7 +169,13 @@ final class OverviewJson {
                 affected.services()),
         Optional.ofNullable(health.services.get(FoldedNames.fold(entry.name())))
             .filter(_ -> entry.kind() == Entry.Kind.SERVICE)
-            .map(each -> json(each, timeline)));
+            .map(each -> json(each, timeline)),
+        entry
+            .withParts()
+            .filter(each -> each.kind() == Entry.Kind.ROLLOUT)
+            .flatMap(each -> each.affected().services().stream())
+            .limit(MAX_NAMES)
+            .toList());
   }
 
   private static ProblemJson json(Problem problem, HealthTimeline timeline) {

@@ -2,6 +2,7 @@ package io.discovery.web;
 
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.alerts.MachineService;
 import io.discovery.web.HealthSummary.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,9 +57,11 @@ record ProblemList(Status status, String headline, List<Entry> entries) {
 
   static ProblemList of(View view, HealthSummary health, HealthTimeline timeline) {
     Snapshot state = view.state();
-    List<Entry> all = new ArrayList<>(new ClusterEntries(state, timeline, view.now()).all());
+    ClusterEntries cluster = new ClusterEntries(state, timeline, view.now());
+    List<Entry> all = new ArrayList<>(cluster.all());
     new ServiceEntries(health, timeline).all().forEach(all::add);
     new MachineEntries(state, health, timeline, view.now()).all().forEach(all::add);
+    cluster.rollouts(/* failed= */ true).forEach(turn -> addFailedTurn(all, turn));
     List<Entry> others =
         state.alerts().incidents().values().stream()
             .filter(incident -> all.stream().noneMatch(each -> each.isReportedBy(incident)))
@@ -77,6 +80,56 @@ record ProblemList(Status status, String headline, List<Entry> entries) {
         status,
         view.hasLeader() ? headline(status, all, health, state) : "The cluster has no leader",
         List.copyOf(all));
+  }
+
+  /**
+   * A failed turn, the failure of its instance and that of its Puppet run have one cause. The most
+   * harmful of their entries stands for all; the outage of a further service keeps its own.
+   */
+  private static void addFailedTurn(List<Entry> all, Entry turn) {
+    List<Entry> related =
+        Stream.concat(Stream.of(turn), all.stream().filter(each -> failsWith(each, turn)))
+            .sorted(BY_HARM)
+            .toList();
+    Entry first = related.getFirst();
+    List<Entry> added =
+        related.stream()
+            .skip(1)
+            .filter(each -> each.kind() == Entry.Kind.ROLLOUT || each.kind() == Entry.Kind.AGENTS)
+            .toList();
+    String summary = first.text().summary();
+    List<String> details = new ArrayList<>(first.text().details());
+    for (Entry each : added) {
+      if (each.kind() == Entry.Kind.ROLLOUT) {
+        summary += "; " + ClusterEntries.failedTurn(each.affected().machines());
+      }
+      details.addAll(each.text().details());
+    }
+    all.remove(first);
+    all.removeAll(added);
+    all.add(
+        new Entry(
+            first.kind(),
+            first.name(),
+            first.status(),
+            new Entry.Text(summary, details, first.text().remedy()),
+            first.affected(),
+            Stream.concat(first.parts().stream(), added.stream()).toList()));
+  }
+
+  private static boolean failsWith(Entry entry, Entry turn) {
+    List<String> machines = entry.affected().machines();
+    return entry.status().compareTo(Status.WARNING) <= 0
+        && switch (entry.kind()) {
+          case SERVICE, MACHINES, ABSENT ->
+              turn.affected().services().stream().anyMatch(entry::hasService)
+                  && machines.containsAll(turn.affected().machines());
+          // The checks of Puppet's runs.
+          case AGENTS ->
+              MachineService.of(entry.name()).isEmpty()
+                  && turn.affected().machines().containsAll(machines);
+          default -> false;
+        };
   }
 
   private static Entry stillOpen(Incident incident) {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
+import io.discovery.api.json.Json;
+import io.discovery.api.model.InstanceHealthJson;
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
@@ -22,6 +24,7 @@ import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.VerbRun;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -190,6 +193,55 @@ class StatusTest {
       apply(new RollingCommands.Declare("a", state().rolling().of("a").version(), List.of(turn)));
     }
     assertHas(status(1), "web: the turn of a has failed");
+  }
+
+  @Test
+  void aFailedTurnIsOneEntryWithItsServicesAndItsEffects() {
+    for (String service : List.of("api", "web")) {
+      instance("a", service, "passing");
+      instance("b", service, "passing");
+    }
+    for (Turn.State state : List.of(Turn.State.WAITING, Turn.State.FAILED)) {
+      Turn.Request turn =
+          new Turn.Request("t", List.of("api", "web"), false, state, "kim", "", 1, "exit 1");
+      apply(new RollingCommands.Declare("a", state().rolling().of("a").version(), List.of(turn)));
+    }
+    assertList(
+        1, "WARNING: 1 problem needs attention", "warning api, web: the turn of a has failed");
+    instance("a", "web", "critical");
+    register("a", "'Service': {'Service': 'runs'}");
+    instance("b", "runs", "passing");
+    register(
+        "a",
+        "'Check': {'Name': 'run', 'ServiceID': 'runs', 'Type': 'puppet', 'Status': 'critical'}");
+    assertList(
+        1,
+        "WARNING: 1 service is degraded",
+        "degraded web is degraded: 1 of 2 instances in DNS; the turn of a has failed");
+    assertHas(api.get("/v1/overview").body(), "\"Rollouts\":[\"api\",\"web\"]");
+  }
+
+  @Test
+  void anInstanceKnowsWhatItsServiceHasWithoutIt() {
+    instance("a", "db", "passing");
+    register("a", "'Service': {'Service': 'db', 'ID': 'db2'}");
+    instance("b", "db", "passing");
+    shutDown("b", "db");
+    byte[] body =
+        api.get(InstanceHealthJson.PATH + "?service=DB").body().getBytes(StandardCharsets.UTF_8);
+    assertEquals(
+        List.of("a passing checked 1 0", "a passing unchecked 1 0", "b critical absent 2 2"),
+        Json.readList(body, InstanceHealthJson.class).stream()
+            .map(
+                it ->
+                    "%s %s %s %d %d"
+                        .formatted(
+                            it.node(),
+                            it.status(),
+                            it.absent() ? "absent" : it.unchecked() ? "unchecked" : "checked",
+                            it.healthyOthers(),
+                            it.healthyElsewhere()))
+            .toList());
   }
 
   @ParameterizedTest

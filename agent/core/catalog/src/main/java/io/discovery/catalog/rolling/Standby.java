@@ -33,7 +33,7 @@ public final class Standby {
     return critical.size() == 1 && !critical.getFirst().serviceId().isEmpty();
   }
 
-  static boolean is(Instance instance) {
+  public static boolean is(Instance instance) {
     return is(instance.service().value(), instance.checks().stream().map(Versioned::value));
   }
 

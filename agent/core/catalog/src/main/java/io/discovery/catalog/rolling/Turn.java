@@ -207,7 +207,7 @@ public record Turn(
    */
   public record Admission(
       List<String> exempt, long compiledMillis, long dueMillis, long lostMillis) {
-    static final Admission NONE = new Admission(List.of(), 0, 0, 0);
+    public static final Admission NONE = new Admission(List.of(), 0, 0, 0);
 
     public Admission {
       exempt = List.copyOf(exempt);

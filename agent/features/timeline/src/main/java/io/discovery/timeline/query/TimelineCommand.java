@@ -5,6 +5,7 @@ import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.FormatOption;
+import io.discovery.command.MachineSummary;
 import io.discovery.command.Response;
 import io.discovery.timeline.query.TimelineJson.AvailabilityJson;
 import io.discovery.timeline.query.TimelineJson.EventJson;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
     name = "timeline",
     description = {
       "Shows what has happened: failures, Puppet's changes, turns, operators' actions and keys.",
-      "A time is an age (90m, 2h, 3d), a time of day (03:00, 3am), a day (yesterday, monday,"
+      "A time is a duration (90m, 2h, 3d), a time of day (03:00, 3am), a day (yesterday, monday,"
           + " 2027-01-31), or a day and a time, in this machine's time zone."
     })
 public final class TimelineCommand extends ApiVerb {
@@ -111,10 +112,33 @@ public final class TimelineCommand extends ApiVerb {
       format.print(found, () -> printer.print(found));
       failIf(found.percent() == null);
     } else {
-      PageJson found = events(times);
+      PageJson ofService = events(times);
+      PageJson found = selectMachine(ofService) ? events(times) : ofService;
       format.print(found, () -> printer.print(found));
       failIf(found.events().isEmpty() && !found.hidden().isEmpty());
     }
+  }
+
+  /** Selects and describes the machine of the given name, if no service has had that name. */
+  private boolean selectMachine(PageJson ofService) {
+    // An empty page has a note if the service is not registered.
+    if (name.isEmpty()
+        || !node.isEmpty()
+        || !ofService.events().isEmpty()
+        || ofService.notes().isEmpty()) {
+      return false;
+    }
+    MachineSummary.Machine machine = MachineSummary.find(client(), name).orElse(null);
+    if (machine == null) {
+      return false;
+    }
+    service = "";
+    node = machine.name();
+    if (!format.isJson()) {
+      MachineSummary.read(client(), machine).print(out());
+      println("");
+    }
+    return true;
   }
 
   private AvailabilityJson availability(String times) {

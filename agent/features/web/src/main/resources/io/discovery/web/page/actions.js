@@ -2,6 +2,7 @@
 
 import { createContext, html, useContext } from './preact.js';
 import { path, request } from './api.js';
+import { local } from './format.js';
 import { refresh, useApi, useLive } from './live.js';
 import { Ago, FormButton, Notice, Time } from './widgets.js';
 
@@ -54,10 +55,9 @@ function endpoint(caller, kind, node, id) {
 
 /** The warning of `discovery maint` and `drain`. An empty `id` stands for all instances on the machine. */
 function LastInstance({ name, node, id }) {
-  const { data, error } = useApi(path`health/service/${name}?stale`, { version: 0 });
+  const { data, error } = useApi(path`overview/instances?stale&node=${node}&service=${name}`, { version: 0 });
   if (error) return html`<${Notice} status="unknown">It is unknown whether ${name} has other healthy instances.<//>`;
-  const healthy = data?.filter((each) => each.Checks.every((check) => check.Status !== 'critical')) ?? [];
-  const last = healthy.length > 0 && healthy.every((each) => isSame(each.Node.Node, node) && (!id || each.Service.ID === id));
+  const last = data?.some((each) => each.Healthy && (id ? each.ID === id && each.HealthyOthers === 0 : each.HealthyElsewhere === 0));
   return last && html`<${Notice} role="alert"><b>This removes the last healthy instance of ${name}.</b><//>`;
 }
 
@@ -72,7 +72,7 @@ function Intervention({ target, active, name, label, title, effect, fields, inst
       submit=${() => put(target, { enable: false })}>
       ${remaining.length === 0 && html`<p>Its checks and declared weights determine the answers of DNS and the API again.</p>`}
       ${remaining.map((check) => html`
-        <${Notice}>The ${check.ServiceID ? 'service' : 'machine'} still has a drain or maintenance: ${check.Output || check.Notes}<//>`)}
+        <${Notice}>The ${check.ServiceID ? 'service' : 'machine'} still has a drain or maintenance: ${local(check.Output || check.Notes)}<//>`)}
       <${Delayed} />
     <//>`;
   }

@@ -2,7 +2,7 @@
 
 import { html } from './preact.js';
 import { path } from './api.js';
-import { count, time } from './format.js';
+import { count, local, time } from './format.js';
 import { useApi, useSlowTick } from './live.js';
 import { Badge, Icon, Output, Time, rank } from './widgets.js';
 
@@ -14,15 +14,17 @@ export const isPlanned = (check) => PLANNED.includes(check.Type);
 export const isAbsence = (check) => check.CheckID === '_absent';
 export const checkStatus = (check) => (isPlanned(check) ? 'maintenance' : check.Status);
 
-/** A failure during maintenance is expected, as in /v1/overview. */
-export function worstStatus(checks) {
-  if (checks.some((check) => isPlanned(check) && check.Status === 'critical')) return 'maintenance';
-  return checks.map(checkStatus).reduce((a, b) => (rank(b) < rank(a) ? b : a), 'passing');
+/**
+ * The agent's rows for the instances of a service or machine. Returns a function that finds the row
+ * of an instance. That is undefined until it has arrived, and unknown if an older server has none.
+ */
+export function useInstances({ node = '', service = '' }) {
+  const { data, error } = useApi(path`overview/instances?stale&node=${node}&service=${service}`);
+  const rows = new Map(data?.map((each) => [idOf(each.Node, each.ID), each]));
+  return (machine, id) => (error ? { Status: 'unknown' } : rows.get(idOf(machine, id)));
 }
 
-/** The servers' own service has the check of their membership, as in /v1/overview. */
-export const isUnchecked = (service, checks) =>
-  service.Service !== 'consul' && !checks.some((check) => check.ServiceID === service.ID && !isPlanned(check));
+export const idOf = (node, id) => `${node.toLowerCase()}\t${id}`;
 
 /** DNS answers an instance without a check, but its health is not known. */
 export const Health = ({ status, unchecked, children }) =>
@@ -33,7 +35,7 @@ export const causeOf = (explained) => explained?.Steps.find((step) => step.Findi
 /** The step that stops an instance, with its remedy, in the words of `discovery why`. */
 export const Cause = ({ step }) => html`
   <dl class="cause">
-    <dt>Cause</dt><dd class="cause-text">${step.Text}</dd>
+    <dt>Cause</dt><dd class="cause-text">${local(step.Text)}</dd>
     ${step.Mend && html`<dt>Remedy</dt><dd>${step.Mend}</dd>`}
   </dl>`;
 
@@ -49,7 +51,7 @@ export function Chain({ explained }) {
         const remedy = step !== cause && step.Mend ? `; ${step.Mend}` : '';
         return html`<li>
           <${Icon} status=${status} /><span class="link"><span class="unseen">${word}: </span>${step.Link}</span>
-          <span>${step === cause ? 'the cause above' : step.Text + remedy}</span>
+          <span>${step === cause ? 'the cause above' : local(step.Text) + remedy}</span>
         </li>`;
       })}
     </ol>`;
@@ -91,7 +93,7 @@ export function Checks({ checks, hasAgent }) {
             <span class="muted">${isPlanned(check) ? '' : [check.Type, check.CheckID].filter(Boolean).join(' · ')}</span>
           </div>
           ${check.Notes && html`<p>${check.Notes}</p>`}
-          ${check.Output && html`<${Output} label="Output of ${check.Name || check.CheckID}">${check.Output.trimEnd()}<//>`}
+          ${check.Output && html`<${Output} label="Output of ${check.Name || check.CheckID}">${(isPlanned(check) ? local(check.Output) : check.Output).trimEnd()}<//>`}
           ${hasAgent && !isPlanned(check) && check.CheckID !== 'serfHealth' && html`<${History} check=${check} />`}
         </li>`)}
     </ul>`;

@@ -1,7 +1,7 @@
 // The events and gaps of /v1/timeline as a list, newest first.
 
 import { html } from './preact.js';
-import { ZONE, clock, day, number, span, time } from './format.js';
+import { ZONE, clock, day, local, number, span, time } from './format.js';
 import { useApi } from './live.js';
 import { link } from './router.js';
 import { Icon, Unavailable, rank, statusWord } from './widgets.js';
@@ -40,7 +40,7 @@ export function useEvents(selection, every) {
  */
 function Summary({ event }) {
   const sections = new Map([[event.Service, 'services'], [event.Node, 'machines'], [event.Key, 'kv']]);
-  return event.Summary.split(/([\s,:;"]+)/).map((word, i, all) =>
+  return local(event.Summary).split(/([\s,:;"]+)/).map((word, i, all) =>
     (word && sections.has(word) && all.indexOf(word) === i ? html`<a href=${link(sections.get(word), word)}>${word}</a>` : word));
 }
 
@@ -54,7 +54,7 @@ const repetitions = (event) => link('timeline', '', {
 function EventRow({ event }) {
   // A newer server may have further statuses.
   const status = rank(event.Status) < 0 ? 'info' : event.Status;
-  const lines = event.Details.map((text) => html`<p>${text}</p>`);
+  const lines = event.Details.map((text) => html`<p>${local(text)}</p>`);
   return html`
     <li class="event">
       <a class="when" href=${link('timeline', '', { around: event.Time })} title="All events around this time">

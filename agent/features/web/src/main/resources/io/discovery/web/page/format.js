@@ -23,8 +23,20 @@ export function span(from, until) {
 export const clock = (when) => TIME.format(new Date(when));
 export const day = (when) => DAY.format(new Date(when));
 
+/** A sentence of the agent, with its times in the browser's zone like all others. */
+export const local = (text) =>
+  text.replace(/(?<![^\s(])\d{4}-\d\d-\d\dT[\d:.]+Z(?=[.,:;)]*(\s|$))/g, (when) => (Number.isNaN(Date.parse(when)) ? when : time(when)));
+
+function zone() {
+  const name = TIME.resolvedOptions().timeZone;
+  if (name && name !== 'Etc/Unknown') return name;
+  // A browser that has no name for its zone still has an offset.
+  const minutes = -new Date().getTimezoneOffset();
+  return minutes ? (minutes < 0 ? '-' : '+') + new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16) : 'UTC';
+}
+
 /** The agent reads times such as 03:00 in this zone. */
-export const ZONE = TIME.resolvedOptions().timeZone ?? 'UTC';
+export const ZONE = zone();
 
 /** Rounded down, so that only a time without any outage has 100 %. */
 export const percent = (value) => `${Math.floor(value * 1000 + 1e-6) / 1000}\u00a0%`;

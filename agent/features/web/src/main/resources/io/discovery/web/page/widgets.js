@@ -79,13 +79,18 @@ export const Facts = ({ rows }) => html`
     ${rows.map(([name, value]) => (value || value === 0 ? html`<div><dt>${name}</dt><dd>${value}</dd></div>` : null))}
   </dl>`;
 
-/** `columns` maps each heading to the function that gives its cell. */
-export function Table({ label, columns, rows, id }) {
+/** `columns` maps each heading to the function that gives its cell. The URL's parameter `sort` may name one of `sortable`. */
+export function Table({ label, columns, rows, id, sortable = [], sort = '' }) {
   const all = Object.entries(columns);
+  const heading = (name, key = name.toLowerCase()) => (sortable.includes(key)
+    ? html`<th scope="col" aria-sort=${key === sort ? 'ascending' : undefined}>
+        <button onClick=${() => setQuery({ sort: key === sort ? '' : key })}>${name}</button>
+      </th>`
+    : html`<th scope="col">${name}</th>`);
   return html`
     <div class="table" tabindex="0" role="group" aria-label=${label}>
       <table>
-        <thead><tr>${all.map(([name]) => html`<th scope="col">${name}</th>`)}</tr></thead>
+        <thead><tr>${all.map(([name]) => heading(name))}</tr></thead>
         <tbody>
           ${rows.map((row) => html`<tr key=${id(row)}>${all.map(([, cell]) => html`<td>${cell(row)}</td>`)}</tr>`)}
         </tbody>

@@ -1,8 +1,8 @@
 // A service's healthy instances over time, with Puppet's changes. The graph consists of elements instead of the canvas
 // of plot.js, because its steps lead to the timeline, also by keyboard.
 
-import { html, useState } from '../preact.js';
-import { path } from '../api.js';
+import { html, useEffect, useRef, useState } from '../preact.js';
+import { path, request } from '../api.js';
 import { ZONE, count, duration, number, percent, time } from '../format.js';
 import { useApi } from '../live.js';
 import { link, setQuery } from '../router.js';
@@ -149,4 +149,55 @@ export function Availability({ service, since }) {
       </div>
       ${report ? report.Steps.length > 0 && html`<${Graph} report=${report} />` : html`<${Unavailable} of=${answer} />`}
     </section>`;
+}
+
+/** How long the list of services keeps a history, unless the service's status changes, ms. */
+const HISTORY_AGE = 60_000;
+
+/** @typedef {{data?: Report, error?: Error, status: string, at: number}} Answer */
+
+/**
+ * The last day of these services, by name. Each request reads a server's disk, so they are sent one after another.
+ * @param {{Name: string, Status: string}[]} rows
+ * @returns {Map<string, Answer>}
+ */
+export function useHistories(rows) {
+  const [, redraw] = useState(0);
+  const answers = useRef(new Map()).current;
+  const wanted = useRef();
+  wanted.current = rows;
+  useEffect(() => {
+    const abort = new AbortController();
+    /** @param {{Name: string, Status: string}} row */
+    const readAt = (row) => (answers.get(row.Name)?.status === row.Status ? answers.get(row.Name).at : 0);
+    let drawn = 0;
+    (async () => {
+      while (!abort.signal.aborted) {
+        const due = document.hidden ? [] : wanted.current.filter((/** @type {{Name: string, Status: string}} */ row) => Date.now() - readAt(row) > HISTORY_AGE);
+        const [next] = due.sort((/** @type {any} */ a, /** @type {any} */ b) => readAt(a) - readAt(b));
+        if (!next) {
+          await new Promise((resolve) => setTimeout(resolve, 200));
+          continue;
+        }
+        const answer = await request(path`timeline/availability/${next.Name}?stale&steps=24`, { signal: abort.signal }).catch((error) => ({ error }));
+        answers.set(next.Name, { ...answer, status: next.Status, at: Date.now() });
+        if (due.length === 1 || Date.now() - drawn > 500) redraw((drawn = Date.now()));
+      }
+    })();
+    return () => abort.abort();
+  }, []);
+  return answers;
+}
+
+/** @param {{of?: Answer}} props */
+export function History({ of }) {
+  const report = of?.data;
+  if (!report) return of && html`<span class="muted" title=${of.error?.message}>unknown</span>`;
+  /** @param {Column} column */
+  const kind = ({ Healthy: healthy, Total: total }) => (healthy === null ? '' : healthy === 0 ? 'critical' : healthy < total ? 'degraded' : 'passing');
+  return html`
+    <span class="day-history">
+      <span class="figure ${report.Percent === null ? 'muted' : ''}">${report.Percent === null ? 'unknown' : percent(report.Percent)}</span>
+      <span class="strip" aria-hidden="true">${columnsOf(report).map((each) => html`<i class=${kind(each)} title=${describe(each)}></i>`)}</span>
+    </span>`;
 }

@@ -3,14 +3,14 @@
 import { html } from '../preact.js';
 import { Incident, Interventions, Retire, Silence, Silences, incidentOf, isSame } from '../actions.js';
 import { path } from '../api.js';
-import { Checks, Health, checkStatus, hasLiveAgent, isUnchecked, worstStatus } from '../checks.js';
+import { Checks, Health, checkStatus, hasLiveAgent, useInstances } from '../checks.js';
 import { RecentEvents, TimelineLink } from '../events.js';
 import { count, hostPort } from '../format.js';
 import { useApi, useWatch } from '../live.js';
 import { Badge, Facts, MachineLink, Pending, ServiceLink, Table, Tags, Title, rank, usePages } from '../widgets.js';
 import { Related } from './problems.js';
 import { PuppetRun } from './puppet.js';
-import { Rollouts } from './rollouts.js';
+import { Rollouts, useRollouts } from './rollouts.js';
 
 /** Members and coordinates are lists of all machines, and change slowly. */
 const RARELY = { every: 30_000 };
@@ -50,15 +50,13 @@ function RoundTrips({ name, members }) {
   ]} />`;
 }
 
-function Services({ node, services, checks }) {
+function Services({ node, services }) {
   const [limit, more] = usePages(50);
-  const rows = Object.values(services)
-    .map((each) => ({ ...each, status: worstStatus(checks.filter((check) => ['', each.ID].includes(check.ServiceID))) }))
-    .sort((a, b) => rank(a.status) - rank(b.status));
+  const rows = services.toSorted((a, b) => rank(a.Status) - rank(b.Status));
   if (!rows.length) return html`<p class="muted">None.</p>`;
   return html`<${Table} label="Services" rows=${rows.slice(0, limit)} id=${(each) => each.ID} columns=${{
     Service: (each) => html`<${ServiceLink} name=${each.Service} /> <span class="muted">${each.ID !== each.Service && each.ID}</span>`,
-    Status: (each) => html`<${Health} status=${each.status} unchecked=${isUnchecked(each, checks)} />`,
+    Status: (each) => html`<${Health} status=${each.Status} unchecked=${each.Unchecked} />`,
     Address: (each) => hostPort(each.Address || node.Address, each.Port),
     Tags: (each) => html`<${Tags} tags=${each.Tags} />`,
   }} />${more(rows.length)}`;
@@ -69,12 +67,12 @@ function Known({ node, services, checks }) {
   const members = useApi('agent/members', RARELY).data;
   const member = members?.find((each) => each.Name === name);
   const [limit, more] = usePages(12);
-  const worstFirst = checks.toSorted((a, b) => rank(worstStatus([a])) - rank(worstStatus([b])));
+  const worstFirst = checks.toSorted((a, b) => rank(checkStatus(a)) - rank(checkStatus(b)));
   return html`
     <div class="columns wide">
       <div>
         <h2>Services</h2>
-        <${Services} node=${node} services=${services} checks=${checks} />
+        <${Services} node=${node} services=${services} />
         <h2>Checks</h2>
         <div class="card"><${Checks} checks=${worstFirst.slice(0, limit)} hasAgent=${hasLiveAgent(checks)} /></div>
         ${more(checks.length)}
@@ -89,7 +87,7 @@ function Known({ node, services, checks }) {
             ['Protocols', member && `gossip ${member.ProtocolCur}${member.Tags.raft_vsn ? `, Raft ${member.Tags.raft_vsn}` : ''}`],
             ...Object.entries(node.Meta ?? {}),
           ]} />
-          <${Interventions} node=${name} names=${[...new Set(Object.values(services).map((each) => each.Service))]} checks=${checks} />
+          <${Interventions} node=${name} names=${[...new Set(services.map((each) => each.Service))]} checks=${checks} />
         </div>
         <h2>Last Puppet run</h2>
         <div class="card puppet"><${PuppetRun} name=${name} hasAgent=${hasLiveAgent(checks)} /></div>
@@ -105,9 +103,12 @@ export function Machine({ name }) {
   const row = useApi(path`overview/nodes?stale&search=${name}`, { every: 1000 }).data?.Nodes.find((each) => isSame(each.Name, name));
   const notifications = useApi(path`notify/status?name=${name}`, { every: 1000 }).data;
   const incident = incidentOf(notifications, 'node', name);
-  const failing = new Set(checks.data?.filter((each) => each.ServiceID && checkStatus(each) === 'critical').map((each) => each.ServiceID));
+  const rolling = useRollouts();
+  const rowOf = useInstances({ node: name });
+  const services = Object.values(entry.data?.Services ?? {}).map((each) => ({ ...each, Status: 'unknown', ...rowOf(name, each.ID) }));
+  const failing = row?.Down ? 0 : services.filter((each) => each.Status === 'critical').length;
   let body = html`<${Pending} of=${checks.data ? entry : checks} />`;
-  if (entry.data) body = html`<${Known} node=${entry.data.Node} services=${entry.data.Services} checks=${checks.data} />`;
+  if (entry.data) body = html`<${Known} node=${entry.data.Node} services=${services} checks=${checks.data} />`;
   if (entry.data === null) body = html`<p class="lead">There is no such machine, or you may not read it.</p>`;
   if (row?.Absent) {
     body = html`<p class="lead">It is expected at ${row.Address}, with ${count(row.Instances, 'instance')}.</p><${Retire} machines=${[row.Name]} />`;
@@ -116,12 +117,12 @@ export function Machine({ name }) {
     <p class="kind muted">Machine · <${TimelineLink} of=${{ node: name }} /></p>
     <div class="line title">
       <${Title}>${name}<//>
-      ${row && (row.Status !== 'passing' || !failing.size) && html`<${Badge} status=${row.Status}>${row.Absent ? 'Absent' : undefined}<//>`}
-      ${failing.size > 0 && html`<${Badge} status="critical">${count(failing.size, 'service')} critical<//>`}
+      ${row && (row.Status !== 'passing' || !failing) && html`<${Badge} status=${row.Status}>${row.Down || row.Absent ? 'Down' : undefined}<//>`}
+      ${failing > 0 && html`<${Badge} status="critical">${count(failing, 'service')} critical<//>`}
       ${row && notifications?.Configured && html`<div class="aside"><${Silence} kind="node" name=${name} /></div>`}
     </div>
     <${Related} field="Machines" name=${name} kinds=${['absent', 'missing']} />
-    <${Rollouts} node=${name} />
+    <${Rollouts} status=${rolling} node=${name} />
     <${Silences} status=${notifications} />
     ${incident && html`<${Incident} incident=${incident} name=${name} />`}
     ${body}

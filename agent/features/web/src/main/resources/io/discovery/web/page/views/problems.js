@@ -4,11 +4,11 @@ import { html } from '../preact.js';
 import { Incident, Retire, Silences, isSame } from '../actions.js';
 import { path } from '../api.js';
 import { Cause, causeOf, isAbsence, isPlanned } from '../checks.js';
-import { count, duration, number } from '../format.js';
+import { count, duration, local, number } from '../format.js';
 import { useApi, useLive, useSlowTick } from '../live.js';
 import { link } from '../router.js';
 import { Badge, Icon, MINUTE, MachineLink, Notice, ServiceLink, Time, Title, useAge, usePages } from '../widgets.js';
-import { Rollouts } from './rollouts.js';
+import { Progress, Rollouts, useRollouts } from './rollouts.js';
 
 /** Problems for which `why` is asked; each request may involve other agents. The rest shows its checks. */
 const MAX_EXPLAINED = 8;
@@ -22,7 +22,7 @@ export const urgentCount = (overview) =>
 
 /** A text of an entry, in which the first occurrence of each of its services and machines is a link. */
 function Linked({ entry, text }) {
-  return text.split(/([\s,:;]+)/).map((word, i, all) => {
+  return local(text).split(/([\s,:;]+)/).map((word, i, all) => {
     const isMachine = entry.Machines.includes(word);
     if (isMachine && ['machine', 'on'].includes(all[i - 2])) return html`<${MachineLink} name=${word} />`;
     if (all.indexOf(word) < i) return word;
@@ -117,7 +117,10 @@ function Incidents({ entry, all }) {
     </details>`;
 }
 
-function Entry({ entry, explains, notifications }) {
+const isOf = (entry, rollout) => entry.Rollouts?.some((name) => isSame(name, rollout.Service));
+
+function Entry({ entry, explains, notifications, rolling }) {
+  const rollouts = rolling?.Rollouts.filter((each) => isOf(entry, each)) ?? [];
   const service = entry.Service;
   const incidents = notifications?.Incidents.filter((each) => entry.Incidents.includes(each.ID)) ?? [];
   const asks = explains && service && ['critical', 'degraded'].includes(entry.Status);
@@ -137,7 +140,8 @@ function Entry({ entry, explains, notifications }) {
           ? html`<${Since} problem=${service} why=${why} incident=${incidents[0]} />`
           : html`<${Start} at=${entry.Since} exact=${entry.SinceExact} />`}
       </div>
-      <${Details} entry=${entry} why=${why} />
+      ${(entry.Kind !== 'rollout' || !rollouts.length) && html`<${Details} entry=${entry} why=${why} />`}
+      ${rollouts.map((each) => html`<div key=${each.Service} class="rollout"><${Progress} rollout=${each} status=${rolling} /></div>`)}
       ${entry.Kind === 'absent' && html`<${Retire} machines=${entry.Machines.slice(0, MAX_BUTTONS)} />`}
       <${Incidents} entry=${entry} all=${incidents} />
     </li>`;
@@ -154,7 +158,9 @@ export function Problems() {
   const { overview, asOf, error, hasLeader } = useLive();
   const [limit, more] = usePages(25);
   const notifications = useApi('notify/status', { every: 1000 }).data;
+  const rolling = useRollouts();
   const report = overview?.Report;
+  const entries = report?.Entries.slice(0, limit) ?? [];
   return html`
     <div class="headline">
       ${(report || error) && html`<${Icon} status=${error ? 'unknown' : report.Status} />`}
@@ -169,11 +175,11 @@ export function Problems() {
     </div>
     ${report?.Entries.length > 0 && html`
       <ol class="cards">
-        ${report.Entries.slice(0, limit).map((entry, i) => html`
-          <${Entry} key="${entry.Kind} ${entry.Name}" entry=${entry} explains=${i < MAX_EXPLAINED} notifications=${notifications} />`)}
+        ${entries.map((entry, i) => html`
+          <${Entry} key="${entry.Kind} ${entry.Name}" entry=${entry} explains=${i < MAX_EXPLAINED} notifications=${notifications} rolling=${rolling} />`)}
       </ol>
       ${more(report.Entries.length)}
       ${report.Omitted > 0 && html`<p class="muted">Problems not shown here: ${number(report.Omitted)}. See Services and Machines.</p>`}`}
-    <${Rollouts} />
+    <${Rollouts} status=${rolling && { ...rolling, Rollouts: rolling.Rollouts.filter((each) => !entries.some((entry) => isOf(entry, each))) }} />
     <${Silences} status=${notifications} />`;
 }

@@ -4,15 +4,16 @@ import { html } from '../preact.js';
 import { RollingAction, isSame } from '../actions.js';
 import { path } from '../api.js';
 import { Cells } from '../cells.js';
-import { count } from '../format.js';
+import { count, local } from '../format.js';
 import { useApi } from '../live.js';
 import { MachineLink, Notice, ServiceLink, Time } from '../widgets.js';
 
 /**
  * @typedef {{Node: string, State: string, Reboot: boolean, Change?: boolean, Author: string, Reason: string, Since: string, Problem: string, Resources?: string[], Doubts?: string[]}} Turn
- * @typedef {{Service: string, Summary: string, Turns: Turn[], Done?: string[], NotBegun?: string[]}} Rollout
+ * @typedef {{Service: string, Summary: string, Turns: Turn[], Done?: string[], NotBegun?: string[], Down?: string[], Failing?: string[]}} Rollout
  * @typedef {{Service: string, Author: string, Reason: string, Since: string}} Pause
  * @typedef {{Service: string, Author: string, Reason: string, Until: string}} Allowance
+ * @typedef {{Rollouts: Rollout[], Pauses: Pause[], Allowances?: Allowance[]}} Status
  */
 
 const MAX_TURNS = 5;
@@ -22,7 +23,7 @@ const TurnLine = ({ turn, service }) => html`
   <div class="incident">
     <span>
       <${MachineLink} name=${turn.Node} />: ${turn.Reboot ? 'reboot' : turn.Change ? 'change' : 'restart'} ${turn.State === 'held' ? 'in progress' : turn.State}
-      ${' '}since <${Time} at=${turn.Since} />, by ${turn.Author}${turn.Reason && ` (${turn.Reason})`}${turn.Problem && `: ${turn.Problem}`}
+      ${' '}since <${Time} at=${turn.Since} />, by ${turn.Author}${turn.Reason && ` (${turn.Reason})`}${turn.Problem && `: ${local(turn.Problem)}`}
       ${turn.Resources?.length ? ` Changed: ${turn.Resources.join(', ')}` : ''}
     </span>
     <${RollingAction} route=${path`release/${turn.Node}`} service=${service} label="Release" needs="Node"
@@ -30,47 +31,57 @@ const TurnLine = ({ turn, service }) => html`
   </div>`;
 
 /**
- * A machine with several turns has the first of these states. In the API, "held" means that a turn holds its slots.
+ * A machine that is in several lists has the first state that is taken here. In the API, "held" means that a turn holds its slots.
  * @param {Rollout} rollout
  */
-function groupsOf({ Turns: turns, Done: done = [], NotBegun: notBegun = [] }) {
+function groupsOf({ Turns: turns, Done: done = [], NotBegun: notBegun = [], Down: down = [], Failing: failing = [] }) {
   const seen = new Set();
+  /** @type {(word: string, status: string, machines: string[]) => import('../cells.js').Group} */
+  const take = (word, status, machines) => ({ word, status, machines: machines.filter((each) => !seen.has(each) && seen.add(each)).sort() });
   /** @param {string[]} states */
-  const take = (...states) =>
-    turns.filter((turn) => states.includes(turn.State) && !seen.has(turn.Node) && seen.add(turn.Node)).map((turn) => turn.Node).sort();
-  return [
-    { word: 'done', status: 'passing', machines: done },
-    { word: 'failed', status: 'critical', machines: take('failed') },
-    { word: 'in turn', status: 'active', machines: take('held') },
-    { word: 'held', status: 'maintenance', machines: take('waiting', 'pending') },
-    { word: 'not begun', status: 'idle', machines: notBegun },
+  const nodes = (...states) => turns.filter((turn) => states.includes(turn.State)).map((turn) => turn.Node);
+  const open = [
+    take('failed', 'critical', nodes('failed')),
+    take('in turn', 'active', nodes('held')),
+    take('down', 'critical', down),
+    take('held', 'maintenance', nodes('waiting', 'pending')),
+    take('failing', 'critical', failing),
   ];
+  return [take('done', 'passing', done), ...open, take('not begun', 'idle', notBegun)];
 }
 
-/** @param {{rollout: Rollout, paused: boolean, notes: unknown[]}} props */
-function Progress({ rollout, paused, notes }) {
+/** @type {(of: {Service: string}, name?: string) => boolean} */
+const concerns = (of, name) => !name || !of.Service || isSame(of.Service, name);
+
+/** @param {Rollout} rollout */
+function colourOf({ Turns: turns, Down: down = [], Failing: failing = [] }) {
+  if (turns.some((turn) => turn.State === 'failed')) return 'critical';
+  if (turns.length) return 'maintenance';
+  return down.length + failing.length ? 'info' : 'passing';
+}
+
+/** @param {{rollout: Rollout, status: Status, notes?: unknown[]}} props */
+export function Progress({ rollout, status, notes = [] }) {
   const { Service: service, Summary: summary, Turns: turns } = rollout;
+  const paused = status.Pauses.some((each) => concerns(each, service));
   const holders = ['failed', 'held'].flatMap((state) => turns.filter((turn) => turn.State === state));
   const waiting = turns.filter((turn) => !holders.includes(turn));
   // What the others wait for repeats the lines of the holders.
   const [shown, folded] = holders.length ? [holders, waiting] : [waiting, []];
   /** @param {Turn[]} some */
   const lines = (some) => some.slice(0, MAX_TURNS).map((turn) => html`<${TurnLine} key=${turn.Node} turn=${turn} service=${service} />`);
-  const status = turns.some((turn) => turn.State === 'failed') ? 'critical' : 'maintenance';
   return html`
-    <${Notice} status=${turns.length ? status : 'passing'}>
-      <div class="incident">
-        <b>Rollout of <${ServiceLink} name=${service} />: ${summary}</b>
-        ${turns.some((turn) => turn.State === 'failed' && turn.Doubts?.length) && html`
-          <${RollingAction} route="accept" service=${service} label="Accept" needs="Operator"
-            effect="The change counts as intended, and the other machines make it, too." />`}
-        ${!paused && html`<${RollingAction} route="pause" service=${service} label="Pause" needs="Operator"
-          effect="No further healthy instance restarts. Turns in progress go on." />`}
-      </div>
-      ${rollout.Done && html`<${Cells} label="Machines of ${service}" groups=${groupsOf(rollout)} />`}
-      ${lines(shown)}
-      ${folded.length + notes.length > 0 && html`<details class="incident"><summary>Details${notes.length > 0 && `, and ${count(notes.length, 'warning')}`}</summary>${lines(folded)}${notes}</details>`}
-    <//>`;
+    <div class="incident">
+      <b>Rollout of <${ServiceLink} name=${service} />: ${summary}</b>
+      ${turns.some((turn) => turn.State === 'failed' && turn.Doubts?.length) && html`
+        <${RollingAction} route="accept" service=${service} label="Accept" needs="Operator"
+          effect="The change counts as intended, and the other machines make it, too." />`}
+      ${!paused && html`<${RollingAction} route="pause" service=${service} label="Pause" needs="Operator"
+        effect="No further healthy instance restarts. Turns in progress go on." />`}
+    </div>
+    ${rollout.Done && html`<${Cells} label="Machines of ${service}" groups=${groupsOf(rollout)} />`}
+    ${lines(shown)}
+    ${folded.length + notes.length > 0 && html`<details class="incident"><summary>Details${notes.length > 0 && `, and ${count(notes.length, 'warning')}`}</summary>${lines(folded)}${notes}</details>`}`;
 }
 
 /** @param {{pause: Pause}} props */
@@ -90,17 +101,18 @@ const Allowed = ({ allowance }) => html`
   <${Notice} status="maintenance">
     <div class="incident">
       <span>
-        <b>An outage of ${allowance.Service || 'all services'} is allowed</b> until ${allowance.Until}
+        <b>An outage of ${allowance.Service || 'all services'} is allowed</b> until <${Time} at=${allowance.Until} />
         ${' '}by ${allowance.Author}${allowance.Reason && `: ${allowance.Reason}`}
       </span>
       <${RollingAction} route="resume" service=${allowance.Service} label="End" needs="Operator" effect="Turns follow max_unavailable again." />
     </div>
   <//>`;
 
-/** @param {{service?: string, node?: string, notes?: unknown[]}} props without a name, all are shown; `notes` are those of `why` */
-export function Rollouts({ service, node, notes = [] }) {
-  /** @type {{Rollouts: Rollout[], Pauses: Pause[], Allowances?: Allowance[]} | undefined} */
-  const status = useApi('rolling/status?stale', { every: 1000 }).data;
+/** @type {() => Status | undefined} */
+export const useRollouts = () => useApi('rolling/status?stale', { every: 1000 }).data;
+
+/** @param {{status?: Status, service?: string, node?: string, notes?: unknown[]}} props without a name, all are shown; `notes` are those of `why` */
+export function Rollouts({ status, service, node, notes = [] }) {
   if (!status) return notes;
   if (node) {
     return status.Rollouts.flatMap((rollout) => rollout.Turns.filter((turn) => isSame(turn.Node, node)).map((turn) => html`
@@ -108,12 +120,12 @@ export function Rollouts({ service, node, notes = [] }) {
         <b>Rollout of <${ServiceLink} name=${rollout.Service} /></b><${TurnLine} turn=${turn} service=${rollout.Service} />
       <//>`));
   }
-  /** @type {(of: {Service: string}, name?: string) => boolean} */
-  const concerns = (of, name) => !name || !of.Service || isSame(of.Service, name);
   return html`
     ${!status.Rollouts.some((each) => concerns(each, service) && each.Turns.length > 0) && notes}
     ${status.Pauses.filter((each) => concerns(each, service)).map((pause) => html`<${Paused} key=${pause.Service} pause=${pause} />`)}
     ${status.Allowances?.filter((each) => concerns(each, service)).map((each) => html`<${Allowed} key=${each.Service} allowance=${each} />`)}
     ${status.Rollouts.filter((each) => concerns(each, service)).map((rollout) => html`
-      <${Progress} key=${rollout.Service} rollout=${rollout} notes=${rollout.Turns.length ? notes : []} paused=${status.Pauses.some((each) => concerns(each, rollout.Service))} />`)}`;
+      <${Notice} key=${rollout.Service} status=${colourOf(rollout)}>
+        <${Progress} rollout=${rollout} status=${status} notes=${rollout.Turns.length ? notes : []} />
+      <//>`)}`;
 }

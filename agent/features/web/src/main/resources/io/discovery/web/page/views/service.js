@@ -3,16 +3,16 @@
 import { html, useState } from '../preact.js';
 import { Incident, Interventions, Retire, Silence, Silences, incidentOf } from '../actions.js';
 import { path } from '../api.js';
-import { Cause, Chain, Checks, Health, causeOf, hasLiveAgent, isPlanned, isUnchecked, worstStatus } from '../checks.js';
+import { Cause, Chain, Checks, Health, causeOf, hasLiveAgent, idOf, isPlanned, useInstances } from '../checks.js';
 import { RecentEvents, TimelineLink } from '../events.js';
-import { count, hostPort, number } from '../format.js';
+import { count, hostPort, local, number } from '../format.js';
 import { useApi, useLive, useSlowTick, useWatch } from '../live.js';
 import { Badge, Facts, Filter, LONG_LIST, MachineLink, Notice, Pending, Tags, Time, Title, filtered, matches, rank, usePages } from '../widgets.js';
 import { Availability } from './availability.js';
 import { Consumers } from './consumers.js';
 import { Related, Since } from './problems.js';
 import { ServiceVersions } from './puppet.js';
-import { Rollouts } from './rollouts.js';
+import { Rollouts, useRollouts } from './rollouts.js';
 
 /** Instances whose details are open at first; each asks its agent for the history of its checks. */
 const MAX_OPEN = 4;
@@ -44,19 +44,19 @@ function Details({ instance: { Node: node, Service: service, Checks: checks }, e
     </div>`;
 }
 
-function Instance({ instance, status, explained, openAtFirst }) {
+function Instance({ instance, status, unchecked, explained, openAtFirst }) {
   const { Node: node, Service: service, Checks: checks } = instance;
   const [chosen, choose] = useState();
   // Details that have opened stay open when the instance recovers.
   if (openAtFirst && chosen === undefined) choose(true);
   const open = chosen ?? openAtFirst;
-  const drained = status === 'maintenance' && checks.filter(isPlanned).every((each) => each.Type === 'weight');
-  const unchecked = isUnchecked(service, checks);
+  const planned = checks.filter(isPlanned);
+  const weighted = ['maintenance', 'passing'].includes(status) && planned.length > 0 && planned.every((each) => each.Type === 'weight');
   return html`
     <li class="card instance ${unchecked && status === 'passing' ? 'unknown' : status}">
       <h2>
         <button class="line" aria-expanded=${String(open)} onClick=${() => choose(!open)}>
-          <${Health} status=${status} unchecked=${unchecked}>${drained ? (service.Weights.Passing ? 'Weight set' : 'Drained') : undefined}<//>
+          <${Health} status=${status} unchecked=${unchecked}>${weighted ? (service.Weights.Passing ? 'Weight set' : 'Drained') : undefined}<//>
           <b>${node.Node}</b>
           <span class="muted">${hostPort(service.Address || node.Address, service.Port)}</span>
           <span><${Tags} tags=${service.Tags} /></span>
@@ -85,18 +85,16 @@ const Absent = ({ absence }) => html`
     <${Retire} machines=${[absence.Node]} />
   </li>`;
 
-const idOf = (node, id) => `${node.toLowerCase()}\t${id}`;
-
 /** During a rollout, most of these repeat its turns. */
 const isClusterNote = (step) => step.Link === 'cluster' && step.Finding !== 'stops';
 
 const notices = (steps = []) => steps.map((step) => html`
-  <${Notice} status=${step.Finding === 'stops' ? 'critical' : 'warning'}><b>${step.Text}</b>${step.Mend && `; ${step.Mend}`}<//>`);
+  <${Notice} status=${step.Finding === 'stops' ? 'critical' : 'warning'}><b>${local(step.Text)}</b>${step.Mend && `; ${step.Mend}`}<//>`);
 
 const FILTERS = {
   failing: ['Failing', ({ status }) => ['critical', 'warning'].includes(status)],
   maintenance: ['In maintenance', ({ status }) => status === 'maintenance'],
-  unchecked: ['Without a check', ({ instance }) => instance && isUnchecked(instance.Service, instance.Checks)],
+  unchecked: ['Without a check', ({ unchecked }) => unchecked],
 };
 
 function Instances({ absent, unregistered, instances, explanations, query }) {
@@ -105,12 +103,12 @@ function Instances({ absent, unregistered, instances, explanations, query }) {
   const all = [
     ...absent.map((each) => missing(each, html`<${Absent} key=${idOf(each.Node, each.ID)} absence=${each} />`)),
     ...unregistered.map((each) => missing(each, html`<${Unregistered} key=${idOf(each.Node, each.ID)} explained=${each} />`)),
-    ...instances.map(({ instance, status, id }, i) => ({
-      instance,
+    ...instances.map(({ instance, status, unchecked, id }, i) => ({
       status,
+      unchecked,
       texts: [id, instance.Service.Address || instance.Node.Address, ...(instance.Service.Tags ?? [])],
       card: () => html`
-        <${Instance} key=${id} instance=${instance} status=${status} explained=${explanations.get(id)}
+        <${Instance} key=${id} instance=${instance} status=${status} unchecked=${unchecked} explained=${explanations.get(id)}
           openAtFirst=${i < MAX_OPEN && (status !== 'passing' || instances.length <= 2)} />`,
     })),
   ];
@@ -126,6 +124,8 @@ export function Service({ name, query }) {
   const health = useWatch(path`health/service/${name}?stale`);
   const version = `${health.index} ${useSlowTick()}`;
   const why = useApi(!health.loading && path`agent/why/${name}`, { version });
+  const rolling = useRollouts();
+  const rowOf = useInstances({ service: name });
   const notifications = useApi(path`notify/status?name=${name}`, { every: 1000 }).data;
   const absent = useApi(path`expected/absent?stale&service=${name}`, { every: 1000 }).data?.Instances ?? [];
   const incident = incidentOf(notifications, 'service', name);
@@ -135,9 +135,12 @@ export function Service({ name, query }) {
   const instances = (health.data ?? [])
     // For load balancers, the API repeats a drain as a critical check.
     .map((instance) => ({ ...instance, Checks: instance.Checks.filter((each) => each.Type !== 'drain') }))
-    .map((instance) => ({ instance, status: worstStatus(instance.Checks), id: idOf(instance.Node.Node, instance.Service.ID) }))
+    .flatMap((instance) => {
+      const row = rowOf(instance.Node.Node, instance.Service.ID);
+      return row ? [{ instance, status: row.Status, unchecked: row.Unchecked, id: idOf(instance.Node.Node, instance.Service.ID) }] : [];
+    })
     .sort((a, b) => rank(a.status) - rank(b.status));
-  const listed = new Set([...instances.map((each) => each.id), ...absent.map((each) => idOf(each.Node, each.ID))]);
+  const listed = new Set([...(health.data ?? []).map((each) => idOf(each.Node.Node, each.Service.ID)), ...absent.map((each) => idOf(each.Node, each.ID))]);
   const answered = why.data?.Instances.filter((each) => each.Answered).length;
   return html`
     <p class="kind muted">Service · <${TimelineLink} of=${{ service: name }} /></p>
@@ -156,7 +159,7 @@ export function Service({ name, query }) {
     ${incident && html`<${Incident} incident=${incident} name=${name} />`}
     <${Related} field="Services" name=${name} kinds=${['missing']} />
     <${Silences} status=${notifications} />
-    <${Rollouts} service=${name} notes=${notices(why.data?.Steps.filter(isClusterNote))} />
+    <${Rollouts} status=${rolling} service=${name} notes=${notices(why.data?.Steps.filter(isClusterNote))} />
     <${Availability} service=${name} since=${query.since} />
     <${Instances} absent=${absent} instances=${instances} explanations=${explanations} query=${query}
       unregistered=${[...explanations].filter(([id, each]) => !listed.has(id) && !each.Answered).map(([, each]) => each)} />
