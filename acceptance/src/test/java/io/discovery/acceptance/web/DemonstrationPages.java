@@ -58,6 +58,10 @@ public final class DemonstrationPages implements AutoCloseable {
       browser.emulate(DESKTOP, bottomOf(".availability") + 10, "light");
       Files.write(Path.of("../docs/operate/web.png"), browser.screenshot());
     }
+    browser.go("");
+    browser.await(".problem.degraded", "the turn of web1 has failed", "web2 held web3 held");
+    assertEquals("1", browser.run("return document.querySelectorAll('.problem, .notice').length"));
+    review("problems");
   }
 
   /** The questions of a night on call, each with one view. */

@@ -6,6 +6,7 @@ import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.fleet.LastLookup;
 import io.discovery.catalog.fleet.LookupHistory;
 import io.discovery.catalog.fleet.ServiceLookup;
@@ -92,6 +93,7 @@ final class Consumers {
                 ServiceConsumer consumer = consumer(name(node), each);
                 if (consumer.node().equalsIgnoreCase(machine)
                     && consumer.datacenter().equals(datacenter)
+                    && MachineService.of(lookup.service()).isEmpty()
                     && showsService.test(lookup.service())) {
                   found.add(
                       new UsedService(

@@ -53,7 +53,11 @@ record RebootCost(String node, List<InstanceHealthJson> services, String obstacl
             causesOutage() ? StatusText.bad("an outage") : StatusText.good("no outage"),
             "."));
     services.forEach(
-        each -> out.println(StatusText.join(out, "  " + each.service() + ": ", effect(each))));
+        each -> out.println(StatusText.join(out, "  " + name(each) + ": ", effect(each))));
+  }
+
+  private static String name(InstanceHealthJson of) {
+    return of.service().equals("consul") ? "consul (discovery's servers)" : of.service();
   }
 
   private static Object effect(InstanceHealthJson of) {

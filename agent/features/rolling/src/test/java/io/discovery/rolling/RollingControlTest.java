@@ -79,6 +79,14 @@ class RollingControlTest {
     assertEquals(List.of("web1"), web.done());
     assertEquals(List.of("web3"), web.turns().stream().map(RollingJson.TurnJson::node).toList());
     assertEquals(List.of("web2", "web4"), web.notBegun());
+
+    others.setStatus("web2", "critical");
+    agent.put(
+        "/v1/catalog/register",
+        "{'Node': 'web1', 'Address': '192.0.2.1', 'Check': {'Name': 'serfHealth', 'Status':"
+            + " 'critical'}}");
+    web = new Rollouts(agent.parts()).status(0).rollouts().getFirst();
+    assertEquals(List.of(List.of("web1"), List.of("web2")), List.of(web.down(), web.failing()));
   }
 
   @Test

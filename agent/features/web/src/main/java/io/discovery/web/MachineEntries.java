@@ -102,7 +102,7 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
           Entry.Kind.ABSENT,
           stopped ? "is shut down" : "is absent",
           status,
-          stopped ? "the agent was stopped" : "the node was removed from the catalog",
+          stopped ? "The agent was stopped." : "The node was removed from the catalog.",
           "start the machine");
     }
     if (status == Status.MAINTENANCE) {
@@ -131,7 +131,7 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
           Entry.Kind.MACHINES,
           "is unreachable",
           status,
-          "the agent does not answer",
+          "The agent does not answer.",
           "check the machine, its network and its agent");
     }
     String check =
@@ -173,15 +173,15 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
     if (!one) {
       details.add("Machines: " + Phrases.list(machines, Entry.NAMED) + commonMeta(machines));
     }
+    if (!failure.cause().isEmpty()) {
+      details.add(failure.cause());
+    }
     if (!services.isEmpty()) {
       List<String> counts =
           services.stream()
               .map(it -> "%s %d of %d".formatted(it.name(), it.answered(), it.instances()))
               .toList();
       details.add("Instances in DNS: " + Phrases.list(counts, SERVICES_LISTED));
-    }
-    if (!failure.cause().isEmpty()) {
-      details.add("Cause: " + failure.cause());
     }
     String remedy = failure.remedy();
     if (remedy.isEmpty()) {

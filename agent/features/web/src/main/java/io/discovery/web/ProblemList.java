@@ -100,10 +100,11 @@ record ProblemList(Status status, String headline, List<Entry> entries) {
     String summary = first.text().summary();
     List<String> details = new ArrayList<>(first.text().details());
     for (Entry each : added) {
-      if (each.kind() == Entry.Kind.ROLLOUT) {
+      boolean isTurn = each.kind() == Entry.Kind.ROLLOUT;
+      if (isTurn) {
         summary += "; " + ClusterEntries.failedTurn(each.affected().machines());
       }
-      details.addAll(each.text().details());
+      each.text().details().forEach(it -> details.add((isTurn ? "Turn of " : "Puppet on ") + it));
     }
     all.remove(first);
     all.removeAll(added);

@@ -8,6 +8,7 @@ import io.discovery.timeline.query.TimelineJson.GapJson;
 import io.discovery.timeline.query.TimelineJson.MarkJson;
 import io.discovery.timeline.query.TimelineJson.StepJson;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,12 @@ final class HealthSteps {
 
   private static final int NODES_NAMED = 5;
   private static final double SECOND = 1_000;
+
+  /** A failure is worse than a time with fewer instances of which all were healthy. */
+  private static final Comparator<Counts> WORST_FIRST =
+      Comparator.comparing((Counts it) -> it.healthy() > 0 && it.healthy() == it.total())
+          .thenComparingInt(Counts::healthy)
+          .thenComparingInt(it -> -it.total());
 
   private final TimeRange range;
   private final long stepMillis;
@@ -83,9 +90,7 @@ final class HealthSteps {
     int last = step(end - 1);
     for (int i = step(start); i <= last; i++) {
       Counts known = worst[i];
-      if (known == null
-          || counts.healthy() < known.healthy()
-          || (counts.healthy() == known.healthy() && counts.total() > known.total())) {
+      if (known == null || WORST_FIRST.compare(counts, known) < 0) {
         worst[i] = counts;
       }
     }

@@ -65,7 +65,7 @@ function Header({ route, caller }) {
       <nav aria-label="Views">
         ${Object.entries(SECTIONS).map(([name, { title }]) => html`
           <a href=${link(name)} aria-current=${name === route.section ? 'page' : undefined}>
-            ${title}${name === '' && urgent > 0 && html` <span class="count">${urgent}</span>`}
+            ${title}${name === '' && urgent > 0 && html` <span class="count ${overview.Report.Status}">${urgent}</span>`}
           </a>`)}
       </nav>
       <div class="buttons">

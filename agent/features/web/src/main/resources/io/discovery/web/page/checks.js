@@ -45,7 +45,7 @@ const FINDINGS = { fine: ['passing', 'ok'], note: ['warning', 'note'], stops: ['
 export function Chain({ explained }) {
   const cause = causeOf(explained);
   return html`
-    <ol class="chain" aria-label="Steps from the definition to the answer">
+    <ol class="chain ${cause?.Link === 'node' ? 'outdated' : ''}" aria-label="Steps from the definition to the answer">
       ${explained.Steps.map((step) => {
         const [status, word] = FINDINGS[step.Finding] ?? FINDINGS.note;
         const remedy = step !== cause && step.Mend ? `; ${step.Mend}` : '';
@@ -83,12 +83,15 @@ function History({ check }) {
 /** `hasAgent`: whether an agent of the checks' machine can be asked for their history. */
 export function Checks({ checks, hasAgent }) {
   const sorted = checks.toSorted((a, b) => rank(checkStatus(a)) - rank(checkStatus(b)));
+  // Nobody has run the checks of a machine since its agent has failed.
+  const outdated = checks.some((each) => each.CheckID === 'serfHealth' && each.Status === 'critical');
+  const word = (check) => (outdated && check.CheckID !== 'serfHealth' ? `was ${check.Status}` : check.Status);
   return html`
-    <ul class="checks">
+    <ul class="checks ${outdated ? 'outdated' : ''}">
       ${sorted.map((check) => html`
         <li key=${check.CheckID}>
           <div class="line">
-            <${Badge} status=${checkStatus(check)}>${isPlanned(check) ? check.Type : check.Status}<//>
+            <${Badge} status=${checkStatus(check)}>${isPlanned(check) ? check.Type : word(check)}<//>
             <b>${check.Name || check.CheckID}</b>
             <span class="muted">${isPlanned(check) ? '' : [check.Type, check.CheckID].filter(Boolean).join(' · ')}</span>
           </div>

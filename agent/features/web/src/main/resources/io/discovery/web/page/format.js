@@ -38,8 +38,12 @@ function zone() {
 /** The agent reads times such as 03:00 in this zone. */
 export const ZONE = zone();
 
-/** Rounded down, so that only a time without any outage has 100 %. */
-export const percent = (value) => `${Math.floor(value * 1000 + 1e-6) / 1000}\u00a0%`;
+/** Rounded down, so that only a time without any outage has 100 %. A column of them has fixed `digits`. */
+export function percent(value, digits) {
+  const scale = 10 ** (digits ?? 3);
+  const shown = Math.floor(value * scale + 1e-6) / scale;
+  return `${digits ? shown.toFixed(digits) : shown}\u00a0%`;
+}
 
 export function duration(millis) {
   const seconds = Math.max(0, Math.floor(millis / 1000));

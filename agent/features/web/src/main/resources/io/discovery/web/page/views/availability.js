@@ -62,7 +62,7 @@ function Bar({ column: { Healthy: healthy, Total: total, mark }, top, chosen }) 
   const part = (kind, instances) => instances > 0 && html`<i class=${kind} style=${{ height: `${(100 * instances) / top}%` }}></i>`;
   return html`
     <div class="bar ${healthy === null ? '' : 'known'} ${chosen ? 'chosen' : ''}">
-      ${healthy ? [part('warning', total - healthy), part('passing', healthy)] : healthy === 0 && part('critical', total || top)}
+      ${healthy ? [part('degraded', total - healthy), part('passing', healthy)] : healthy === 0 && part('critical', total || top)}
       ${mark && html`<b class="run ${mark.Failed ? 'critical' : 'active'}"></b>`}
     </div>`;
 }
@@ -117,7 +117,7 @@ function Graph({ report }) {
       <${TimeAxis} from=${columns[0].from} until=${columns[last].until} />
     </div>
     <ul class="line legend muted small" aria-hidden="true">
-      <li><i class="passing"></i> healthy</li><li><i class="warning"></i> failed or out of service</li><li><i class="critical"></i> outage</li>
+      <li><i class="passing"></i> healthy</li><li><i class="degraded"></i> failed or out of service</li><li><i class="critical"></i> outage</li>
       <li><i></i> no record</li><li><b class="run active"></b> Puppet changed</li><li><b class="run critical"></b> Puppet failed</li>
     </ul>
     <p class="readout small"><a href=${events}>${describe(columns[at])}</a></p>`;
@@ -189,15 +189,15 @@ export function useHistories(rows) {
   return answers;
 }
 
-/** @param {{of?: Answer}} props */
-export function History({ of }) {
+/** @param {{of?: Answer, unchecked: boolean}} props a service without a check was in DNS, but its health is not known */
+export function History({ of, unchecked }) {
   const report = of?.data;
   if (!report) return of && html`<span class="muted" title=${of.error?.message}>unknown</span>`;
   /** @param {Column} column */
   const kind = ({ Healthy: healthy, Total: total }) => (healthy === null ? '' : healthy === 0 ? 'critical' : healthy < total ? 'degraded' : 'passing');
   return html`
-    <span class="day-history">
-      <span class="figure ${report.Percent === null ? 'muted' : ''}">${report.Percent === null ? 'unknown' : percent(report.Percent)}</span>
+    <span class="day-history ${unchecked ? 'outdated' : ''}">
+      <span class="figure ${report.Percent === null ? 'muted' : ''}">${report.Percent === null ? 'unknown' : percent(report.Percent, 2)}</span>
       <span class="strip" aria-hidden="true">${columnsOf(report).map((each) => html`<i class=${kind(each)} title=${describe(each)}></i>`)}</span>
     </span>`;
 }

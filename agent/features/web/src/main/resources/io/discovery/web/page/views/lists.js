@@ -39,18 +39,16 @@ export function Services({ query }) {
   const rows = sorts ? list.rows.toSorted((a, b) => share(a) - share(b)) : list.rows;
   const read = rows.filter((each) => histories.has(each.Name)).length;
   return html`
-    <div class="services">
-      <${List} title="Services" filter="Filter by name or tag" only=${{ single: 'One instance' }} query=${query} list=${{ ...list, rows }} sortable=${['availability']} columns=${{
-        Service: (each) => html`<${ServiceLink} name=${each.Name} />`,
-        Status: (each) => html`<${Health} status=${each.Status} unchecked=${each.Unchecked === each.Instances} />`,
-        Availability: (each) => html`<${History} of=${histories.get(each.Name)} />`,
-        'Instances in DNS': (each) => html`${number(each.Answered)} of ${number(each.Instances)}${each.Unchecked < each.Instances && unchecked(each)}`,
-        Tags: (each) => html`<${Tags} tags=${each.Tags} />`,
-      }} />
-      ${rows.length > 0 && html`<p class="detail muted small">
-        Availability is that of the last 24 hours, with a mark for each hour.${read < rows.length && ` ${number(read)} of ${number(rows.length)} services are read so far.`}
-      </p>`}
-    </div>`;
+    <${List} title="Services" filter="Filter by name or tag" only=${{ single: 'One instance' }} query=${query} list=${{ ...list, rows }} sortable=${['availability']} columns=${{
+      Service: (each) => html`<${ServiceLink} name=${each.Name} />`,
+      Status: (each) => html`<${Health} status=${each.Status} unchecked=${each.Unchecked === each.Instances} />`,
+      Availability: (each) => html`<${History} of=${histories.get(each.Name)} unchecked=${each.Unchecked === each.Instances} />`,
+      'Instances in DNS': (each) => html`${number(each.Answered)} of ${number(each.Instances)}${each.Unchecked < each.Instances && unchecked(each)}`,
+      Tags: (each) => html`<${Tags} tags=${each.Tags} />`,
+    }} />
+    ${rows.length > 0 && html`<p class="detail muted small">
+      Availability is that of the last 24 hours, with a mark for each hour.${read < rows.length && ` ${number(read)} of ${number(rows.length)} services are read so far.`}
+    </p>`}`;
 }
 
 export const Machines = ({ query }) => html`
