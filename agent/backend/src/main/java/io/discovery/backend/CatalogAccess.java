@@ -3,6 +3,7 @@ package io.discovery.backend;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Origin;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.acl.Hidden;
 import io.discovery.raft.ReadConsistency;
 import java.util.List;
@@ -25,6 +26,11 @@ public interface CatalogAccess {
    */
   default @Nullable PublishedState published(List<Topic> topics) {
     return published();
+  }
+
+  /** Converts the cluster times of the state. Only a server knows how. */
+  default WallTimes wallTimes() {
+    return WallTimes.NONE;
   }
 
   /**

@@ -55,6 +55,21 @@ class ClusterClockTest {
   }
 
   @Test
+  void aTimeOfDayIsRightBeforeAndAfterAnOutageOfAllServersAndAWrongClock() {
+    WallTimes times =
+        WallTimes.NONE
+            .after(1_000, 1_000)
+            .after(2_000, 62_000)
+            .after(3_000, 86_463_000)
+            .after(4_000, 64_000);
+    assertEquals(500, times.of(500));
+    assertEquals(1_999, times.of(1_999));
+    assertEquals(62_500, times.of(2_500));
+    assertEquals(69_000, times.of(9_000));
+    assertEquals(9_000, times.clusterTime(69_000));
+  }
+
+  @Test
   void stampsNeverDecrease() {
     for (int seed = 0; seed < 200; seed++) {
       Random random = new Random(seed);

@@ -40,7 +40,9 @@ record AbsenceExplainer(AgentParts agent, RequestForwarder api) {
   private CompletionStage<List<AbsenceJson>> absent(String service) {
     if (agent.info().identity().server()) {
       return CompletableFuture.completedFuture(
-          AbsenceJson.Listing.of(Expectations.absent(agent.state(), service)).instances());
+          AbsenceJson.Listing.of(
+                  Expectations.absent(agent.state(), service), agent.catalog().wallTimes())
+              .instances());
     }
     String target = "/v1/expected/absent?stale&service=" + PercentEncoding.encode(service);
     CompletableFuture<ForwardedResponse> asked =

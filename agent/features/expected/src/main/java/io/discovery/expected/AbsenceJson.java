@@ -1,5 +1,6 @@
 package io.discovery.expected;
 
+import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.Service;
 import java.time.Instant;
@@ -26,12 +27,12 @@ record AbsenceJson(
     String until) {
   /** The absent instances that the client may read, by node and id. */
   record Listing(List<AbsenceJson> instances) {
-    static Listing of(List<Absence> all) {
-      return new Listing(all.stream().map(AbsenceJson::of).toList());
+    static Listing of(List<Absence> all, WallTimes times) {
+      return new Listing(all.stream().map(each -> AbsenceJson.of(each, times)).toList());
     }
   }
 
-  private static AbsenceJson of(Absence of) {
+  private static AbsenceJson of(Absence of, WallTimes times) {
     Service service = of.service();
     return new AbsenceJson(
         of.node().name(),
@@ -41,8 +42,8 @@ record AbsenceJson(
         service.port(),
         service.tags(),
         of.cause().text(),
-        time(of.sinceMillis()),
-        time(of.untilMillis()));
+        time(times.of(of.sinceMillis())),
+        time(times.of(of.untilMillis())));
   }
 
   private static String time(long millis) {

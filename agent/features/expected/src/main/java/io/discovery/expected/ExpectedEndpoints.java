@@ -25,21 +25,25 @@ record ExpectedEndpoints(AgentParts agent) implements Endpoints {
         .read(
             "absent",
             Permission.SERVICE_READ,
-            ExpectedEndpoints::absent,
+            this::absent,
             "Declared instances whose machines are gone.");
     routes
         .at("/v1/expected/", Route.Scope.CLUSTER)
         .put("retire/", Permission.OPERATOR_WRITE, this::retire, "Retires a machine that is down.");
   }
 
-  private static CatalogRead absent(HttpExchange exchange) {
+  private CatalogRead absent(HttpExchange exchange) {
     String service = exchange.query().text("service");
     return service.isEmpty()
         ? CatalogRead.withAbsent(
-            new Topic.Services(), state -> AbsenceJson.Listing.of(Expectations.absent(state)))
+            new Topic.Services(),
+            state ->
+                AbsenceJson.Listing.of(Expectations.absent(state), agent.catalog().wallTimes()))
         : CatalogRead.withAbsent(
             new Topic.OfService(service),
-            state -> AbsenceJson.Listing.of(Expectations.absent(state, service)));
+            state ->
+                AbsenceJson.Listing.of(
+                    Expectations.absent(state, service), agent.catalog().wallTimes()));
   }
 
   private void retire(HttpExchange exchange) {

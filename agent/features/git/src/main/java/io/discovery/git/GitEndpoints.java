@@ -81,7 +81,7 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
             exchange.json(
                 git().status().stream()
                     .filter(each -> exchange.shows(onPrefix(each, Level.READ)))
-                    .map(SourceJson::of)));
+                    .map(each -> SourceJson.of(each, agent.catalog().wallTimes()))));
   }
 
   private void sync(HttpExchange exchange) {
@@ -127,7 +127,7 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
           if (!inEffect && problem != null) {
             throw new HttpProblem(CONFLICT, status.findings().getFirst());
           }
-          exchange.json(SourceJson.of(status));
+          exchange.json(SourceJson.of(status, agent.catalog().wallTimes()));
         });
   }
 

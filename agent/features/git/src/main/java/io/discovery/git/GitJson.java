@@ -2,6 +2,7 @@ package io.discovery.git;
 
 import io.discovery.api.json.Json;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.git.GitKey;
 import io.discovery.catalog.git.GitProblem;
 import io.discovery.catalog.git.GitRevision;
@@ -47,14 +48,14 @@ public final class GitJson {
       int editedKeys,
       List<String> edited,
       @Nullable SourceProblem problem) {
-    static SourceJson of(GitStatus status) {
+    static SourceJson of(GitStatus status, WallTimes times) {
       GitSettings settings = status.settings();
       GitSource source = status.source();
       GitRevision at = source.revision();
       GitProblem problem = status.problem();
       GitSource.Reported reported = source.problem();
       String since =
-          reported == null ? "" : Instant.ofEpochMilli(reported.sinceMillis()).toString();
+          reported == null ? "" : Instant.ofEpochMilli(times.of(reported.sinceMillis())).toString();
       return new SourceJson(
           status.name(),
           settings == null ? "" : settings.remote().toString(),

@@ -181,7 +181,13 @@ final class NotifyLoop {
     PublishedState published = server.catalog().published();
     boolean leads = server.leadership().leads(published);
     Decisions decisions =
-        notifier.step(now, published.snapshot(), leads, present.timing(), present.contacts());
+        notifier.step(
+            now,
+            published.snapshot(),
+            server.catalog().wallTimes(),
+            leads,
+            present.timing(),
+            present.contacts());
     presentStates = notifier.presentStates();
     watchLeader(now, present, published);
     collectResults(now);

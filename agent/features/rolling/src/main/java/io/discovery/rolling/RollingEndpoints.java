@@ -73,7 +73,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
 
   private NodeJson turns(HttpExchange exchange, String node) {
     Snapshot state = agent.state();
-    Rollouts rollouts = new Rollouts(state, agent.settings().page().onlyPassing());
+    Rollouts rollouts = new Rollouts(state, agent);
     Map<String, String> obstacles = new TreeMap<>();
     Map<String, List<String>> names = new TreeMap<>();
     if (exchange.query().has("explain") && readsAll(exchange)) {

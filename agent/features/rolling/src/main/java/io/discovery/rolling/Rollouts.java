@@ -4,6 +4,7 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.SerfHealth;
@@ -39,15 +40,17 @@ final class Rollouts {
 
   private final Snapshot state;
   private final boolean onlyPassing;
+  private final WallTimes times;
   private final Map<String, RestartBudget> budgets = new HashMap<>();
 
   Rollouts(AgentParts agent) {
-    this(agent.state(), agent.settings().page().onlyPassing());
+    this(agent.state(), agent);
   }
 
-  Rollouts(Snapshot state, boolean onlyPassing) {
+  Rollouts(Snapshot state, AgentParts agent) {
     this.state = state;
-    this.onlyPassing = onlyPassing;
+    onlyPassing = agent.settings().page().onlyPassing();
+    times = agent.catalog().wallTimes();
   }
 
   /** A turn with the name of its node. */
@@ -77,9 +80,10 @@ final class Rollouts {
   /**
    * Returns all rollouts and pauses.
    *
-   * @param now ms since the epoch
+   * @param wallTime ms since the epoch
    */
-  StatusJson status(long now) {
+  StatusJson status(long wallTime) {
+    long now = Math.max(times.clusterTime(wallTime), state.clusterTime());
     SortedMap<String, List<OnNode>> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (OnNode each : all(state)) {
       for (String service : new TreeSet<>(each.turn().instances().values())) {
@@ -101,14 +105,14 @@ final class Rollouts {
             // The old name of a renamed service, or one that was removed.
             .filter(it -> it.instances() > 0 || !it.turns().isEmpty())
             .toList(),
-        state.rolling().pauses().values().stream().map(Rollouts::json).toList(),
+        state.rolling().pauses().values().stream().map(this::json).toList(),
         state.rolling().budgets().allowances().values().stream()
-            .filter(it -> it.untilMillis() > Math.max(now, state.clusterTime()))
-            .map(Rollouts::json)
+            .filter(it -> it.untilMillis() > now)
+            .map(this::json)
             .toList(),
         state.rolling().budgets().acceptances().values().stream()
-            .filter(it -> it.untilMillis() > Math.max(now, state.clusterTime()))
-            .map(Rollouts::json)
+            .filter(it -> it.untilMillis() > now)
+            .map(this::json)
             .toList());
   }
 
@@ -190,39 +194,39 @@ final class Rollouts {
         of.turn().admission().compiledMillis() > 0,
         request.author(),
         request.reason(),
-        RollingJson.time(of.since()),
+        RollingJson.time(times.of(of.since())),
         request.state().holds() ? problem(of.turn()) : obstacle(of.node(), of.turn()),
         request.run().resources(),
         of.turn().isRemoval() && open.stream().noneMatch(it -> it.turn().isHeldBy(of.turn())),
         of.turn().doubts());
   }
 
-  private static RollingJson.AllowanceJson json(BudgetState.Allowance of) {
+  private RollingJson.AllowanceJson json(BudgetState.Allowance of) {
     RollingCommands.Decision decision = of.decision();
     return new RollingJson.AllowanceJson(
         decision.service(),
         decision.author(),
         decision.reason(),
-        RollingJson.time(of.untilMillis()));
+        RollingJson.time(times.of(of.untilMillis())));
   }
 
-  private static RollingJson.AcceptanceJson json(Acceptance of) {
+  private RollingJson.AcceptanceJson json(Acceptance of) {
     RollingCommands.Decision decision = of.decision();
     return new RollingJson.AcceptanceJson(
         decision.service(),
         decision.author(),
         decision.reason(),
         of.doubts(),
-        RollingJson.time(of.untilMillis()));
+        RollingJson.time(times.of(of.untilMillis())));
   }
 
-  private static PauseJson json(RollingState.Pause of) {
+  private PauseJson json(RollingState.Pause of) {
     RollingCommands.Decision decision = of.decision();
     return new PauseJson(
         decision.service(),
         decision.author(),
         decision.reason(),
-        RollingJson.time(of.sinceMillis()));
+        RollingJson.time(times.of(of.sinceMillis())));
   }
 
   /** Why the turn would not be granted now; empty if it would. */

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * The entries for what is broken although DNS may answer with all instances.
  *
- * @param now ms since the epoch
+ * @param now the cluster time
  */
 record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
   List<Entry> all() {
@@ -117,7 +117,9 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
               Status.WARNING,
               new Entry.Text(summary, List.of(), "run: discovery git status"),
               Entry.Affected.of(
-                  List.of(Risk.SERVICE), List.of(), Collections.min(blocked.values()))));
+                  List.of(Risk.SERVICE),
+                  List.of(),
+                  timeline.wallTimes().of(Collections.min(blocked.values())))));
     }
   }
 
@@ -170,7 +172,7 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
         .toList();
   }
 
-  private static Entry rollout(List<String> services, List<Open> stuck, boolean failed) {
+  private Entry rollout(List<String> services, List<Open> stuck, boolean failed) {
     List<String> nodes = stuck.stream().map(Open::node).distinct().toList();
     String summary =
         failed ? failedTurn(nodes) : "changes on " + Phrases.list(nodes, Entry.NAMED) + " are held";
@@ -188,7 +190,9 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
             details,
             "run: discovery rolling status"),
         Entry.Affected.of(
-            services, nodes, stuck.stream().mapToLong(Open::since).min().orElseThrow()));
+            services,
+            nodes,
+            timeline.wallTimes().of(stuck.stream().mapToLong(Open::since).min().orElseThrow())));
   }
 
   static String failedTurn(List<String> nodes) {

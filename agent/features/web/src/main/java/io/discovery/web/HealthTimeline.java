@@ -3,6 +3,7 @@ package io.discovery.web;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.MapDiff;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -35,8 +36,15 @@ final class HealthTimeline {
   private final Map<Id, Since> since = new HashMap<>();
   private @Nullable Registry last;
   private long changes;
+  private WallTimes wallTimes = WallTimes.NONE;
 
-  void observe(long now, Registry registry) {
+  /** Converts the times that the catalog does store. */
+  WallTimes wallTimes() {
+    return wallTimes;
+  }
+
+  void observe(long now, Registry registry, WallTimes times) {
+    wallTimes = times;
     Registry before = last;
     last = registry;
     Since time = new Since(now, before != null);
@@ -89,7 +97,7 @@ final class HealthTimeline {
       Since began =
           absence == null
               ? since(each.node(), each.check().id())
-              : new Since(absence.sinceMillis(), true);
+              : new Since(wallTimes.of(absence.sinceMillis()), true);
       if (began != null) {
         byInstance.merge(List.of(each.node(), each.instance()), began, BinaryOperator.minBy(order));
       }

@@ -64,7 +64,7 @@ final class HistoryRecorder {
     PublishedState published = catalog.published();
     // A server that replays its log would take old changes for new ones.
     if (!samples.isEmpty() || published.knownLeader()) {
-      timeline.observe(clock.getAsLong(), published.snapshot().registry());
+      timeline.observe(clock.getAsLong(), published.snapshot().registry(), catalog.wallTimes());
       if (samples.isEmpty()) {
         samples.add(current());
       }

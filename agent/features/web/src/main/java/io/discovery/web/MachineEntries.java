@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * One entry for all machines with the same failure, with the services that it affects.
  *
- * @param now ms since the epoch
+ * @param now the cluster time
  */
 record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timeline, long now) {
   private static final int SERVICES_LISTED = 10;

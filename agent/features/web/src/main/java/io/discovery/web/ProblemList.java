@@ -57,10 +57,11 @@ record ProblemList(Status status, String headline, List<Entry> entries) {
 
   static ProblemList of(View view, HealthSummary health, HealthTimeline timeline) {
     Snapshot state = view.state();
-    ClusterEntries cluster = new ClusterEntries(state, timeline, view.now());
+    long now = timeline.wallTimes().clusterTime(view.now());
+    ClusterEntries cluster = new ClusterEntries(state, timeline, now);
     List<Entry> all = new ArrayList<>(cluster.all());
     new ServiceEntries(health, timeline).all().forEach(all::add);
-    new MachineEntries(state, health, timeline, view.now()).all().forEach(all::add);
+    new MachineEntries(state, health, timeline, now).all().forEach(all::add);
     cluster.rollouts(/* failed= */ true).forEach(turn -> addFailedTurn(all, turn));
     List<Entry> others =
         state.alerts().incidents().values().stream()

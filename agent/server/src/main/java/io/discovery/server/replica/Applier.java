@@ -4,6 +4,7 @@ import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.WallTimes;
 
 /** Computes the state after an entry. The simulator does so once for all its servers. */
 public interface Applier {
@@ -13,6 +14,11 @@ public interface Applier {
   /** Returns the wall-clock time for an entry that is proposed now; 0 if nothing will read it. */
   default long wallTime() {
     return 0;
+  }
+
+  /** What the applied entries tell about the time of day. Any thread. */
+  default WallTimes wallTimes() {
+    return WallTimes.NONE;
   }
 
   /** Applies an entry with a command. */

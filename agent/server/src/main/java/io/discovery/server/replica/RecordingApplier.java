@@ -6,18 +6,35 @@ import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.WallTimes;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
  * Applies entries, and hands them to the timeline. Leaders up to 0.4.0 stamp no wall-clock time, so
  * their entries get that of this server, unless it replays them.
- *
- * @param clock ms since the epoch
- * @param hasCaughtUp whether this server has applied all entries from before its start
  */
-public record RecordingApplier(
-    AppliedEntries entries, LongSupplier clock, BooleanSupplier hasCaughtUp) implements Applier {
+public final class RecordingApplier implements Applier {
+  private final AppliedEntries entries;
+  private final LongSupplier clock;
+  private final BooleanSupplier hasCaughtUp;
+  private volatile WallTimes wallTimes = WallTimes.NONE;
+
+  /**
+   * @param clock ms since the epoch
+   * @param hasCaughtUp whether this server has applied all entries from before its start
+   */
+  public RecordingApplier(AppliedEntries entries, LongSupplier clock, BooleanSupplier hasCaughtUp) {
+    this.entries = entries;
+    this.clock = clock;
+    this.hasCaughtUp = hasCaughtUp;
+  }
+
+  @Override
+  public WallTimes wallTimes() {
+    return wallTimes;
+  }
+
   @Override
   public long wallTime() {
     return clock.getAsLong();
@@ -29,6 +46,10 @@ public record RecordingApplier(
     ApplyResult applied = Apply.apply(before, index, stamped.clusterTime(), stamped.command());
     long time =
         stamped.wallTime() == 0 && hasCaughtUp.getAsBoolean() ? wallTime() : stamped.wallTime();
+    if (time != 0) {
+      WallTimes known = wallTimes;
+      wallTimes = known.after(stamped.clusterTime(), time);
+    }
     entries.add(
         new AppliedEntry(before, stamped.command(), stamped.origin(), time, applied),
         payload.length);

@@ -15,6 +15,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
 import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
@@ -347,6 +348,11 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
       initialClock = first;
     }
     return first;
+  }
+
+  @Override
+  public WallTimes wallTimes() {
+    return applier.wallTimes();
   }
 
   @Override

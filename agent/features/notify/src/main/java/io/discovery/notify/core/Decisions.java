@@ -3,6 +3,7 @@ package io.discovery.notify.core;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.alerts.Contacts;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.Silences;
@@ -42,6 +43,7 @@ public final class Decisions {
 
   final long now;
   final Snapshot state;
+  final WallTimes times;
   final Timing timing;
   final Silences silences;
   private final Signals signals;
@@ -58,9 +60,16 @@ public final class Decisions {
 
   private boolean needsEntry;
 
-  Decisions(long now, Snapshot state, Signals signals, Timing timing, List<String> globalContacts) {
+  Decisions(
+      long now,
+      Snapshot state,
+      WallTimes times,
+      Signals signals,
+      Timing timing,
+      List<String> globalContacts) {
     this.now = now;
     this.state = state;
+    this.times = times;
     this.timing = timing;
     this.globalContacts = globalContacts;
     this.signals = signals;
@@ -283,6 +292,11 @@ public final class Decisions {
     return incident.acknowledgement() == null
         ? timing.remind() > 0 && now - incident.last().timeMillis() >= timing.remind()
         : !incident.isAcknowledged(now);
+  }
+
+  /** Whether the machine reboots in its turn, and is not overdue. */
+  boolean isRebooting(String node) {
+    return state.rolling().isRebooting(node, times.clusterTime(now));
   }
 
   boolean isSilenced(Signals.InstanceId key) {

@@ -83,7 +83,7 @@ final class MachineIncidents {
         && node != null
         && !Health.isInMaintenance(node)
         && (view.absence(name) == null || !view.servicesOn(name).isEmpty())
-        && !out.state.rolling().isRebooting(name, now);
+        && !out.isRebooting(name);
   }
 
   private void follow(Incident incident) {

@@ -2,6 +2,7 @@ package io.discovery.notify.core;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.WallTimes;
 import java.util.List;
 import java.util.Map;
 
@@ -36,7 +37,12 @@ public final class Notifier {
    * @param contacts those who get every message
    */
   public Decisions step(
-      long now, Snapshot state, boolean leads, Timing timing, List<String> contacts) {
+      long now,
+      Snapshot state,
+      WallTimes times,
+      boolean leads,
+      Timing timing,
+      List<String> contacts) {
     if (!started) {
       started = true;
       startedAt = now;
@@ -47,7 +53,7 @@ public final class Notifier {
     missing.observe(now, state, timing);
     removed.observe(now, state, signals.view());
     leadingSince = leads ? leadingSince : now;
-    Decisions out = new Decisions(now, state, signals, timing, contacts);
+    Decisions out = new Decisions(now, state, times, signals, timing, contacts);
     // Before it has observed for the hold time, it cannot tell whether something has recovered.
     if (now - startedAt >= timing.hold()) {
       new MachineIncidents(out, signals).decide();
@@ -70,7 +76,7 @@ public final class Notifier {
             .toList();
     presentStates = out.presentStates();
     boolean decides = leads && now - leadingSince >= timing.settle();
-    return decides ? out : new Decisions(now, state, signals, timing, contacts);
+    return decides ? out : new Decisions(now, state, times, signals, timing, contacts);
   }
 
   /** Whether the failure was there when this notifier started, and so may be older than it says. */

@@ -53,7 +53,7 @@ final class RolloutIncidents {
     for (List<Open> open : byService.values()) {
       List<Open> stuck = stuck(open);
       if (!stuck.isEmpty() && !out.isFull()) {
-        long since = stuck.stream().mapToLong(RolloutIncidents::since).min().orElse(out.now);
+        long since = stuck.stream().mapToLong(this::since).min().orElse(out.now);
         out.begin(Incident.Kind.ROLLOUT, nodes(stuck), since, report(stuck));
       }
     }
@@ -99,7 +99,7 @@ final class RolloutIncidents {
   private List<Open> stuck(List<Open> open) {
     List<Open> failed = open.stream().filter(it -> hasFailedUnnoticed(it, open)).toList();
     return failed.isEmpty()
-        ? open.stream().filter(it -> it.turn().isOverdue(out.now)).toList()
+        ? open.stream().filter(it -> it.turn().isOverdue(out.times.clusterTime(out.now))).toList()
         : failed;
   }
 
@@ -124,8 +124,9 @@ final class RolloutIncidents {
             && (of.turn().request().run().unfinished() || !of.turn().doubts().isEmpty()));
   }
 
-  private static long since(Open of) {
-    return of.turn().state().holds() ? of.turn().sinceMillis() : of.turn().admission().dueMillis();
+  private long since(Open of) {
+    Turn turn = of.turn();
+    return out.times.of(turn.state().holds() ? turn.sinceMillis() : turn.admission().dueMillis());
   }
 
   private static List<String> nodes(List<Open> stuck) {
@@ -148,7 +149,7 @@ final class RolloutIncidents {
       String summary = first.service() + ": the turn of " + nodes + ReleasedTexts.TURN_FAILED;
       return new Report(summary, false, List.of(first.service()), List.of(), notes);
     }
-    long since = stuck.stream().mapToLong(RolloutIncidents::since).min().orElse(out.now);
+    long since = stuck.stream().mapToLong(this::since).min().orElse(out.now);
     return new Report(
         "%s: changes on %s have been held for %s"
             .formatted(first.service(), nodes, Phrases.duration(out.now - since)),

@@ -82,7 +82,7 @@ final class ServiceIncidents {
    */
   private boolean cannotWait(InstanceId key) {
     if (isMachineBad(key.node())
-        || out.state.rolling().isRebooting(key.node(), now)
+        || out.isRebooting(key.node())
         || !out.isUnreportedOutage(key.service(), timing.hold())) {
       return false;
     }

@@ -154,7 +154,10 @@ class NotifierSimulationTest {
       AlertCommands.Decide decided = null;
       for (int i = 0; i < servers.size(); i++) {
         Decisions decisions =
-            servers.get(i).notifier.step(site.now, basis, i == leader, Site.TIMING, Site.CONTACTS);
+            servers
+                .get(i)
+                .notifier
+                .step(site.now, basis, site.times, i == leader, Site.TIMING, Site.CONTACTS);
         decided = decisions.isEmpty() ? decided : Site.decision(basis, decisions);
       }
       if (decided != null && happens(8)) {

@@ -10,6 +10,7 @@ import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.Risk;
@@ -33,6 +34,10 @@ final class Site {
 
   Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
   long now = 1_700_000_000_000L;
+
+  /** All servers have once been down for three hours. */
+  final WallTimes times = WallTimes.NONE.after(0, 3 * 3_600_000);
+
   final List<AlertMessage> messages = new ArrayList<>();
 
   /** By service; others have no port. */
@@ -46,7 +51,7 @@ final class Site {
     assertEquals(command, CommandCodec.decode(CommandCodec.encode(0, command)).command());
     Command.Result result = new Command.Result.Done();
     for (Command each : bug == null ? List.of(command) : bug.instead(state, command)) {
-      var applied = Apply.apply(state, state.index() + 1, now, each);
+      var applied = Apply.apply(state, state.index() + 1, times.clusterTime(now), each);
       state = applied.next();
       result = applied.result();
     }
@@ -209,7 +214,7 @@ final class Site {
   /** Lets the time pass, and returns the subjects of the messages since the last call. */
   List<String> pass(int seconds) {
     for (int i = 0; i < seconds; i++) {
-      Decisions decisions = notifier.step(now, state, true, TIMING, CONTACTS);
+      Decisions decisions = notifier.step(now, state, times, true, TIMING, CONTACTS);
       if (!decisions.isEmpty()) {
         AlertCommands.Decide decided = decision(state, decisions);
         apply(decided);

@@ -18,7 +18,10 @@ class UnreportedWatchTest {
   private List<Notification> pass(int seconds, boolean leaderWorks) {
     List<Notification> sent = new ArrayList<>();
     for (int i = 0; i < seconds; i++) {
-      assertTrue(follower.step(site.now, site.state, false, Site.TIMING, Site.CONTACTS).isEmpty());
+      assertTrue(
+          follower
+              .step(site.now, site.state, site.times, false, Site.TIMING, Site.CONTACTS)
+              .isEmpty());
       long version = site.state.alerts().version();
       Notification found =
           watch.step(site.now, follower.unreported(), version, Site.TIMING, Site.CONTACTS);
