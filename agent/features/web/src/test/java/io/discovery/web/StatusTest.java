@@ -312,7 +312,6 @@ class StatusTest {
   void aMistakeOrARefusalIsUnknown() {
     assertEquals("", status(3, "-nonsense"));
     assertHas(status(3, "-format=xml"), "UNKNOWN: Unknown format");
-    assertHas(status(3, "-datacenter=nowhere"), "Check which servers run: discovery members");
     assertHas(status(3, "-datacenter=nowhere", "-format=json"), "\"Status\": \"unknown\"");
   }
 

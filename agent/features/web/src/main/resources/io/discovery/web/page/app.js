@@ -46,7 +46,8 @@ function Token() {
 
 function Header({ route, caller }) {
   const [searching, setSearching] = useState(false);
-  const urgent = urgentCount(useLive().overview);
+  const { overview } = useLive();
+  const urgent = urgentCount(overview);
   useLayoutEffect(() => {
     const pressed = (event) => {
       const busy = event.target.closest('input, textarea, select, dialog') || event.ctrlKey || event.metaKey;
