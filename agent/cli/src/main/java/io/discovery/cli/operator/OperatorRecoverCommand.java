@@ -131,7 +131,7 @@ final class OperatorRecoverCommand extends Verb {
       PrintWriter out) {
     out.println("The most complete state is in " + recovery.best().place() + ":");
     out.println(
-        "  %d nodes, %d services, %d keys, %d sessions; last write at %s"
+        "  %d nodes, %d services, %d keys, %d sessions; last write at %s, or later if all servers were ever down"
             .formatted(
                 state.registry().nodes().size(),
                 state.registry().services().size(),

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists machines by the configuration version that they run. Used once. */
 final class MachineVersions {
+  /** A run that is dated further in the future has an unknown age. */
+  private static final long CLOCK_SKEW_SECONDS = 300;
+
   static final String OK = "ok";
   static final String UNKNOWN = "unknown";
   private static final String FAILED = "failed";
@@ -194,6 +197,8 @@ final class MachineVersions {
     long limit = Math.clamp(status.overdueSeconds(), 0, Durations.LONGEST.toSeconds());
     if (now - run.ended() > limit) {
       flags.put("overdue", "no run for more than " + Durations.format(Duration.ofSeconds(limit)));
+    } else if (run.ended() - now > CLOCK_SKEW_SECONDS) {
+      flags.put("overdue", "its last run is dated in the future; correct the machine's clock");
     }
     if (run.outcome() == PuppetRun.Outcome.NOOP) {
       flags.put("noop", "changes that noop has skipped: " + run.pending());

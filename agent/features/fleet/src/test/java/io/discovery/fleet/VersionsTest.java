@@ -241,6 +241,12 @@ class VersionsTest extends Site {
   }
 
   @Test
+  void aRunFromTheFutureIsNotRecent() {
+    other("a", "v1", -86_400);
+    assertTrue(run("fleet").contains("1 overdue"));
+  }
+
+  @Test
   void machinesAreGroupedWhateverServerHasCompiledTheirCatalogsAndWhen() {
     other("a", "pm1-production-3c4d5e6", 0);
     other("b", "pm2-production-3c4d5e6", 7200);

@@ -48,7 +48,12 @@ record RunPermitEndpoints(Scheduler scheduler, AgentParts agent, RunPermits perm
             () ->
                 exchange.json(
                     permits.request(
-                        agent.state(), node, turn, early, scheduler.nanos(), scheduler.millis())));
+                        agent.state(),
+                        node,
+                        turn,
+                        early,
+                        scheduler.nanos(),
+                        agent.catalog().wallTimes().clusterTime(scheduler.millis()))));
   }
 
   private void release(HttpExchange exchange) {

@@ -49,7 +49,7 @@ public final class RunPermits {
    *
    * @param early whether the run may begin while another turn still has the slot, so that its
    *     catalog is ready when that turn ends
-   * @param millis the time since the epoch, by which some obstacles end
+   * @param millis the cluster time, by which some obstacles end
    */
   public Answer request(
       Snapshot state, String node, String id, boolean early, long now, long millis) {

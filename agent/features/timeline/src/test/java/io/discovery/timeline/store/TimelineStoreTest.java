@@ -202,6 +202,17 @@ class TimelineStoreTest {
   }
 
   @Test
+  void aSummaryKeepsATotalOutageAmongMilderFailures() throws IOException {
+    flood(
+        5_000,
+        i ->
+            instance("web", "a", 0)
+                .counts(new Event.Counts(2, 2, 2), new Event.Counts(i == 900 ? 0 : 1, 1, 2)));
+
+    assertEquals(1, server.events(now, "web").stream().filter(Event::isOfTotalOutage).count());
+  }
+
+  @Test
   void atTheSizeLimitTheBusiestHourIsSummarised() throws IOException {
     record(0, instance("web", "a", 0));
     commit(1, instance("web", "b", 0));
