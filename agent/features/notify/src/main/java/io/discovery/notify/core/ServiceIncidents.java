@@ -317,8 +317,7 @@ final class ServiceIncidents {
                 : name + ": " + down + ", " + Phrases.stillAnswer(health.healthy()));
   }
 
-  private Report report(String service, Map<InstanceId, Signal> failing) {
-    String name = name(service);
+  private List<Item> items(String name, Map<InstanceId, Signal> failing) {
     List<Item> items = new ArrayList<>();
     failing.forEach(
         (key, signal) -> {
@@ -333,6 +332,12 @@ final class ServiceIncidents {
                     view.failures(key.node(), key.id())));
           }
         });
+    return items;
+  }
+
+  private Report report(String service, Map<InstanceId, Signal> failing) {
+    String name = name(service);
+    List<Item> items = items(name, failing);
     List<String> others = shared.of(failing.keySet()).stream().map(this::name).toList();
     List<String> services = Stream.concat(Stream.of(name), others.stream()).toList();
     List<String> nodes = items.stream().map(Item::node).distinct().toList();
