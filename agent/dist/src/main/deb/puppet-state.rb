@@ -149,7 +149,8 @@ module Discovery
       @level = value.delete_prefix(':') if key == 'level'
       return unless key == 'message'
 
-      @sections['report']['postrun_command'] = 'failed' if @level == 'err' && value.start_with?('Could not run command from postrun_command')
+      postrun = @level == 'err' && value.start_with?('Could not run command from postrun_command')
+      @sections['report']['postrun_command'] = 'failed' if postrun
       # The modules up to 0.5.0 do not write this metric.
       @sections['discovery']['held'] = '1' if @level == 'warning' && value.start_with?('Changes are held for ')
     end

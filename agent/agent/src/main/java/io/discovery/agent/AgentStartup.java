@@ -200,7 +200,8 @@ final class AgentStartup implements AutoCloseable {
 
   private void logConfigurationProblems() {
     config.notices().forEach(notice -> LOG.log(System.Logger.Level.WARNING, notice.toString()));
-    StartChecks.warnings(config).forEach(each -> LOG.log(System.Logger.Level.WARNING, each));
+    StartChecks.warnings(config)
+        .forEach(each -> LOG.log(System.Logger.Level.WARNING, each.toString()));
     config
         .refused()
         .lines()

@@ -23,6 +23,7 @@ import io.discovery.config.keys.TlsKeys;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.ServiceTtls;
 import io.discovery.dns.transfer.TransferSettings;
+import io.discovery.document.Diagnosis;
 import io.discovery.os.FileFailure;
 import io.discovery.os.HostPort;
 import io.discovery.os.PortHolder;
@@ -67,9 +68,10 @@ final class ClientListeners {
   private static final long BIND_TIMEOUT_S = 60;
 
   static final String UNIX = "unix://";
-  static final String NO_SERVER_PORT =
-      "ports.server is -1, but a server of a cluster needs this port; remove ports.server from the"
-          + " configuration";
+  static final Diagnosis NO_SERVER_PORT =
+      new Diagnosis(
+          "ports.server is -1, but a server of a cluster needs this port",
+          "remove ports.server from the configuration");
 
   /** A socket on this address serves both families, so none can be bound to {@link #ANY_IPV4}. */
   private static final String ANY_IPV6 = "::";
@@ -304,7 +306,7 @@ final class ClientListeners {
       throws IOException {
     int port = config.get(NetworkKeys.SERVER_PORT);
     if (port < 0 && config.get(ServerKeys.EXPECT) != 1) {
-      throw new IOException(NO_SERVER_PORT);
+      throw new IOException(NO_SERVER_PORT.toString());
     }
     try {
       Object _ = cluster.listen(port, services).await(BIND_TIMEOUT_S, TimeUnit.SECONDS);

@@ -8,6 +8,7 @@ import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.keys.ServerKeys;
 import io.discovery.config.keys.TlsKeys;
+import io.discovery.document.Diagnosis;
 import io.discovery.os.FileFailure;
 import io.discovery.os.HostPort;
 import io.discovery.tls.Tls;
@@ -41,25 +42,25 @@ public final class HostChecks {
 
   private final AgentConfig config;
   private final List<Listener> listeners = new ArrayList<>();
-  private final Set<String> failures = new LinkedHashSet<>();
+  private final Set<Diagnosis> failures = new LinkedHashSet<>();
 
   private HostChecks(AgentConfig config) {
     this.config = config;
   }
 
-  /** One line for each failure. */
-  public static List<String> failures(AgentConfig config) {
+  /** One element for each failure. */
+  public static List<Diagnosis> failures(AgentConfig config) {
     HostChecks checks = new HostChecks(config);
     checks.certificates();
     return checks.others();
   }
 
   /** The same for a caller that may have no permission to read the key. */
-  public static List<String> failuresWithoutCertificates(AgentConfig config) {
+  public static List<Diagnosis> failuresWithoutCertificates(AgentConfig config) {
     return new HostChecks(config).others();
   }
 
-  private List<String> others() {
+  private List<Diagnosis> others() {
     files();
     listeners();
     return List.copyOf(failures);
@@ -72,7 +73,7 @@ public final class HostChecks {
       try {
         Tls _ = Tls.read("validate", settings);
       } catch (IOException e) {
-        failures.add(FileFailure.why(e));
+        failures.add(new Diagnosis(FileFailure.why(e), ""));
       }
     }
   }
@@ -85,7 +86,9 @@ public final class HostChecks {
     }
     if (existing != null && !Files.isDirectory(existing)) {
       failures.add(
-          "data_dir cannot be created: " + existing + " is a file; set data_dir to a directory");
+          new Diagnosis(
+              "data_dir cannot be created: " + existing + " is a file",
+              "set data_dir to a directory"));
     }
     if (!config.get(NodeKeys.PID_FILE).isEmpty()) {
       requireDirectory("pid_file", config.get(NodeKeys.PID_FILE));
@@ -99,7 +102,8 @@ public final class HostChecks {
         && !Files.isDirectory(directory)
         && !config.dataDirectory().toAbsolutePath().startsWith(directory)) {
       failures.add(
-          key + " " + file + " is in a directory that does not exist; create the directory");
+          new Diagnosis(
+              key + " " + file + " is in a directory that does not exist", "create the directory"));
     }
   }
 
@@ -136,8 +140,9 @@ public final class HostChecks {
     for (Listener other : listeners) {
       if (added.collidesWith(other)) {
         failures.add(
-            "ports.%s and ports.%s are both %d; choose another port for one of them"
-                .formatted(other.key(), key, port));
+            new Diagnosis(
+                "ports.%s and ports.%s are both %d".formatted(other.key(), key, port),
+                "choose another port for one of them"));
       }
     }
     listeners.add(added);
@@ -146,8 +151,9 @@ public final class HostChecks {
       probe.bind(new InetSocketAddress(added.address(), 0));
     } catch (IOException e) {
       failures.add(
-          "nothing can listen on %s (%s); configure an address that this machine has"
-              .formatted(host, e.getMessage()));
+          new Diagnosis(
+              "nothing can listen on %s (%s)".formatted(host, e.getMessage()),
+              "configure an address that this machine has"));
     }
   }
 }

@@ -7,6 +7,7 @@ import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.ServerKeys;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.document.Diagnosis;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,27 +21,34 @@ public final class StartChecks {
   private StartChecks() {}
 
   /** Keys that do not have the effect that an operator would expect. */
-  public static List<String> warnings(AgentConfig config) {
-    List<String> warnings = new ArrayList<>();
+  public static List<Diagnosis> warnings(AgentConfig config) {
+    List<Diagnosis> warnings = new ArrayList<>();
     if (!config.server() && config.get(MemberKeys.SERVERS).isEmpty()) {
       warnings.add(
-          "this client agent knows no server; join it to any member (discovery join ADDRESS),"
-              + " list servers in retry_join, or set \"server\": true to run a server");
+          new Diagnosis(
+              "this client agent knows no server",
+              "join it to any member (discovery join ADDRESS),"
+                  + " list servers in retry_join, or set \"server\": true to run a server"));
     }
     if (ServerKeys.onlyJoins(config.values()) && config.get(MemberKeys.SERVERS).isEmpty()) {
       warnings.add(
-          "this server knows no cluster and is not configured to form a new one; join"
-              + " it to a cluster (discovery join ADDRESS), list servers in retry_join, or"
-              + " set bootstrap_expect");
+          new Diagnosis(
+              "this server knows no cluster and is not configured to form a new one",
+              "join"
+                  + " it to a cluster (discovery join ADDRESS), list servers in retry_join, or"
+                  + " set bootstrap_expect"));
     }
     if (config.get(DnsKeys.TRANSFERS).isPresent() && config.get(DnsKeys.PORT) >= 0) {
       if (!config.server()) {
-        warnings.add("zone_transfer has no effect on a client agent; configure it on the servers");
+        warnings.add(
+            new Diagnosis(
+                "zone_transfer has no effect on a client agent", "configure it on the servers"));
       } else if (config.get(DnsKeys.ADDRESSES).stream()
           .allMatch(each -> InetAddress.ofLiteral(each).isLoopbackAddress())) {
         warnings.add(
-            "zone_transfer serves only this machine, because DNS listens on loopback; add"
-                + " an address that other machines can reach to addresses.dns");
+            new Diagnosis(
+                "zone_transfer serves only this machine, because DNS listens on loopback",
+                "add" + " an address that other machines can reach to addresses.dns"));
       }
     }
     return warnings;

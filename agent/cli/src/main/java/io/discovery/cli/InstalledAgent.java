@@ -9,6 +9,7 @@ import io.discovery.command.RootCommand;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
 import io.discovery.config.schema.ConfigSchema;
+import io.discovery.document.Diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,12 +35,12 @@ final class InstalledAgent implements AgentProgram {
   }
 
   @Override
-  public List<String> warnings(AgentConfig config) {
+  public List<Diagnosis> warnings(AgentConfig config) {
     return StartChecks.warnings(config);
   }
 
   @Override
-  public List<String> hostFailures(AgentConfig config) {
+  public List<Diagnosis> hostFailures(AgentConfig config) {
     return HostChecks.failuresWithoutCertificates(config);
   }
 }

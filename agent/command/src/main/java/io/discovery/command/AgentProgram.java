@@ -3,6 +3,7 @@ package io.discovery.command;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
 import io.discovery.config.schema.ConfigSchema;
+import io.discovery.document.Diagnosis;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,10 +22,10 @@ public interface AgentProgram {
   Optional<AgentOptions> options(List<String> arguments);
 
   /** What a start would warn of. */
-  List<String> warnings(AgentConfig config);
+  List<Diagnosis> warnings(AgentConfig config);
 
   /** The directories and addresses at which a start on this host would fail. Blocks. */
-  List<String> hostFailures(AgentConfig config);
+  List<Diagnosis> hostFailures(AgentConfig config);
 
   /** A verb that needs the rules. It gets them before it runs. */
   interface Receiver {

@@ -8,6 +8,7 @@ import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
 import io.discovery.config.keys.CoreKeys;
 import io.discovery.config.schema.ConfigSchema;
+import io.discovery.document.Diagnosis;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -57,12 +58,12 @@ public record VerbRun(int status, String out, String err) {
     }
 
     @Override
-    public List<String> warnings(AgentConfig config) {
+    public List<Diagnosis> warnings(AgentConfig config) {
       return List.of();
     }
 
     @Override
-    public List<String> hostFailures(AgentConfig config) {
+    public List<Diagnosis> hostFailures(AgentConfig config) {
       return List.of();
     }
   }

@@ -30,8 +30,8 @@ public record ConfigFile(Path path, boolean named, boolean trusted, byte[] conte
         if (named) {
           // The agent must not start without the settings of this file, such as its ACLs.
           throw new ConfigException(
-              "configuration %s is larger than %d bytes; split it into several files"
-                  .formatted(path, JsonDocument.MAX_BYTES));
+              "configuration %s is larger than %d bytes".formatted(path, JsonDocument.MAX_BYTES),
+              "split it into several files");
         }
         return null;
       }
@@ -40,11 +40,8 @@ public record ConfigFile(Path path, boolean named, boolean trusted, byte[] conte
     } catch (IOException e) {
       if (named) {
         throw new ConfigException(
-            "configuration "
-                + path
-                + " cannot be read ("
-                + FileFailure.why(e)
-                + "); create it, or correct the path or its permissions");
+            "configuration " + path + " cannot be read (" + FileFailure.why(e) + ")",
+            "create it, or correct the path or its permissions");
       }
       return null;
     }
@@ -72,11 +69,8 @@ public record ConfigFile(Path path, boolean named, boolean trusted, byte[] conte
       }
     } catch (IOException e) {
       throw new ConfigException(
-          "configuration directory "
-              + directory
-              + " cannot be read ("
-              + FileFailure.why(e)
-              + "); correct its permissions, or specify another directory with -config-dir");
+          "configuration directory " + directory + " cannot be read (" + FileFailure.why(e) + ")",
+          "correct its permissions, or specify another directory with -config-dir");
     }
     Collections.sort(found);
     return found;

@@ -178,7 +178,7 @@ public final class ConfigReader {
     ConfigFindings found = findings(refused);
     List<String> errors = found.errors(Kind.CONDITIONAL);
     if (!errors.isEmpty()) {
-      throw new ConfigException(String.join("\n", errors));
+      throw new ConfigException(String.join("\n", errors), "");
     }
     return Objects.requireNonNull(found.config());
   }
@@ -222,7 +222,8 @@ public final class ConfigReader {
       found.add(
           new ConfigException(
               Kind.CONDITIONAL,
-              "data_dir is not set; set it in a configuration file, or pass -data-dir=PATH"));
+              "data_dir is not set",
+              "set it in a configuration file, or pass -data-dir=PATH"));
     }
     found.addAll(values.derive());
     // Several derived keys may need the same faulty value.

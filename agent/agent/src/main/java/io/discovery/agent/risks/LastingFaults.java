@@ -2,6 +2,7 @@ package io.discovery.agent.risks;
 
 import io.discovery.api.parts.Fault;
 import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -14,6 +15,7 @@ public final class LastingFaults {
 
   private final Map<Risk, Lasting> lasting = new EnumMap<>(Risk.class);
   private final Map<Risk, String> texts = new EnumMap<>(Risk.class);
+  private final Map<Risk, String> objects = new EnumMap<>(Risk.class);
   private final Map<Risk, Long> knownAt = new EnumMap<>(Risk.class);
 
   /**
@@ -50,6 +52,15 @@ public final class LastingFaults {
     if (names.isEmpty()) {
       return "";
     }
-    return (risk.namesObjects() ? ServerRisks.named(names) + Risk.AFTER_NAMES : "") + fault.text();
+    if (!risk.namesObjects()) {
+      return fault.text();
+    }
+    objects.put(risk, ServerRisks.named(names));
+    return objects.get(risk) + ReleasedTexts.AFTER_NAMES + fault.text();
+  }
+
+  /** For each risk that names objects, those of its last text since the agent's start. */
+  public Map<Risk, String> names() {
+    return Map.copyOf(objects);
   }
 }

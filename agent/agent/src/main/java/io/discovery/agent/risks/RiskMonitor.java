@@ -1,8 +1,11 @@
 package io.discovery.agent.risks;
 
+import io.discovery.api.json.Json;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.LocalView;
 import io.discovery.localstate.definition.ServiceDefinition;
@@ -14,14 +17,14 @@ import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.ThreadStarter;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,9 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
 
   /** After an outage of the servers all agents have this risk, which must end before it is sent. */
   private static final Duration WHILE_STALE = Duration.ofSeconds(5);
+
+  /** Characters of the names of a risk; a value of metadata has 512 bytes at most. */
+  private static final int MAX_NAMES = 160;
 
   private final long started = Scheduler.SYSTEM.nanos();
   private final Map<Risk, Supplier<String>> sources;
@@ -140,33 +146,49 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
         : "";
   }
 
-  /** Does not wait, because the disk may hang. Returns whether the checks were others. */
+  /** The names from before the agent's start stay until the risk has been looked for. */
+  private Map<String, String> meta(Set<Risk> risks, Map<String, String> registered) {
+    // The service must not hold up the reboots of other machines.
+    Map<String, String> meta = new TreeMap<>(Map.of(RestartBudget.KEY, "100%"));
+    Map<Risk, String> names = Objects.requireNonNull(lasting).names();
+    for (Risk each : risks) {
+      String named = names.getOrDefault(each, registered.getOrDefault(each.label(), ""));
+      if (!named.isEmpty()) {
+        meta.put(each.label(), named.substring(0, Math.min(named.length(), MAX_NAMES)));
+      }
+    }
+    return meta;
+  }
+
+  /** Does not wait, because the disk may hang. Returns whether the service was another. */
   private boolean register(Set<Risk> risks) {
     LocalView view = local.view();
-    if (Stream.of(Risk.values())
-        .allMatch(each -> risks.contains(each) == view.checks().containsKey(each.checkId()))) {
+    Service service = view.services().get(Risk.SERVICE);
+    Map<String, String> meta = meta(risks, service == null ? Map.of() : service.meta());
+    if ((service == null || service.meta().equals(meta))
+        && Stream.of(Risk.values())
+            .allMatch(each -> risks.contains(each) == view.checks().containsKey(each.checkId()))) {
       return false;
     }
     if (risks.isEmpty()) {
       var _ = local.deregisterService(Risk.SERVICE);
       return true;
     }
-    String checks =
+    List<Map<String, String>> checks =
         risks.stream()
             .map(
                 each ->
-                    """
-                    {"CheckID": "%s", "Name": "%s", "TTL": "24h", "Status": "warning"}
-                    """
-                        .formatted(each.checkId(), each.summary()))
-            .collect(Collectors.joining(","));
-    // The service must not hold up the reboots of other machines.
-    byte[] json =
-        """
-        {"Name": "%s", "Meta": {"max_unavailable": "100%%"}, "Checks": [%s]}
-        """
-            .formatted(Risk.SERVICE, checks)
-            .getBytes(StandardCharsets.UTF_8);
+                    Map.of(
+                        "CheckID",
+                        each.checkId(),
+                        "Name",
+                        each.summary(),
+                        "TTL",
+                        "24h",
+                        "Status",
+                        "warning"))
+            .toList();
+    byte[] json = Json.write(Map.of("Name", Risk.SERVICE, "Meta", meta, "Checks", checks));
     if (DefinitionParser.service(Risk.SERVICE, json, false)
         instanceof ParseResult.Accepted<ServiceDefinition> parsed) {
       var _ = local.register(parsed.value(), true);

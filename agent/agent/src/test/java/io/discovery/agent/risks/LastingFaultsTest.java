@@ -30,7 +30,7 @@ class LastingFaultsTest {
                 Duration.ofSeconds(second).toNanos(),
                 List.of(AgentFaults.datacenters(List.of(all))))
             .getOrDefault(Risk.DATACENTER, "");
-    return text.isEmpty() ? "" : Risk.DATACENTER.summary(List.of(text));
+    return text.isEmpty() ? "" : faults.names().getOrDefault(Risk.DATACENTER, "");
   }
 
   @Test
@@ -38,8 +38,8 @@ class LastingFaultsTest {
     assertEquals("", at(0, LOST));
     assertEquals("", at(20, BACK));
     assertEquals("", at(40, LOST));
-    assertEquals("another datacenter is unavailable (paris)", at(70, LOST, LEADERLESS));
-    assertEquals("another datacenter is unavailable (paris, rome)", at(100, LOST, LEADERLESS));
+    assertEquals("paris", at(70, LOST, LEADERLESS));
+    assertEquals("paris, rome", at(100, LOST, LEADERLESS));
     assertEquals("", at(105, BACK));
   }
 
@@ -47,8 +47,8 @@ class LastingFaultsTest {
   void aRestartOfTheAgentIsNoRecovery() {
     faults = new LastingFaults(Map.of(Risk.DATACENTER, "paris: before"));
     assertEquals(Map.of(Risk.DATACENTER, "paris: before"), faults.step(0, List.of()));
-    assertEquals("another datacenter is unavailable (paris)", at(5, LOST));
-    assertEquals("another datacenter is unavailable (paris)", at(10, LOST, LEADERLESS));
+    assertEquals("paris", at(5, LOST));
+    assertEquals("paris", at(10, LOST, LEADERLESS));
   }
 
   @Test

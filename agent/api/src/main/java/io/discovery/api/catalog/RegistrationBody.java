@@ -207,7 +207,8 @@ record RegistrationBody(String datacenter) {
         List.of(),
         type,
         Check.NO_DEFINITION,
-        ExternalDefinition.read(fields));
+        ExternalDefinition.read(fields),
+        null);
   }
 
   private static CheckStatus status(Fields fields) {

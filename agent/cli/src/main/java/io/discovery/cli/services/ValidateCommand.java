@@ -12,6 +12,7 @@ import io.discovery.config.ConfigReader;
 import io.discovery.config.files.Validator;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.document.Diagnosis;
 import io.discovery.document.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -161,9 +162,9 @@ public final class ValidateCommand extends Verb {
     if (followed != null) {
       StartChecks.warnings(config, followed).forEach(each -> warnings.add("warning: " + each));
     }
-    for (String failure : HostChecks.failures(config)) {
+    for (Diagnosis failure : HostChecks.failures(config)) {
       if (strict) {
-        errors.add(failure);
+        errors.add(failure.toString());
       } else {
         warnings.add("warning: on this machine: " + failure);
       }

@@ -50,15 +50,12 @@ final class AddressTemplate {
           key
               + " is an address template, but the machine's addresses cannot be listed ("
               + FileFailure.why(e)
-              + "); write an IP address");
+              + ")",
+          "write an IP address");
     } catch (IllegalArgumentException e) {
       throw new ConfigException(
-          key
-              + " \""
-              + value
-              + "\": "
-              + e.getMessage()
-              + "; write an IP address, or a template as described in"
+          key + " \"" + value + "\": " + e.getMessage(),
+          "write an IP address, or a template as described in"
               + " docs/reference/configuration.md");
     }
   }

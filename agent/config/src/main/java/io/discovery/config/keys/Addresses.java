@@ -37,7 +37,8 @@ public final class Addresses {
     } catch (IOException e) {
       throw new ConfigException(
           Kind.CONDITIONAL,
-          "the host name cannot be read (" + FileFailure.why(e) + "); set node_name");
+          "the host name cannot be read (" + FileFailure.why(e) + ")",
+          "set node_name");
     }
   }
 
@@ -45,7 +46,7 @@ public final class Addresses {
   static String checked(String key, String address) throws ConfigException {
     if (!isLiteral(address)) {
       throw ConfigException.of(
-          key, address, "is not an IP address; write an address such as 127.0.0.1 or ::1");
+          key, address, "is not an IP address", "write an address such as 127.0.0.1 or ::1");
     }
     return address;
   }
@@ -94,8 +95,8 @@ public final class Addresses {
             "recursors "
                 + DisplayText.quoted(each)
                 + " has a port that is not between 1 and "
-                + LAST_PORT
-                + "; write IP or IP:PORT");
+                + LAST_PORT,
+            "write IP or IP:PORT");
       }
       found.add(new InetSocketAddress(InetAddress.ofLiteral(host), at.port()));
     }
@@ -148,7 +149,7 @@ public final class Addresses {
     throw ConfigException.of(
         key,
         address,
-        "is not the address of a server; write an address such as 10.0.0.2, [fd00::2]:8301 or"
-            + " server1.example.lan");
+        "is not the address of a server",
+        "write an address such as 10.0.0.2, [fd00::2]:8301 or" + " server1.example.lan");
   }
 }

@@ -43,8 +43,8 @@ public final class AdvertiseKeys {
     if (!chosen.exists()) {
       throw new ConfigException(
           Kind.CONDITIONAL,
-          "this machine has only loopback and link-local addresses; connect it to a network, or set"
-              + " bind_addr or advertise_addr");
+          "this machine has only loopback and link-local addresses",
+          "connect it to a network, or set" + " bind_addr or advertise_addr");
     }
     return chosen;
   }
@@ -69,9 +69,8 @@ public final class AdvertiseKeys {
     } catch (IOException e) {
       throw new ConfigException(
           Kind.CONDITIONAL,
-          "the machine's addresses cannot be listed ("
-              + FileFailure.why(e)
-              + "); set advertise_addr");
+          "the machine's addresses cannot be listed (" + FileFailure.why(e) + ")",
+          "set advertise_addr");
     }
   }
 }

@@ -246,7 +246,7 @@ public final class MemberKeys {
   private static Secret checkKey(String name, Secret key) throws ConfigException {
     Optional<String> flaw = flaw(key);
     if (flaw.isPresent()) {
-      throw new ConfigException(name + " " + flaw.get() + "; " + KEYGEN);
+      throw new ConfigException(name + " " + flaw.get(), KEYGEN);
     }
     return key;
   }

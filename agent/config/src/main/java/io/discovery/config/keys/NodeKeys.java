@@ -152,7 +152,7 @@ public final class NodeKeys {
   private static String datacenter(String key, String name) throws ConfigException {
     if (!name.matches("[A-Za-z0-9_-]+")) {
       throw ConfigException.of(
-          key, name, "is not valid in a DNS name; write letters, digits, - and _ only");
+          key, name, "is not valid in a DNS name", "write letters, digits, - and _ only");
     }
     return name;
   }
@@ -160,7 +160,7 @@ public final class NodeKeys {
   private static String logLevel(String key, String level) throws ConfigException {
     if (!LEVELS.contains(level.toLowerCase(Locale.ROOT))) {
       throw ConfigException.of(
-          key, level, "is not a log level; write trace, debug, info, warn or error");
+          key, level, "is not a log level", "write trace, debug, info, warn or error");
     }
     return level.toLowerCase(Locale.ROOT);
   }
@@ -168,7 +168,7 @@ public final class NodeKeys {
   private static String id(String key, String id) throws ConfigException {
     if (!id.isEmpty() && !id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
       throw ConfigException.of(
-          key, id, "is not a UUID; write 36 characters in the format that uuidgen prints");
+          key, id, "is not a UUID", "write 36 characters in the format that uuidgen prints");
     }
     return id.toLowerCase(Locale.ROOT);
   }

@@ -129,8 +129,8 @@ public final class ServerKeys {
       throw new ConfigException(
           Kind.CONDITIONAL,
           (bootstrap ? "bootstrap is true" : "bootstrap_expect is " + expect)
-              + ", but this agent is not a server; write \"server\": true, or remove the bootstrap"
-              + " setting");
+              + ", but this agent is not a server",
+          "write \"server\": true, or remove the bootstrap" + " setting");
     }
     boolean isolated =
         MemberKeys.joinAddresses(config).isEmpty() && config.get(NetworkKeys.GOSSIP_PORT) < 0;
@@ -138,7 +138,8 @@ public final class ServerKeys {
       throw new ConfigException(
           Kind.CONDITIONAL,
           "this server cannot find a cluster, because retry_join is empty and gossip"
-              + " (ports.serf_lan) is off; to join a cluster, set retry_join; to run alone, a"
+              + " (ports.serf_lan) is off",
+          "to join a cluster, set retry_join; to run alone, a"
               + " server needs bootstrap_expect: write \"bootstrap_expect\": 1, or use"
               + " -bootstrap-expect=1");
     }
@@ -147,15 +148,15 @@ public final class ServerKeys {
           Kind.CONDITIONAL,
           "bootstrap_expect is %d, but no other server is configured, and none can be found"
                   .formatted(expect)
-              + " because gossip (ports.serf_lan) is off; write the servers' addresses in"
-              + " retry_join, or use -retry-join=ADDRESS");
+              + " because gossip (ports.serf_lan) is off",
+          "write the servers' addresses in" + " retry_join, or use -retry-join=ADDRESS");
     }
     if (bootstrap && expect > 1) {
       throw new ConfigException(
           Kind.CONDITIONAL,
-          "\"bootstrap\" is true, so this server elects itself, but bootstrap_expect is %d;"
-                  .formatted(expect)
-              + " remove \"bootstrap\"");
+          "\"bootstrap\" is true, so this server elects itself, but bootstrap_expect is %d"
+              .formatted(expect),
+          "remove \"bootstrap\"");
     }
     return onlyJoins(config) ? 0 : Math.max(1, expect);
   }

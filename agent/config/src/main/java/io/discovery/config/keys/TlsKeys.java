@@ -244,7 +244,8 @@ public final class TlsKeys {
         && files(config, Port.HTTPS).authorities().isEmpty()) {
       throw new ConfigException(
           Kind.INCOMPLETE,
-          "crl_url is set, but ca_file is not set; set ca_file to the certificate file of the"
+          "crl_url is set, but ca_file is not set",
+          "set ca_file to the certificate file of the"
               + " authority that issues the revocation list");
     }
     boolean alone =
@@ -254,8 +255,8 @@ public final class TlsKeys {
     if (incoming && !outgoing && !alone) {
       throw new ConfigException(
           Kind.INCOMPLETE,
-          "verify_incoming is true and verify_outgoing is not, so servers would refuse each other;"
-              + " write \"verify_outgoing\": true");
+          "verify_incoming is true and verify_outgoing is not, so servers would refuse each other",
+          "write \"verify_outgoing\": true");
     }
     return files.certificate().isEmpty()
         ? Optional.empty()
@@ -273,8 +274,8 @@ public final class TlsKeys {
     } else if (!names.isEmpty()) {
       throw new ConfigException(
           Kind.INCOMPLETE,
-          "server_certnames has no effect without verify_server_hostname; write"
-              + " \"verify_server_hostname\": true");
+          "server_certnames has no effect without verify_server_hostname",
+          "write" + " \"verify_server_hostname\": true");
     }
     names.replaceAll(name -> name.toLowerCase(Locale.ROOT));
     return new TreeSet<>(names);
@@ -305,13 +306,15 @@ public final class TlsKeys {
       throw new ConfigException(
           Kind.INCOMPLETE,
           files.key().isEmpty()
-              ? "cert_file is set, but key_file is not set; set both"
-              : "key_file is set, but cert_file is not set; set both");
+              ? "cert_file is set, but key_file is not set"
+              : "key_file is set, but cert_file is not set",
+          "set both");
     }
     if (files.authorities().isEmpty() && !files.revocations().isEmpty()) {
       throw new ConfigException(
           Kind.INCOMPLETE,
-          "crl_file is set, but ca_file is not set; set ca_file to the certificate file of"
+          "crl_file is set, but ca_file is not set",
+          "set ca_file to the certificate file of"
               + " the authority that issued the revocation list");
     }
     return files;
@@ -321,14 +324,14 @@ public final class TlsKeys {
     if (files.authorities().isEmpty()) {
       throw new ConfigException(
           Kind.INCOMPLETE,
-          key
-              + " is true, but no certificate authority is configured; set ca_file to the path of"
-              + " the CA certificate");
+          key + " is true, but no certificate authority is configured",
+          "set ca_file to the path of" + " the CA certificate");
     }
     if (files.certificate().isEmpty()) {
       throw new ConfigException(
           Kind.INCOMPLETE,
-          key + " is true, but this agent has no certificate; set cert_file and key_file");
+          key + " is true, but this agent has no certificate",
+          "set cert_file and key_file");
     }
   }
 

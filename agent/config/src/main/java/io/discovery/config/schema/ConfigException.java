@@ -1,5 +1,6 @@
 package io.discovery.config.schema;
 
+import io.discovery.document.Diagnosis;
 import io.discovery.document.DisplayText;
 import io.discovery.document.Problem;
 import java.util.Collection;
@@ -19,25 +20,31 @@ public final class ConfigException extends Exception {
   }
 
   private final Kind kind;
+  private final Diagnosis diagnosis;
 
   /** With a single reason that belongs to no line of a file. */
-  public ConfigException(String message) {
-    this(Kind.INVALID, message);
+  public ConfigException(String cause, String remedy) {
+    this(Kind.INVALID, cause, remedy);
   }
 
-  public ConfigException(Kind kind, String message) {
-    super(message);
+  public ConfigException(Kind kind, String cause, String remedy) {
+    super(new Diagnosis(cause, remedy).toString());
     this.kind = kind;
+    diagnosis = new Diagnosis(cause, remedy);
   }
 
   /** Refuses the value of a key, which is hidden if it looks like a secret. */
-  public static ConfigException of(String key, String value, String reasonAndRemedy) {
-    return new ConfigException(key + " " + DisplayText.quoted(value) + " " + reasonAndRemedy);
+  public static ConfigException of(String key, String value, String why, String remedy) {
+    return new ConfigException(key + " " + DisplayText.quoted(value) + " " + why, remedy);
   }
 
   /** With one line for each problem. */
   public ConfigException(Collection<Problem> problems) {
-    this(String.join("\n", problems.stream().map(Problem::toString).toList()));
+    this(String.join("\n", problems.stream().map(Problem::toString).toList()), "");
+  }
+
+  public Diagnosis diagnosis() {
+    return diagnosis;
   }
 
   public Kind kind() {

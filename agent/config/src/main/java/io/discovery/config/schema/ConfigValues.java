@@ -137,14 +137,20 @@ public final class ConfigValues {
     } catch (ConfigException e) {
       refusals.add(located(key, e));
     } catch (RuntimeException | StackOverflowError e) {
-      String reason = key + " " + ReadGuard.reason(e) + "; try another value, and report this bug";
-      refusals.add(located(key, new ConfigException(reason)));
+      refusals.add(
+          located(
+              key,
+              new ConfigException(
+                  key + " " + ReadGuard.reason(e), "try another value, and report this bug")));
     }
   }
 
   private ConfigException located(ConfigKey<?> key, ConfigException refusal) {
     String origin = origins.get(key);
-    return origin == null ? refusal : new ConfigException(origin + ": " + refusal.reason());
+    return origin == null
+        ? refusal
+        : new ConfigException(
+            origin + ": " + refusal.diagnosis().cause(), refusal.diagnosis().remedy());
   }
 
   /** Computes the derived keys that it can, and returns the refusals of the others. */
@@ -165,9 +171,10 @@ public final class ConfigValues {
     } catch (Unavailable e) {
       refused.add(derived.key());
     } catch (RuntimeException | StackOverflowError e) {
-      String reason =
-          ReadGuard.reason(e) + "; undo your last change to the configuration, and report this bug";
-      refusals.add(new ConfigException("the configuration " + reason));
+      refusals.add(
+          new ConfigException(
+              "the configuration " + ReadGuard.reason(e),
+              "undo your last change to the configuration, and report this bug"));
       refused.add(derived.key());
     }
   }

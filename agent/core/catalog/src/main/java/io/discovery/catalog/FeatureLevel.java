@@ -33,7 +33,7 @@ public final class FeatureLevel {
    * part, and exceed 256 MiB; the budget for guarded changes ({@link RestartBudget}); incidents for
    * risks; reservations; 13: rollouts that begin on one machine; expected instances; silences; 14:
    * only a failed instance is exempt from the order of a rollout; the budget follows {@code
-   * only_passing}.
+   * only_passing}; partial runs of Puppet; checks keep their {@link Check#decision}.
    */
   public static final int SUPPORTED = 14;
 
@@ -95,6 +95,9 @@ public final class FeatureLevel {
    * The first level at which a node's health is marked as unknown; older leaders leave the mark.
    */
   public static final int UNKNOWN_HEALTH = 13;
+
+  /** The first level at which checks keep their {@link Check#decision}. */
+  public static final int DECISIONS = 14;
 
   /** The first level with {@link Command.Note}. */
   public static final int NOTES = 13;

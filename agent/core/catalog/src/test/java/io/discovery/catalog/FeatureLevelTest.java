@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.expected.TimedMaintenance;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
@@ -53,7 +54,8 @@ class FeatureLevelTest {
   @Test
   void theDefinitionOfACheckIsStoredOnceAllServersStoreIt() {
     String json = "{\"TCP\":\"a:1\"}";
-    Check check = new Check("c", "c", CheckStatus.PASSING, "", "", "", "", List.of(), "", 0, json);
+    Check check =
+        new Check("c", "c", CheckStatus.PASSING, "", "", "", "", List.of(), "", 0, json, null);
     Node node = new Node("n", "", "192.0.2.1", new TreeMap<>(), new TreeMap<>());
     Command register = new Command.Register(node, false, List.of(), List.of(check));
     for (int level : new int[] {FeatureLevel.ALERTS, FeatureLevel.EXTERNAL_DEFINITIONS}) {
@@ -63,6 +65,34 @@ class FeatureLevelTest {
           List.of(level == FeatureLevel.ALERTS ? "" : json),
           next.registry().node("n").orElseThrow().checks().values().stream()
               .map(each -> each.value().externalDefinition())
+              .toList());
+    }
+  }
+
+  @Test
+  void theDecisionOfACheckIsStoredOnceAllServersStoreIt_andCountsInPlaceOfTheOutput() {
+    Check check =
+        new Check(
+                Check.NODE_MAINTENANCE,
+                "",
+                CheckStatus.CRITICAL,
+                "",
+                "other words",
+                "",
+                "",
+                List.of(),
+                "",
+                0)
+            .withDecision(new Check.Decision("ann", 1500, false));
+    Node node = new Node("n", "", "192.0.2.1", new TreeMap<>(), new TreeMap<>());
+    Command register = new Command.Register(node, false, List.of(), List.of(check));
+    for (int level : new int[] {FeatureLevel.DECISIONS - 1, FeatureLevel.DECISIONS}) {
+      Snapshot next =
+          read(Apply.apply(Apply.configured(Snapshot.EMPTY, 1, level), 2, 1, register).next());
+      assertEquals(
+          List.of(level == FeatureLevel.DECISIONS ? 1500 : Long.MAX_VALUE),
+          next.registry().node("n").orElseThrow().checks().values().stream()
+              .map(each -> TimedMaintenance.endOf(each.value()))
               .toList());
     }
   }

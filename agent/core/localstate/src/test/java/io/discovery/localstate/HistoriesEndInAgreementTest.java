@@ -331,7 +331,11 @@ class HistoriesEndInAgreementTest {
     private void onlyOthersDiffer() {
       NodeEntry entry = node(m.catalog).orElseThrow();
       m.view.services().forEach((id, each) -> assertEquals(each, value(entry.services(), id)));
-      m.view.checks().forEach((id, each) -> assertEquals(each, value(entry.checks(), id)));
+      m.view
+          .checks()
+          .forEach(
+              (id, each) ->
+                  assertEquals(each.storedAt(m.catalog.featureLevel()), value(entry.checks(), id)));
       entry
           .services()
           .forEach(
@@ -370,7 +374,9 @@ class HistoriesEndInAgreementTest {
       TreeMap<String, Check> checks = new TreeMap<>();
       entry.checks().forEach((id, check) -> checks.put(id, check.value()));
       assertEquals(m.view.services(), services);
-      assertEquals(m.view.checks(), checks);
+      TreeMap<String, Check> local = new TreeMap<>(m.view.checks());
+      local.replaceAll((_, check) -> check.storedAt(m.catalog.featureLevel()));
+      assertEquals(local, checks);
       assertEquals(SimulatedMachine.NODE, entry.node().value());
       int commands = m.commands;
       rest(130);

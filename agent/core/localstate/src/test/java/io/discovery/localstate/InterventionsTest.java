@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.expected.TimedMaintenance;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
@@ -95,11 +94,15 @@ class InterventionsTest {
   }
 
   @Test
-  void serversCanReadTheEndOfAMaintenanceFromItsCheck() {
-    Intervention.Key key = new Intervention.Key(Intervention.Kind.MAINTENANCE, "");
-    for (long until : List.of(20_000L, Intervention.NO_EXPIRY)) {
-      assertEquals(
-          until, TimedMaintenance.endOf(new Intervention(key, 0, "", "ann", 0, until).check(null)));
+  void theOutputOfACheckTellsOlderVersionsTheSameAsItsDecision() {
+    for (Intervention.Kind kind : Intervention.Kind.values()) {
+      for (long until : List.of(20_000L, Intervention.NO_EXPIRY)) {
+        Check check =
+            new Intervention(new Intervention.Key(kind, "web"), 0, "", "ann", 0, until).check(null);
+        assertEquals(
+            new Check.Decision("ann", until, kind == Intervention.Kind.WEIGHT), check.decision());
+        assertEquals(check.decision(), check.withDecision(null).decided());
+      }
     }
   }
 
@@ -112,7 +115,7 @@ class InterventionsTest {
     assertEquals(CheckStatus.CRITICAL, check.status());
     assertEquals("new disk", check.notes());
     assertEquals("under maintenance by alice until 2026-12-17T13:30:00Z", check.output());
-    assertEquals(check, m.view.checks().get(check.id()));
+    assertEquals(check.withDecision(check.decided()), m.view.checks().get(check.id()));
     assertEquals(List.of(maintenance(WEB, 30)), m.view.interventions());
     m.pass(30 * 60 * SECOND - 1);
     m.commit();

@@ -65,7 +65,7 @@ final class AgentProbe {
     }
     if (!refusal.isEmpty()) {
       found.add(
-          Finding.of(
+          Finding.ofAnswer(
               Finding.Status.PROBLEM,
               name + " runs, but " + refusal,
               "correct the cause of the refusal; the agent reconnects by itself"));
@@ -79,7 +79,7 @@ final class AgentProbe {
     String updateRefusal = agent.stat("consul", "update_refusal");
     if (refusal.isEmpty() && !updateRefusal.isEmpty()) {
       found.add(
-          Finding.of(
+          Finding.ofAnswer(
               Finding.Status.PROBLEM,
               "the servers refuse an update of " + name + ": " + updateRefusal,
               "correct the cause of the refusal; the agent keeps retrying"));

@@ -75,15 +75,15 @@ final class CertificateProbe {
               "%s in %s is valid until %s"
                   .formatted(chain.getFirst().name(), file, chain.getFirst().until())));
     } catch (CertificateException e) {
-      return Finding.of(
-          Finding.Status.PROBLEM,
+      return Finding.problem(
           "other agents would refuse " + file + ": " + Failures.rootCause(e).getMessage(),
           "get a new certificate from the CA whose certificate is in ca_file");
     } catch (IOException e) {
       if (Failures.rootCause(e) instanceof AccessDeniedException denied) {
         throw denied;
       }
-      return Finding.of(Finding.Status.PROBLEM, FileFailure.why(e), "replace the file");
+      return Finding.problem(
+          FileFailure.why(e), "correct the file, or its path in the configuration");
     }
   }
 

@@ -61,7 +61,7 @@ record Configuration(@Nullable AgentConfig config, Path directory, List<Finding>
       return failed(
           directory, Finding.unknown("no permission to read " + e.getFile(), Finding.AS_ROOT));
     } catch (ConfigException e) {
-      return failed(directory, Finding.of(Status.PROBLEM, e.reason(), CORRECT));
+      return failed(directory, Finding.of(Status.PROBLEM, e.diagnosis(), CORRECT));
     }
   }
 
@@ -94,7 +94,9 @@ record Configuration(@Nullable AgentConfig config, Path directory, List<Finding>
     List<Finding> all = new ArrayList<>();
     Stream.concat(found.problems().stream(), definitions.problems().stream())
         .forEach(each -> all.add(finding(each)));
-    found.refusals().forEach(each -> all.add(Finding.of(Status.PROBLEM, each.reason(), CORRECT)));
+    found
+        .refusals()
+        .forEach(each -> all.add(Finding.of(Status.PROBLEM, each.diagnosis(), CORRECT)));
     if (config != null) {
       program
           .hostFailures(config)

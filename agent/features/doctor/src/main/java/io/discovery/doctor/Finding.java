@@ -1,5 +1,8 @@
 package io.discovery.doctor;
 
+import io.discovery.catalog.refusal.ReleasedTexts;
+import io.discovery.document.Diagnosis;
+
 /**
  * One result of a probe.
  *
@@ -40,12 +43,16 @@ record Finding(Status status, String text, String remedy) {
   }
 
   /**
-   * From a message of the agent's code, in which the remedy follows a semicolon.
-   *
-   * @param otherwise the remedy if the message has none
+   * @param otherwise the remedy if the diagnosis has none
    */
-  static Finding of(Status status, String message, String otherwise) {
-    String[] parts = message.split("; ", 2);
-    return new Finding(status, parts[0], parts.length > 1 ? parts[1] : otherwise);
+  static Finding of(Status status, Diagnosis found, String otherwise) {
+    return new Finding(
+        status, found.cause(), found.remedy().isEmpty() ? otherwise : found.remedy());
+  }
+
+  /** From a refusal or a check's output, which agents of all versions send as one text. */
+  static Finding ofAnswer(Status status, String text, String otherwise) {
+    return new Finding(
+        status, ReleasedTexts.causeOf(text), ReleasedTexts.remedyOf(text, otherwise));
   }
 }

@@ -1,6 +1,7 @@
 package io.discovery.doctor;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.CheckResult;
 import io.discovery.checks.ResolverSelfTest;
@@ -61,10 +62,9 @@ final class ResolverProbe {
 
   /** Without a declared self-test, the host may not need the names. */
   static Finding undeclared(String failure) {
-    Finding found = Finding.of(Finding.Status.WARNING, failure, "");
     // The class configures the resolver, but does not change resolv.conf.
     return Finding.warning(
-        found.text(),
+        ReleasedTexts.causeOf(failure),
         "if programs on this machine must resolve service names, include discovery::forwarder in"
             + " Puppet, and list this machine's local resolver first in /etc/resolv.conf");
   }
@@ -72,8 +72,8 @@ final class ResolverProbe {
   private static Finding finding(Check check) {
     return switch (check.status()) {
       case "passing" -> Finding.ok(check.output());
-      case "warning" -> Finding.of(Finding.Status.WARNING, check.output(), FORWARD);
-      default -> Finding.of(Finding.Status.PROBLEM, check.output(), FORWARD);
+      case "warning" -> Finding.ofAnswer(Finding.Status.WARNING, check.output(), FORWARD);
+      default -> Finding.ofAnswer(Finding.Status.PROBLEM, check.output(), FORWARD);
     };
   }
 }

@@ -14,6 +14,7 @@ import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
 import io.discovery.config.keys.CoreKeys;
 import io.discovery.config.schema.ConfigSchema;
+import io.discovery.document.Diagnosis;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -65,12 +66,12 @@ class AgentAnswersTest {
     }
 
     @Override
-    public List<String> warnings(AgentConfig config) {
+    public List<Diagnosis> warnings(AgentConfig config) {
       return List.of();
     }
 
     @Override
-    public List<String> hostFailures(AgentConfig config) {
+    public List<Diagnosis> hostFailures(AgentConfig config) {
       return List.of();
     }
   }

@@ -43,7 +43,8 @@ class SelectionTest {
             random.nextInt(4) == 0 ? "other" : "http");
     CheckStatus status = List.of(CheckStatus.values()).get(random.nextInt(3));
     Check check =
-        new Check(id, id, status, "", "", random.nextBoolean() ? id : "", "", List.of(), "", 0, "");
+        new Check(
+            id, id, status, "", "", random.nextBoolean() ? id : "", "", List.of(), "", 0, "", null);
     return switch (random.nextInt(9)) {
       case 8 -> new ExpectedCommands.Declare(node.name(), List.of(id), false);
       case 0 -> new Command.DeregisterNode(node.name());

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -77,23 +78,19 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
   }
 
   private Entry risk(String id, List<Cause> causes) {
-    List<String> outputs = causes.stream().map(each -> each.check().output()).toList();
+    List<String> nodes = causes.stream().map(Cause::node).toList();
     String summary =
         Stream.of(Risk.values())
             .filter(each -> each.checkId().equals(id))
             .findAny()
-            .map(each -> each.summary(outputs))
+            .map(each -> each.summary(state.registry(), Set.copyOf(nodes)))
             .orElse(causes.getFirst().check().name());
     return new Entry(
         Entry.Kind.RISK,
         id.substring(id.indexOf(':') + 1),
         Status.WARNING,
         new Entry.Text(summary, ServiceEntries.details(causes), ""),
-        new Entry.Affected(
-            List.of(Risk.SERVICE),
-            causes.stream().map(Cause::node).toList(),
-            0,
-            timeline.since(causes, false)));
+        new Entry.Affected(List.of(Risk.SERVICE), nodes, 0, timeline.since(causes, false)));
   }
 
   /** Someone who has just pushed a commit should not have to wait for the risk. */

@@ -166,10 +166,13 @@ class StatusTest {
   @Test
   void faultsOfDiscoveryAreNamedByWhatIsBroken() {
     instance("a", "discovery-templates", "critical");
-    for (String node : List.of("a", "b")) {
-      instance(node, Risk.SERVICE, "passing");
-      check(node, Risk.SERVICE, Risk.DATACENTER.checkId(), "warning", "paris: Why.");
-    }
+    // The agent of b is older, and has the names only in its output.
+    register(
+        "a",
+        "'Service': {'Service': '%s', 'Meta': {'datacenter': 'paris'}}".formatted(Risk.SERVICE));
+    check("a", Risk.SERVICE, Risk.DATACENTER.checkId(), "warning", "Other words: why.");
+    instance("b", Risk.SERVICE, "passing");
+    check("b", Risk.SERVICE, Risk.DATACENTER.checkId(), "warning", "paris: Why.");
     apply(
         new AlertCommands.Delivery(
             "m", "chat", false, new AlertState.Failure("chat", "refused", 1)));

@@ -2,6 +2,7 @@ package io.discovery.architecture;
 
 import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No decision depends on the wording of a message, outside the listed places. */
 class MessageMatchingTest {
@@ -46,27 +49,51 @@ class MessageMatchingTest {
           "BootstrapReport.tried",
           "KnownPeers.isDuplicated",
           "Drains.isOurs",
+          "Turn.isDrain",
           "SmtpReplies.refusesMessage",
           "CheckOutput.lacksBeginning",
           "Redirects.hostIn");
 
-  /** The same for Ruby and JavaScript: the phrases, with their author. */
+  /** The same for Ruby, shell and JavaScript: the phrases, with their author. */
   private static final Map<String, String> IN_SCRIPTS =
       Map.of(
-          "No path to datacenter", CONSUL,
-          "No node found", CONSUL,
-          "index is stale", CONSUL,
-          "Permission denied", CONSUL,
-          "dnssec-validation no;", "BIND",
-          " with status ", "the status file of templates, which ReleasedTexts reads, too");
+          "No path to datacenter",
+          CONSUL,
+          "No node found",
+          CONSUL,
+          "index is stale",
+          CONSUL,
+          "Permission denied",
+          CONSUL,
+          "dnssec-validation no;",
+          "BIND",
+          "Could not run command from postrun_command",
+          "Puppet",
+          "Changes are held for ",
+          "the modules up to 0.5.0",
+          " with status ",
+          "the status file of templates, which ReleasedTexts reads, too");
 
-  /** A comparison with a string or regular expression that has two words. */
-  private static final Pattern SCRIPT_MATCH =
+  private static final Pattern SCRIPT =
       Pattern.compile(
-          "(\\.(include\\?|start_with\\?|end_with\\?|match\\??|g?sub|includes|startsWith|endsWith)\\(|([=!][=~]|\\bwhen)"
-              + " |\\w\\[(?=/))['\"/][^'\"/\\n"
-              + "]*[A-Za-z] [a-z][^'\"/\\n"
-              + "]*");
+          "agent/.*/src/main/(deb/.*|helper/.*|.*/page/.*\\.js)"
+              + "|(puppet-module|hiera-backend|facter-plugin)/(lib|files|tasks|templates)/.*");
+
+  /** What compares or cuts a text in Ruby, JavaScript, shell and awk, up to the pattern. */
+  private static final String SCRIPT_OPERATION =
+      String.join(
+          "|",
+          "\\.(include\\?|(start|end)_with\\?|match\\??|g?sub|includes|(starts|ends)With)\\(['\"/]",
+          "\\.(split|r?partition|scan|grep(_v)?|r?index|indexOf|delete_(pre|suf)fix)\\(['\"/]",
+          "([=!][=~]|\\bwhen) ['\"/]",
+          "\\w\\[/",
+          "(&&|~) /",
+          "\\b(grep|sed)( -\\w+)* ['\"](s?/)?",
+          "[ |]\\*['\"]");
+
+  /** Such an operation with a string or regular expression that has two words. */
+  private static final Pattern SCRIPT_MATCH =
+      Pattern.compile("(" + SCRIPT_OPERATION + ")[^'\"/\\n]*[A-Za-z] [a-z][^'\"/\\n]*");
 
   private static final Pattern LOST_CODE =
       Pattern.compile("new CommandFailure\\([^;\"]*,\\s*[\\w.]*reply(\\(\\))?\\.text\\(\\)\\)");
@@ -95,8 +122,8 @@ class MessageMatchingTest {
   @Test
   void scriptsMatchOnlyListedPhrases() {
     List<String> found = new ArrayList<>();
-    for (Path file : shipped("")) {
-      if (file.toString().matches(".*(\\.rb|/page/.*\\.js|/helper/.*)")) {
+    for (Path file : Project.files("")) {
+      if (SCRIPT.matcher(file.toString()).matches()) {
         SCRIPT_MATCH
             .matcher(Project.read(file))
             .results()
@@ -106,6 +133,18 @@ class MessageMatchingTest {
       }
     }
     assertEquals(List.of(), found, "use a status, a header, or a class of error");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "line.split('held for')",
+        "logs && /^  message: .?Changes are held for / { held = 1 }",
+        "grep -q 'are held' report",
+        "case $why in *'no slot'*) ;; esac"
+      })
+  void phrasesInScriptsAreFound(String code) {
+    assertTrue(SCRIPT_MATCH.matcher(code).find());
   }
 
   @Test
@@ -142,20 +181,22 @@ class MessageMatchingTest {
           void reversed() { WORDS.equals(x); }
           void label() { switch (x) { case "no leader" -> {} } }
           void oneWord() { String.valueOf(e.getMessage()).strip().contains("denied"); }
+          void clauses() { x.split("; ", 2); }
+          void prefix() { output.indexOf(": "); }
+          void header() { line.split(": "); }
           void unchanged() { why.equals(before); }
           void name() { key.startsWith("check"); }
         }
         """;
     Parsed parsed = Parsed.of(List.of(Files.writeString(directory.resolve("A.java"), source)));
     assertEquals(
-        List.of("pattern", "literal", "constant", "reversed", "label", "oneWord"),
+        List.of(
+            "pattern", "literal", "constant", "reversed", "label", "oneWord", "clauses", "prefix"),
         TextMatches.in(parsed).stream().map(TextMatches.Match::member).toList());
   }
 
   private static List<Path> shipped(String suffix) {
-    Pattern path =
-        Pattern.compile(
-            "agent/(?!testing/|dist/).*/src/main/.*|(puppet-module|hiera-backend|facter-plugin)/lib/.*");
+    Pattern path = Pattern.compile("agent/(?!testing/|dist/).*/src/main/.*");
     return Project.files(suffix).stream()
         .filter(it -> path.matcher(it.toString()).matches())
         .toList();

@@ -20,14 +20,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds code that compares a string with a phrase, or a message with a word. It has no type
- * information, so it knows a message by the name of its variable or accessor.
+ * Finds code that compares a string with a phrase, or a message with a word or with the punctuation
+ * of a sentence. It has no type information, so it knows a message by the name of its variable or
+ * accessor.
  */
 final class TextMatches extends TreeScanner<@Nullable Void, String> {
   private static final Pattern COMPARISON =
       Pattern.compile(
           "contains|(starts|ends)With|equals(IgnoreCase)?|(i|lastI)ndexOf|matches|compile|split");
   private static final Pattern PHRASE = Pattern.compile("[A-Za-z]{2}:? [a-z]|[a-z]{3} $");
+  private static final Pattern PUNCTUATION = Pattern.compile("^[;:,] $|^\\[ ");
   private static final Pattern WORD = Pattern.compile("(?<![.\\w])[A-Za-z]{3}");
   private static final Pattern MESSAGE =
       Pattern.compile(
@@ -98,7 +100,9 @@ final class TextMatches extends TreeScanner<@Nullable Void, String> {
 
   private boolean compares(Tree subject, Tree expected) {
     return has(PHRASE, expected)
-        || (has(WORD, expected) && MESSAGE.matcher(subject.toString()).find());
+        || text(expected, type).equals("; ")
+        || ((has(WORD, expected) || has(PUNCTUATION, expected))
+            && MESSAGE.matcher(subject.toString()).find());
   }
 
   private boolean has(Pattern words, Tree expression) {

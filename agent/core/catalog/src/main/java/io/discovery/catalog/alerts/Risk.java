@@ -1,9 +1,14 @@
 package io.discovery.catalog.alerts;
 
 import io.discovery.catalog.FeatureLevel;
-import java.util.Collection;
+import io.discovery.catalog.refusal.ReleasedTexts;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.Registry;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A fault of discovery itself, which no check of a service shows. While an agent sees one, it has a
@@ -37,9 +42,6 @@ public enum Risk {
   /** The service of the checks. */
   public static final String SERVICE = "discovery-risks";
 
-  /** Ends the names at the beginning of an output, see {@link #namesObjects}. */
-  public static final String AFTER_NAMES = ": ";
-
   /** Most different lists of names in a summary. Servers usually agree on one. */
   private static final int MAX_LISTS = 3;
 
@@ -54,12 +56,13 @@ public enum Risk {
     return summary;
   }
 
-  /** The same with the names in these outputs of its checks. */
-  public String summary(Collection<String> outputs) {
+  /** The same with the names of what is broken, as these machines report them. */
+  public String summary(Registry registry, Set<String> nodes) {
     List<String> names =
-        outputs.stream()
-            .filter(each -> namesObjects() && each.contains(AFTER_NAMES))
-            .map(each -> each.substring(0, each.indexOf(AFTER_NAMES)))
+        registry.instances(SERVICE).stream()
+            .filter(each -> nodes.contains(each.node().value().name()))
+            .map(this::names)
+            .filter(each -> !each.isEmpty())
             .distinct()
             .sorted()
             .limit(MAX_LISTS)
@@ -67,7 +70,18 @@ public enum Risk {
     return names.isEmpty() ? summary : summary + " (" + String.join("; ", names) + ")";
   }
 
-  /** Whether the output of its check begins with the names of what is broken. */
+  private String names(Instance reporter) {
+    String names = reporter.service().value().meta().get(label());
+    if (names != null || !namesObjects()) {
+      return Objects.requireNonNullElse(names, "");
+    }
+    return reporter.checks().stream()
+        .filter(each -> each.value().id().equals(checkId()))
+        .map(each -> ReleasedTexts.namesOfRisk(each.value().output()))
+        .collect(Collectors.joining());
+  }
+
+  /** Whether the service has the names of what is broken, as the metadata {@link #label}. */
   public boolean namesObjects() {
     return switch (this) {
       case DATACENTER, EDITS, EXTERNAL, GIT, PEERS -> true;

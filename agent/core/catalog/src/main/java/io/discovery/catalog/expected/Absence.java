@@ -114,16 +114,17 @@ public record Absence(
         .map(
             c ->
                 new Check(
-                    c.id(),
-                    c.name(),
-                    c.status(),
-                    c.notes(),
-                    isMaintenance(c) ? c.output() : "",
-                    c.serviceId(),
-                    "",
-                    List.of(),
-                    c.type(),
-                    0))
+                        c.id(),
+                        c.name(),
+                        c.status(),
+                        c.notes(),
+                        isMaintenance(c) ? c.output() : "",
+                        c.serviceId(),
+                        "",
+                        List.of(),
+                        c.type(),
+                        0)
+                    .withDecision(isMaintenance(c) ? c.decision() : null))
         .toList();
   }
 

@@ -4,7 +4,6 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
-import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.RegistryChange;
@@ -34,9 +33,7 @@ public final class TimedMaintenance {
 
   /** When the maintenance of this check ends; {@link Long#MAX_VALUE} if it has no end. */
   public static long endOf(Check check) {
-    return Absence.isMaintenance(check)
-        ? ReleasedTexts.endOfMaintenance(check.output()).orElse(Long.MAX_VALUE)
-        : Long.MAX_VALUE;
+    return Absence.isMaintenance(check) ? check.decided().until() : Long.MAX_VALUE;
   }
 
   static ExpectedState endOfAbsent(ExpectedState state, long now) {

@@ -235,7 +235,11 @@ public final class ExternalChange {
               + ", which another check already uses; deregister that"
               + " check");
     }
-    next = next.withInterventions(next.interventions().plus(c.key(), c));
+    Check stored = c.check().storedAt(catalog.state().featureLevel());
+    next =
+        next.withInterventions(
+            next.interventions()
+                .plus(c.key(), new Intervene(c.node(), stored, c.weight(), c.until())));
     return registerAgain(c.node());
   }
 

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The adapter for the versions up to 0.4.0, which send and store some facts only as English text.
+ * The adapter for the versions up to 0.5.0, which send and store some facts only as English text.
  * These versions read what this one writes, and this one reads what they have stored, so the texts
  * never change.
  */
@@ -51,6 +51,10 @@ public final class ReleasedTexts {
   /** Begins the output of a check without a report in time. These are also Consul's words. */
   public static final String TTL_EXPIRED = "TTL expired";
 
+  /** Ends the names at the beginning of the output of a risk. */
+  public static final String AFTER_NAMES = ": ";
+
+  private static final String BY = " by ";
   private static final String UNTIL = " until ";
 
   private ReleasedTexts() {}
@@ -86,8 +90,8 @@ public final class ReleasedTexts {
     return refusal.startsWith("failed to ");
   }
 
-  /** The end in the output of a check of maintenance, ms since the epoch. It is the last word. */
-  public static OptionalLong endOfMaintenance(String output) {
+  /** The end in the output of a maintenance or a weight, ms since the epoch. */
+  public static OptionalLong endOfDecision(String output) {
     int at = output.endsWith("Z") ? output.lastIndexOf(UNTIL) : -1;
     return at < 0 ? OptionalLong.empty() : millis(output.substring(at + UNTIL.length()));
   }
@@ -97,9 +101,36 @@ public final class ReleasedTexts {
     return output.startsWith("drained ");
   }
 
-  /** Whether it is that of a drain by this author. */
-  public static boolean isDrainBy(String author, String output) {
-    return output.startsWith("drained by " + author + UNTIL);
+  /** The author in the output of a maintenance or a weight; empty if it names none. */
+  public static String authorOfDecision(String output) {
+    int by = output.indexOf(BY);
+    int end = output.lastIndexOf(UNTIL);
+    return by < 0 || end < by + BY.length() ? "" : output.substring(by + BY.length(), end);
+  }
+
+  /** The names of what is broken, with which the output of a risk begins; empty without any. */
+  public static String namesOfRisk(String output) {
+    return output.substring(0, Math.max(0, output.indexOf(AFTER_NAMES)));
+  }
+
+  /** Whether the stored summary of a risk's incident has all names of the present one. */
+  public static boolean namesAll(String stored, String present) {
+    return words(stored).containsAll(words(present));
+  }
+
+  private static List<String> words(String summary) {
+    return List.of(summary.split("[ ,()]+", 0));
+  }
+
+  /** A refusal of a server or the output of a check, up to the semicolon before its remedy. */
+  public static String causeOf(String text) {
+    return text.split("; ", 2)[0];
+  }
+
+  /** The remedy in such a text, or else the given one. */
+  public static String remedyOf(String text, String otherwise) {
+    String[] parts = text.split("; ", 2);
+    return parts.length > 1 ? parts[1] : otherwise;
   }
 
   /** Whether the output of a TTL check, which an earlier agent may have stored, is its expiry. */

@@ -1,6 +1,9 @@
 package io.discovery.catalog.registry;
 
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.refusal.ReleasedTexts;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one check of a node or of a service instance.
@@ -17,6 +20,9 @@ import java.util.List;
  *     stored status instead of starting over. Not part of any API answer.
  * @param externalDefinition how a monitor outside the agents runs the check: the JSON object {@code
  *     Definition} of the catalog API, or empty. The catalog stores it and does not interpret it.
+ * @param decision of a maintenance or a weight; null for other checks, and for those that were
+ *     written by an older agent or below {@link FeatureLevel#DECISIONS}. Not part of any API
+ *     answer.
  */
 public record Check(
     String id,
@@ -29,7 +35,17 @@ public record Check(
     List<String> serviceTags,
     String type,
     long definitionDigest,
-    String externalDefinition) {
+    String externalDefinition,
+    @Nullable Decision decision) {
+
+  /**
+   * What the output of a maintenance or a weight says in words.
+   *
+   * @param author empty if it is unknown
+   * @param until ms since the epoch; {@link Long#MAX_VALUE} without an end
+   * @param drains whether it sets the weight 0
+   */
+  public record Decision(String author, long until, boolean drains) {}
 
   /** Id of the check for the health of a node's agent; Consul uses the same name. */
   public static final String SERF_HEALTH = "serfHealth";
@@ -84,7 +100,8 @@ public record Check(
         serviceTags,
         type,
         definitionDigest,
-        "");
+        "",
+        null);
   }
 
   /** The same check with another result. */
@@ -100,7 +117,8 @@ public record Check(
         serviceTags,
         type,
         definitionDigest,
-        externalDefinition);
+        externalDefinition,
+        decision);
   }
 
   /** The same check with only what decides on the health of an instance. */
@@ -109,8 +127,19 @@ public record Check(
         id, "", status, "", "", serviceId, serviceName, List.of(), type, NO_DEFINITION);
   }
 
-  /** The same check with this {@link #externalDefinition}. */
-  public Check withExternalDefinition(String json) {
+  /** Older servers drop a field when they decode a command, so until its level all servers do. */
+  public Check storedAt(int featureLevel) {
+    return with(
+        featureLevel >= FeatureLevel.EXTERNAL_DEFINITIONS ? externalDefinition : "",
+        featureLevel >= FeatureLevel.DECISIONS ? decision : null);
+  }
+
+  /** The same check with this {@link #decision}. */
+  public Check withDecision(@Nullable Decision other) {
+    return with(externalDefinition, other);
+  }
+
+  private Check with(String json, @Nullable Decision other) {
     return new Check(
         id,
         name,
@@ -122,7 +151,18 @@ public record Check(
         serviceTags,
         type,
         definitionDigest,
-        json);
+        json,
+        other);
+  }
+
+  /** The decision of a check of maintenance or weight, whichever version has written it. */
+  public Decision decided() {
+    return decision != null
+        ? decision
+        : new Decision(
+            ReleasedTexts.authorOfDecision(output),
+            ReleasedTexts.endOfDecision(output).orElse(Long.MAX_VALUE),
+            ReleasedTexts.isDrain(output));
   }
 
   /** Whether the leader writes and removes the check with this id, and not the node's agent. */

@@ -1,7 +1,6 @@
 package io.discovery.catalog.registry;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
@@ -21,12 +20,12 @@ public final class RegistryChange {
   private PSortedMap<String, ServiceEntry> services;
   private AddressIndex addresses;
   private final Registry before;
-  private final boolean storesDefinitions;
+  private final int featureLevel;
   private long nodeFloor;
   private long serviceFloor;
 
   public RegistryChange(Registry before, long index, int featureLevel) {
-    this.storesDefinitions = featureLevel >= FeatureLevel.EXTERNAL_DEFINITIONS;
+    this.featureLevel = featureLevel;
     this.before = before;
     this.index = index;
     this.nodes = before.nodes();
@@ -69,8 +68,7 @@ public final class RegistryChange {
       entry = putService(entry, service);
     }
     for (Check check : c.checks()) {
-      // Older servers drop the field when they decode the command, so until then all do.
-      entry = putCheck(entry, storesDefinitions ? check : check.withExternalDefinition(""));
+      entry = putCheck(entry, check.storedAt(featureLevel));
     }
     nodes = nodes.plus(FoldedNames.fold(c.node().name()), entry);
     return new Command.Result.Done();
@@ -180,7 +178,8 @@ public final class RegistryChange {
         s.tags(),
         c.type(),
         c.definitionDigest(),
-        c.externalDefinition());
+        c.externalDefinition(),
+        c.decision());
   }
 
   public Command.Result removeNode(String name) {

@@ -115,8 +115,15 @@ public final class RegistryCodec {
   }
 
   public static io.discovery.catalog.wire.Check encode(Check c) {
-    return io.discovery.catalog.wire.Check.newBuilder()
-        .setId(c.id())
+    var m = io.discovery.catalog.wire.Check.newBuilder();
+    if (c.decision() instanceof Check.Decision(String author, long until, boolean drains)) {
+      m.setDecision(
+          io.discovery.catalog.wire.Check.Decision.newBuilder()
+              .setAuthor(author)
+              .setUntil(until)
+              .setDrains(drains));
+    }
+    return m.setId(c.id())
         .setName(c.name())
         .setStatus(encode(c.status()))
         .setNotes(c.notes())
@@ -131,6 +138,7 @@ public final class RegistryCodec {
   }
 
   public static Check decode(io.discovery.catalog.wire.Check m) {
+    var decision = m.getDecision();
     return new Check(
         m.getId().intern(),
         m.getName().intern(),
@@ -142,7 +150,10 @@ public final class RegistryCodec {
         interned(m.getServiceTagsList()),
         m.getType().intern(),
         m.getDefinitionDigest(),
-        m.getExternalDefinition());
+        m.getExternalDefinition(),
+        m.hasDecision()
+            ? new Check.Decision(decision.getAuthor(), decision.getUntil(), decision.getDrains())
+            : null);
   }
 
   private static io.discovery.catalog.wire.CheckStatus encode(CheckStatus status) {

@@ -1,6 +1,7 @@
 package io.discovery.catalog.rolling;
 
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.registry.Check;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -282,5 +283,10 @@ public record Turn(
     Admission next =
         new Admission(admission.exempt(), admission.compiledMillis(), admission.dueMillis(), now);
     return new Turn(request, instances, queued, sinceMillis, next);
+  }
+
+  /** Whether a turn has set this check to drain an instance. */
+  public static boolean isDrain(Check check) {
+    return check.decided().drains() && check.decided().author().equals(DRAIN_AUTHOR);
   }
 }

@@ -42,20 +42,20 @@ class ReleasedTextsTest {
   void storedTextsAreRead() {
     String time = "1970-01-01T00:00:02Z";
     assertEquals(
-        OptionalLong.of(2000),
-        ReleasedTexts.endOfMaintenance("under maintenance by a until " + time));
+        OptionalLong.of(2000), ReleasedTexts.endOfDecision("under maintenance by a until " + time));
     assertEquals(
-        OptionalLong.empty(),
-        ReleasedTexts.endOfMaintenance("under maintenance until it is ended"));
+        OptionalLong.empty(), ReleasedTexts.endOfDecision("under maintenance until it is ended"));
     assertEquals(OptionalLong.of(2000), ReleasedTexts.notUpdatedSince("Not updated since " + time));
     assertEquals(OptionalLong.empty(), ReleasedTexts.notUpdatedSince("Not updated since Monday"));
     assertEquals(
         List.of("a", "b", "c"),
         ReleasedTexts.reporters("discovery: gossip is blocked, reported by a, b, c and 2 more"));
     assertTrue(ReleasedTexts.isFailedTurn("web: the turn of a has failed"));
-    assertTrue(
-        ReleasedTexts.isDrainBy(
-            "discovery rolling", "drained by discovery rolling until it is ended"));
+    assertEquals("a b", ReleasedTexts.authorOfDecision("drained by a b until it is ended"));
+    assertEquals("", ReleasedTexts.authorOfDecision("drained until it is ended"));
+    assertEquals("paris, rome", ReleasedTexts.namesOfRisk("paris, rome: Why: so."));
+    assertEquals("old", ReleasedTexts.causeOf("old; upgrade; or wait"));
+    assertEquals("upgrade; or wait", ReleasedTexts.remedyOf("old; upgrade; or wait", ""));
     assertEquals(
         Optional.of("reload has failed with status 1"),
         ReleasedTexts.beforeCommandOutput("reload has failed with status 1: key with status 2: x"));

@@ -138,11 +138,9 @@ final class CheckSteps {
 
   private ExplanationStep weight(Check check) {
     String text =
-        (ReleasedTexts.isDrain(check.output()) ? "it is " : "it is at ")
-            + check.output()
-            + reason(check);
+        (check.decided().drains() ? "it is " : "it is at ") + check.output() + reason(check);
     String remedy =
-        ReleasedTexts.isDrainBy(Turn.DRAIN_AUTHOR, check.output())
+        Turn.isDrain(check)
             ? "wait for the end of this machine's turn; \"discovery rolling status\" shows the"
                 + " progress"
             : ShellWords.of("discovery", "drain", "-disable", "-service", check.serviceId()) + on();

@@ -1,5 +1,6 @@
 package io.discovery.localstate.explanation;
 
+import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
 
 /** Explains that servers run, but refuse this agent. */
@@ -10,9 +11,9 @@ public final class ServerRefusal {
 
   private ServerRefusal() {}
 
-  /** Returns the step for a refusal, in which a remedy may follow a semicolon. */
+  /** Returns the step for a refusal. */
   static ExplanationStep step(String refusal) {
-    String[] parts = refusal.split("; ", 2);
-    return Link.CLUSTER.note(parts[0], parts.length > 1 ? parts[1] : REMEDY);
+    return Link.CLUSTER.note(
+        ReleasedTexts.causeOf(refusal), ReleasedTexts.remedyOf(refusal, REMEDY));
   }
 }

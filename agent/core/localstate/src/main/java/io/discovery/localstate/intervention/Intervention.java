@@ -100,16 +100,17 @@ public record Intervention(
   private Check check(
       @Nullable Service service, String name, CheckStatus status, String output, String type) {
     return new Check(
-        key.checkId(),
-        name,
-        status,
-        reason.isEmpty() ? "no reason given" : reason,
-        output,
-        key.serviceId(),
-        service == null ? "" : service.name(),
-        service == null ? List.of() : service.tags(),
-        type,
-        0);
+            key.checkId(),
+            name,
+            status,
+            reason.isEmpty() ? "no reason given" : reason,
+            output,
+            key.serviceId(),
+            service == null ? "" : service.name(),
+            service == null ? List.of() : service.tags(),
+            type,
+            0)
+        .withDecision(new Check.Decision(author, until, key.kind() == Kind.WEIGHT && weight == 0));
   }
 
   /** Author and end: {@code by alice until 2026-12-17T14:30:00Z}. */

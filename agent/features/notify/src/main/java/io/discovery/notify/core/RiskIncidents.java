@@ -15,7 +15,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** One incident for each {@link Risk}, however many agents report it. Belongs to one thread. */
 final class RiskIncidents {
@@ -59,7 +59,10 @@ final class RiskIncidents {
           && out.state.featureLevel() >= risk.level()
           && !isSilenced(out, risk, found)) {
         out.begin(
-            Incident.Kind.RISK, List.of(risk.label()), signal.changedAt(), report(risk, found));
+            Incident.Kind.RISK,
+            List.of(risk.label()),
+            signal.changedAt(),
+            report(out, risk, found));
       }
     } else if (signal.isFailing()) {
       follow(out, risk, open, found);
@@ -111,7 +114,7 @@ final class RiskIncidents {
 
   private static void follow(
       Decisions out, Risk risk, Incident open, Map<String, List<String>> found) {
-    Decisions.Report report = report(risk, found);
+    Decisions.Report report = report(out, risk, found);
     out.show(open, report);
     if (isSilenced(out, risk, found)) {
       return;
@@ -122,7 +125,7 @@ final class RiskIncidents {
     boolean hasGrown =
         (open.last().extent() != null && report.size() > open.reported().size())
             || (risk.namesObjects()
-                && !words(open.last().summary()).containsAll(words(risk.summary(found.keySet()))));
+                && !ReleasedTexts.namesAll(open.last().summary(), summary(out, risk, found)));
     if (mayUpdate && hasGrown) {
       out.worsen(open, report);
     } else if (out.isReminderDue(open)) {
@@ -130,10 +133,6 @@ final class RiskIncidents {
     } else if (mayUpdate && isDetailed && !report.summary().equals(open.last().summary())) {
       out.report(open, Notification.Event.UPDATE, report);
     }
-  }
-
-  private static List<String> words(String summary) {
-    return Stream.of(summary.split("[ ,()]", -1)).filter(each -> !each.isEmpty()).toList();
   }
 
   /** A risk that names objects, such as datacenters, is not about the machine that reports it. */
@@ -164,11 +163,18 @@ final class RiskIncidents {
     return found;
   }
 
-  private static Decisions.Report report(Risk risk, Map<String, List<String>> found) {
+  private static String summary(Decisions out, Risk risk, Map<String, List<String>> found) {
+    return risk.summary(
+        out.state.registry(),
+        found.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
+  }
+
+  private static Decisions.Report report(
+      Decisions out, Risk risk, Map<String, List<String>> found) {
     List<String> nodes = found.values().stream().flatMap(List::stream).sorted().toList();
     return new Decisions.Report(
         "discovery: "
-            + risk.summary(found.keySet())
+            + summary(out, risk, found)
             + ReleasedTexts.REPORTED_BY
             + Phrases.list(nodes, NAMED),
         false,

@@ -4,6 +4,7 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.SerfHealth;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.OperatorAction;
@@ -25,7 +26,7 @@ final class NodeEvents {
     }
     for (NodeDiff.CheckDiff each : node.checks) {
       Check check = each.latest();
-      if (isIntervention(check) && !Obstacle.isOfTurn(check) && hasTarget(node.after, check)) {
+      if (isIntervention(check) && !Turn.isDrain(check) && hasTarget(node.after, check)) {
         events.add(intervention(node.name(), check, each.after() != null, events));
       }
     }

@@ -1,7 +1,6 @@
 package io.discovery.timeline.core.derive;
 
 import io.discovery.catalog.Versioned;
-import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -33,19 +32,15 @@ record Obstacle(Cause cause, Check check) {
     return switch (check.type()) {
       case Check.MAINTENANCE -> Cause.MAINTENANCE;
       case Check.ANNOUNCEMENT -> Cause.ANNOUNCEMENT;
-      default -> isOfTurn(check) ? Cause.TURN : Cause.DRAIN;
+      default -> Turn.isDrain(check) ? Cause.TURN : Cause.DRAIN;
     };
-  }
-
-  static boolean isOfTurn(Check check) {
-    return ReleasedTexts.isDrainBy(Turn.DRAIN_AUTHOR, check.output());
   }
 
   /** The output of a check. That of a decision names the author, and its notes are the reason. */
   static String text(Check check) {
     return switch (check.type()) {
       case Check.MAINTENANCE, Check.WEIGHT ->
-          isOfTurn(check) || check.output().isEmpty()
+          Turn.isDrain(check) || check.output().isEmpty()
               ? check.notes()
               : check.output() + ": " + check.notes();
       default -> check.output();
