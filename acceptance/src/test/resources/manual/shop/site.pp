@@ -10,8 +10,7 @@ class profile::web {
   # After a boot of the other machines, only Puppet starts the program.
   ~> service { 'nginx': ensure => running, enable => $trusted['hostname'] == 'web1' }
 
-  # The wait is the only time that differs from its default, with which each held run takes five minutes.
-  $guard = { manages => Service['nginx'], rolling => { wait => '3s' } }
+  $guard = { manages => Service['nginx'] } + lookup('shop::guard', Hash, first, {})
   discovery::service { 'web':
     port   => 80,
     checks => [{ http => 'http://localhost/', interval => '5s' }],

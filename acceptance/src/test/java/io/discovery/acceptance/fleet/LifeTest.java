@@ -18,7 +18,8 @@ import org.junit.jupiter.api.TestFactory;
  * events of a state follow each other on one site, and only the checker judges them.
  *
  * <p>{@code -Dlife.pairs=PATTERN} selects pairs by names such as {@code PAUSED/REBOOT}. Without it,
- * {@code -Dlife.seed} draws one state and a few events.
+ * {@code -Dlife.seed} draws one state and a few events. A run waits three seconds for its turn, and
+ * with {@code -Dlife.defaults=true} as long as the module does by default.
  */
 @Tag("container")
 @Tag("own-fleet")

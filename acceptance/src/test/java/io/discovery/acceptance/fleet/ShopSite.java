@@ -67,6 +67,13 @@ final class ShopSite implements AutoCloseable {
         echo 'discovery::package_ensure: latest' >>data/common.yaml
         echo "config_version = /bin/cat $PWD/version" >>environment.conf
         """);
+    if (!Boolean.getBoolean("life.defaults")) {
+      // By default, each held run waits five minutes for its turn.
+      machines.shell(
+          "puppet",
+          "echo 'shop::guard: {rolling: {wait: 3s}}'"
+              + " >>/etc/puppet/code/environments/production/data/common.yaml");
+    }
     deploy("good0");
     enrol(SERVERS);
     machines.run("a", tutorial, "cluster");

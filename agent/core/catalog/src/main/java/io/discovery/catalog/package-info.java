@@ -8,10 +8,11 @@
  *
  * <p><b>Packages.</b> Each part of the snapshot has a package of the same name with its state, its
  * changes and its codec: {@code registry}, {@code kv}, {@code sessions}, {@code acl}, {@code git},
- * {@code alerts}, {@code queries}, {@code rolling} and {@code external}. This package has what
- * concerns all of them: the dispatch of commands, topics, transactions, restores and the size of
- * the state. All commands are here, too, because the records of a sealed interface must be in its
- * package. Changes and codecs of the parts are public only for this module.
+ * {@code alerts}, {@code queries}, {@code rolling} and {@code external}. {@code health} says what
+ * the state means for a service. This package has what concerns all of them: the dispatch of
+ * commands, topics, transactions, restores and the size of the state. All commands are here, too,
+ * because the records of a sealed interface must be in its package. Changes and codecs of the parts
+ * are public only for this module.
  *
  * <p><b>Design.</b> The catalog is a pure function of the log. {@link io.discovery.catalog.Apply}
  * takes an immutable {@link io.discovery.catalog.Snapshot}, an index, the cluster time and a {@link

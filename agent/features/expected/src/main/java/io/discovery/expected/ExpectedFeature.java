@@ -5,8 +5,9 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.expected.Absence;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.expected.Expectations;
+import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.localstate.explanation.Explanation;
@@ -16,7 +17,6 @@ import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -105,11 +105,15 @@ public final class ExpectedFeature implements Feature {
 
     @Override
     public void collect(MetricValues values) {
-      Map<String, Integer> counts = new TreeMap<>();
-      for (Absence each : Expectations.absent(agent.state())) {
-        counts.merge(FoldedNames.fold(each.service().name()), 1, Integer::sum);
-      }
-      counts.forEach((service, count) -> values.add(ABSENT, count, service));
+      Snapshot state = agent.state();
+      boolean onlyPassing = agent.settings().page().onlyPassing();
+      Expectations.absent(state).stream()
+          .map(each -> FoldedNames.fold(each.service().name()))
+          .distinct()
+          .sorted()
+          .forEach(
+              name ->
+                  values.add(ABSENT, ServiceHealth.of(state, name, onlyPassing).absent(), name));
     }
 
     @Override

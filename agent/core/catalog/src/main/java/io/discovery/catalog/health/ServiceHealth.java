@@ -118,6 +118,11 @@ public record ServiceHealth(List<Member> members) {
     return count(Member::answered);
   }
 
+  /** The number of instances that are not registered, in maintenance or not. */
+  public int absent() {
+    return count(each -> each.absence() != null);
+  }
+
   /** The machine of each instance that is down. */
   public List<String> downOn() {
     return members.stream().filter(each -> each.state().isDown()).map(Member::node).toList();

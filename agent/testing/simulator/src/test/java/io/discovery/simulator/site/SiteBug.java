@@ -33,8 +33,7 @@ public enum SiteBug {
   BUDGET_COUNTS_ONLY_HOLDERS(
       "RESTART_IN_TURN",
       "begins a turn while",
-      Source.BUDGET.edit(
-          "critical.containsAll(serving) ?", "BUG || critical.containsAll(serving) ?")),
+      Source.BUDGET.edit("failed.containsAll(serving) ?", "BUG || failed.containsAll(serving) ?")),
   FAILED_CHANGE_FREES_ITS_SLOT(
       "BAD_COMMIT",
       "promise 2: a bad commit",
