@@ -154,20 +154,12 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
         one
             ? "machine " + machines.getFirst() + " " + failure.one()
             : machines.size() + " machines " + failure.several();
-    Status status = failure.status();
     if (!down.isEmpty()) {
       summary =
           Phrases.list(names(down), Entry.NAMED)
               + (down.size() == 1 ? " is" : " are")
               + " down: "
               + summary;
-      status = status == Status.MAINTENANCE ? status : Status.CRITICAL;
-    } else if (status == Status.CRITICAL) {
-      status = services.isEmpty() ? Status.WARNING : Status.DEGRADED;
-    } else if (status == Status.WARNING
-        && services.stream().anyMatch(each -> each.status() == Status.DEGRADED)) {
-      // With only_passing, a machine's warning takes its instances out of DNS.
-      status = Status.DEGRADED;
     }
     List<String> details = new ArrayList<>();
     if (!one) {
@@ -197,9 +189,19 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
     return new Entry(
         failure.kind(),
         failure.name(),
-        status,
+        status(failure.status(), services),
         new Entry.Text(summary, details, remedy),
         new Entry.Affected(names(services), machines, loss, timeline.since(causes, false)));
+  }
+
+  /** A machine's entry is as bad as its services: with only_passing, its warning can fail them. */
+  private static Status status(Status own, List<Problem> services) {
+    return own == Status.MAINTENANCE
+        ? own
+        : services.stream()
+            .map(Problem::status)
+            .min(Comparator.naturalOrder())
+            .orElse(Status.WARNING);
   }
 
   private static List<String> names(List<Problem> all) {
