@@ -131,7 +131,8 @@ final class EventText {
       case INCIDENT_ESCALATED -> "became a total outage";
       case INCIDENT_UPDATED -> "updated";
       case INCIDENT_UNDELIVERED -> "not delivered";
-      case INCIDENT_SILENCED -> "silenced" + target(of);
+      case INCIDENT_SILENCED ->
+          join("silenced", prefixed(" for ", of.service()), prefixed(" on ", of.node()));
       case INCIDENT_CLOSED ->
           of.durationMillis() == 0 ? "closed" : "closed after " + age(of.durationMillis());
       case OPERATOR_ACTION -> action(of.subject());
