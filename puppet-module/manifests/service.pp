@@ -61,11 +61,11 @@
 # @param max_unavailable
 #   How many instances a rollout may leave unavailable: a number or a percentage. The agent's default is 1.
 # @param manages
-#   The `service` resources, other resources and classes that provide this instance. Puppet changes them only in
-#   this machine's turn of a rollout. The same applies to the modules that declare those `service`
-#   resources, to the class that contains this declaration and its subclasses, to whatever notifies any of these,
-#   to the firewall's rules for the port, and to the instance's definition and checks. The tag
-#   `discovery_unguarded` exempts a resource.
+#   The `service` resources, other resources and classes that provide this instance. In Hiera they are strings, such
+#   as `Service[nginx]`. Puppet changes them only in this machine's turn of a rollout. The same applies to the
+#   modules that declare those `service` resources, to the class that contains this declaration and its subclasses,
+#   to whatever notifies any of these, to the firewall's rules for the port, and to the instance's definition and
+#   checks. The tag `discovery_unguarded` exempts a resource.
 # @param rolling
 #   Options for the turn in which Puppet changes this instance: its time limits, whether it proceeds without a
 #   leader, how it validates the configuration, and whether it guards the whole run. See `Discovery::Rolling`.
@@ -96,7 +96,7 @@ define discovery::service (
   Boolean                                                                          $enable_tag_override = false,
   Optional[Discovery::Percent]                                                     $protect_threshold   = undef,
   Optional[Discovery::Max_unavailable]                                             $max_unavailable     = undef,
-  Variant[Type[CatalogEntry], Array[Type[CatalogEntry]]]                           $manages             = [],
+  Variant[Discovery::Reference, Array[Discovery::Reference]]                       $manages             = [],
   Discovery::Rolling                                                               $rolling             = {},
   Optional[Discovery::Contacts]                                                    $contact             = undef,
   Array[Discovery::Check_definition]                                               $checks              = [],
@@ -173,5 +173,8 @@ define discovery::service (
       skip_validation  => if $rolling['validate'] == false { true },
       restart_first    => $rolling['restart_first'],
     }
+    # A wrong title fails the compilation. The resource is never realized, so the relationship orders nothing.
+    @discovery_rolling_scope { "manages of ${title}": }
+    Discovery_rolling_scope["manages of ${title}"] -> [$manages].flatten
   }
 }

@@ -17,6 +17,16 @@ describe 'discovery::service' do
     end
   end
 
+  with_params(manages: ['Service[nginx]', 'Class[discovery]']) do
+    it 'takes the strings of Hiera, and orders nothing' do
+      expect(subject).to compile.with_all_deps
+      expect(resources('Discovery_rolling_scope').map { |scope| scope.to_hash.slice(:manages, :before) })
+        .to eq [{ manages: ['Service[nginx]', 'Class[discovery]'] }]
+    end
+  end
+
+  refuses({ { manages: code("Service['gone']") } => 'Service[gone]', { manages: ['Class[gone]'] } => 'Class[Gone]' })
+
   with_params(rolling: { whole_run: true, min_healthy: '2m' }) do
     it 'guards the run without a managed resource' do
       expect(subject).to contain_discovery_rolling_restart('web').with_options(['-min-healthy=2m', '-http-addr=127.0.0.1:8500'])

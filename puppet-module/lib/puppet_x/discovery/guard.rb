@@ -26,33 +26,36 @@ module PuppetX
         @file = file
         @catalog = Catalog.new(transaction)
         @instances = Instances.new(@catalog)
-        instances = @instances.read(file.state.instances).each { |instance| file.import_markers(instance) }
-        @run = Run.new(@catalog, instances, file.state, busy: file.busy?)
-        time = requested_at
-        @turns = @run.units.to_h { |unit| [unit, UnitTurn.new(unit, @run, time)] }
+        @known = @instances.read(file.state.instances).each { |instance| file.import_markers(instance) }
+        @catalog.declared.each { |resource| Firewall.defer_purge(resource.puppet) }
+        @turns = {}
         @warned = []
-        @catalog.declared.each { |resource| Firewall.defer_purges(resource.puppet) }
-        warn_of_exemptions
       end
 
       # Repeats a refresh that an earlier run has left undone.
       def before(resource)
+        start
         @applied = false
-        @checked = Puppet::Util::Storage.cache(resource)[:checked] if resource[:schedule]
-        return unless resource.respond_to?(:refresh) && @run.refresh_due?(@catalog.view(resource))
+        return unless @run.refresh_due?(@catalog.view(resource)) && resource.respond_to?(:refresh)
 
         event = resource.event(name: :refresh_due, status: 'success')
         @transaction.event_manager.queue_events_for_resource(resource, resource, :refresh, [event])
       end
 
       # Whether the resource depends on a held change.
+      def waits?(resource)
+        start
+        @run.skip?(@catalog.view(resource))
+      end
+
       def skip?(resource)
-        notified = false
-        @transaction.event_manager.queued_events(resource) { |_, events| notified ||= events.any? { |event| event.status != 'noop' } }
-        return false unless @run.skip?(@catalog.view(resource), notified)
+        return false unless waits?(resource)
 
         resource.notice('Skipping because it depends on a held change')
-        @file.save if notified
+        @transaction.event_manager.queued_events(resource) do |_, events|
+          @run.owe(@catalog.view(resource)) unless resource.noop? || events.all? { |event| event.status == 'noop' }
+        end
+        @file.save
         true
       end
 
@@ -60,11 +63,13 @@ module PuppetX
       # `:discovery_waited` if the resource must be examined again, because its conditions may have changed during the wait.
       def change?(param)
         resource = @catalog.view(param.resource)
-        starts = resource.type == :service && %i[running true false].include?(param.should)
-        while (decision = @run.change(resource, starts: starts)).is_a?(Run::Ask)
+        kind = { running: :start, true: :enable, false: :enable }[param.should] if resource.type == :service
+        while (decision = @run.change(resource, kind)).is_a?(Run::Ask)
           throw :discovery_waited if ask(decision) && !@applied && !LOCAL_TYPES.include?(resource.type)
         end
         @applied = carry_out(decision, resource, param)
+        param.resource.discovery_purge if @applied && resource.purges_early?
+        @applied
       end
 
       # Puts a resource into noop if it may not be refreshed now.
@@ -81,18 +86,18 @@ module PuppetX
       def after(puppet_resource)
         resource = @catalog.view(puppet_resource)
         status = @transaction.resource_status(puppet_resource)
-        # A held resource has not used up the period of its schedule.
-        Puppet::Util::Storage.cache(puppet_resource)[:checked] = @checked if resource.held? && puppet_resource[:schedule]
+        resource.forget_examination if resource.held?
         return if status.skipped || resource.noop?
 
         if status.failed || status.failed_to_restart
           @run.failed(resource, status.changed || status.failed_to_restart || half_installed?(puppet_resource, status))
-        elsif @run.settled(resource, executed: status.events.any? { |event| event.property == 'returns' })
+        elsif @run.settled(resource)
           @file.save
         end
       end
 
       def finish
+        start
         list if Puppet[:noop] && Puppet::Util::Log.sendlevel?(:debug)
         RunEnd.new(@run, @turns, @instances, @file).call unless @file.busy? || (Puppet[:noop] && @run.units.none?(&:grant))
       end
@@ -103,12 +108,22 @@ module PuppetX
 
       private
 
-      # Returns whether the agent has agreed.
+      # Plans the run. That needs Puppet's graph, which is complete and free of cycles only when the first resource is due.
+      def start
+        return if @run
+
+        @run = Run.new(@catalog, @known, @file.state, busy: @file.busy?)
+        time = requested_at
+        @turns = @run.units.to_h { |unit| [unit, UnitTurn.new(unit, @run, time)] }
+        warn_of_exemptions
+      end
+
+      # Returns whether the agent has agreed after a wait.
       def ask(question)
         refusal = @turns[question.unit].ask(question)
         @run.answer(question, refusal)
         @file.save
-        refusal.nil?
+        refusal.nil? && @turns[question.unit].waited?
       end
 
       def carry_out(decision, resource, param)

@@ -15,6 +15,7 @@ module PuppetX
       GO = 'discovery: the turn has come'
       HOLD = 'discovery: hold: '
       PROVED = 'discovery: proved:'
+      WAITING = 'Waiting'
       POSTPONED = 75
       TOO_OLD = 2
 

@@ -42,28 +42,7 @@ require_relative '../../../puppet_x/discovery/isolated'
 #   the authorities of the system
 # * `tls_server_name`: the name in the agent's certificate; default `address`, or with `'puppet'` the certname
 #
-# In rspec-puppet tests of your own classes, replace the function, so that they need no agent:
-#
-# ```ruby
-# describe 'profile::balancer' do
-#   let(:pre_condition) do
-#     <<~PUPPET
-#       function discovery::endpoints(String $name, Hash $options = {}) {
-#         $name ? {
-#           'web'   => [{ 'node' => 'web1', 'address' => '192.0.2.1', 'port' => 80,
-#                         'id' => 'web', 'tags' => [], 'datacenter' => 'home' }],
-#           default => [],
-#         }
-#       }
-#     PUPPET
-#   end
-#
-#   # Only if the class also has a Deferred call, which then stays in the catalog as it is.
-#   before { allow(Puppet::Pops::Evaluator::DeferredResolver).to receive(:resolve_and_replace) }
-#
-#   it { is_expected.to contain_file('/etc/balancer/backends').with_content("192.0.2.1:80\n") }
-# end
-# ```
+# The section "Unit tests" of docs/operate/puppet.md shows how rspec-puppet tests of your own classes replace the function.
 #
 # @example on the server
 #   discovery::endpoints('db', { 'tag' => 'primary', 'default' => [] })

@@ -40,8 +40,13 @@ module PuppetX
 
         # The resource of puppetlabs-concat that generates this file.
         def concat(path)
-          @concats ||= declared.select { |resource| resource.type == :concat_file }.to_h { |resource| [resource.path, resource.puppet] }
+          @concats ||= declared.select { |resource| resource.type == :concat_file }.to_h { |resource| [resource.path, resource] }
           @concats[path]
+        end
+
+        # The declared resources that purge, tidy or recurse.
+        def generators
+          @generators ||= declared.select(&:generator?)
         end
       end
     end

@@ -23,8 +23,8 @@ module PuppetX
         def add(resource, param)
           @names |= [resource.label] if @names.size < MOST_NAMES
           # The digest leaves the machine, so a secret must not be part of it.
-          secret = resource.puppet.parameters.values.any?(&:sensitive)
-          text = secret ? SecureRandom.hex : "#{resource.text}\n#{wanted(param)}"
+          secret = resource.puppet.parameters.values.any? { |one| one.sensitive || one.value.to_s.b.include?('Sensitive [') }
+          text = secret ? SecureRandom.hex : [resource.ref, resource.declaration, wanted(param)].map { |part| part.to_s.b }.join("\n")
           @texts[[resource.ref, param&.name]] = Digest::SHA256.hexdigest(text.gsub(own_names, '*'))
         end
 
@@ -38,11 +38,9 @@ module PuppetX
 
         private
 
-        # The resource's text has a file's content already, in whose checksum the machine's names cannot be replaced.
+        # The machine's names cannot be replaced in the checksum of a content.
         def wanted(param)
-          return '' if param.nil? || (param.respond_to?(:actual_content) && param.actual_content)
-
-          param.should_to_s(param.should).to_s.b
+          param && ((param.respond_to?(:actual_content) && param.actual_content) || param.should_to_s(param.should))
         end
 
         def own_names

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative 'resource'
 require_relative 'validators'
 
 module PuppetX
@@ -10,8 +11,6 @@ module PuppetX
       #
       # @api private
       class ConfigurationProof
-        RELOAD = /(?<!daemon-)reload|graceful|HUP|USR[12]/.freeze
-
         def initialize(unit, services, state)
           @unit = unit
           @services = services.reject { |service| service.stopped? || service.noop? }
@@ -31,7 +30,7 @@ module PuppetX
         # Notes a change or, without a property, a refresh.
         def add(resource, param)
           command = resource.puppet[{ service: :restart, exec: :command }.fetch(resource.type, :name)]
-          if param.nil? && RELOAD.match?(command.to_s)
+          if param.nil? && Resource::RELOAD.match?(command.to_s)
             @reloaded = true
           elsif resource.type == :service && (param ? param.name == :ensure : command.nil?)
             @started << resource

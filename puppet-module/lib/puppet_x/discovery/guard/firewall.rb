@@ -19,6 +19,31 @@ module PuppetX
         LINE_PORTS = /dports?\s+(\{[^}]*\}|\([^)]*\)|\S+)/.freeze
         ALL = (0..65_535).freeze
 
+        # A number that is no part of an address or a version. It may be the port to which a rule redirects.
+        NUMBER = /(?<![[:alnum:].])\d{1,5}(?![[:alnum:]]|\.\d)/.freeze
+
+        # The types of puppet-firewalld purge before the run begins, where nothing could hold them. With this, they only find
+        # the rules then, and purge them when they report that as a change.
+        module LatePurge
+          def generate
+            return super if noop? || @discovery_purged
+
+            begin
+              self[:noop] = true
+              super
+            ensure
+              self[:noop] = false
+            end
+          end
+
+          def discovery_purge
+            return if @discovery_purged
+
+            @discovery_purged = true
+            generate
+          end
+        end
+
         class << self
           def part?(resource)
             RULE_TYPES.match?(resource.type) || resource.containers.any?(MODULES)
@@ -30,26 +55,14 @@ module PuppetX
             return [] unless RULE_TYPES.match?(resource.type)
 
             named = PORT_ATTRIBUTES.flat_map { |name| words(resource.puppet.original_parameters[name]) }
-            return named.map { |word| range(word) } if named.any?
+            return (named | resource.declaration.scan(NUMBER)).map { |word| range(word) } if named.any?
 
             # The guard remembers the rules that a commit removes. Other purged rules come from Docker or from a person.
             resource.purged? ? [] : [ALL]
           end
 
-          # The zones and policies of puppet-firewalld purge before the run begins, where nothing could hold them. They do
-          # it instead when they report the purge as a change.
-          def defer_purges(resource)
-            return unless %i[firewalld_zone firewalld_policy].include?(resource.type) && resource.respond_to?(:purge_resource)
-
-            purge = resource.method(:purge_resource)
-            rules = []
-            resource.define_singleton_method(:purge_resource) { |rule| rules << rule }
-            resource.properties.select { |property| property.name.to_s.start_with?('purge_') }.each do |property|
-              property.define_singleton_method(:sync) do
-                purge.call(rules.shift) until rules.empty?
-                super()
-              end
-            end
+          def defer_purge(resource)
+            resource.extend(LatePurge) if resource.type.start_with?('firewalld_') && resource.respond_to?(:generate)
           end
 
           private
@@ -57,7 +70,10 @@ module PuppetX
           def ports_of_lines(lines)
             return [ALL] unless lines
 
-            lines.flatten.flat_map { |line| line[LINE_PORTS, 1]&.scan(/[^\s,{}()]+/)&.map { |word| range(word) } || [ALL] }
+            lines.flatten.flat_map do |line|
+              named = line[LINE_PORTS, 1]&.scan(/[^\s,{}()]+/)
+              named ? (named | line.scan(NUMBER)).map { |word| range(word) } : [ALL]
+            end
           end
 
           def words(value)

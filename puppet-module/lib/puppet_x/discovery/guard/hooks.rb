@@ -57,6 +57,18 @@ module PuppetX
             super || @discovery_guard.skip?(resource)
           end
 
+          # A held change may be what brings the provider's command, or the source of the generated files.
+          def prefetch_if_necessary(resource)
+            return super unless @discovery_guard.waits?(resource)
+
+            resource.define_singleton_method(:eval_generate) { [] }
+          end
+
+          # Puppet fails a resource without a suitable provider, unless this is true.
+          def missing_tags?(resource)
+            super || (@discovery_guard.waits?(resource) && !resource.suitable?)
+          end
+
           private
 
           def eval_resource(resource, *)

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'core/instance'
+require_relative 'core/scope'
 require_relative 'resource'
 
 module PuppetX
@@ -43,9 +44,19 @@ module PuppetX
 
         def from_catalog(resource)
           instance(resource[:service_id], resource[:definition], resource[:command],
-                   declared: true, manages: resource.managed.map(&:ref), containers: @catalog.view(resource).containers,
+                   declared: true, manages: with_services(resource.managed.map(&:ref)), containers: @catalog.view(resource).containers,
                    place: resource.pathbuilder[0..-3].join('/'), whole_run: resource.whole_run?, options: Array(resource[:options]),
                    validate: resource.validation, restart_first: resource.restart_first?)
+        end
+
+        # A service in a managed class or defined type counts as managed itself.
+        def with_services(refs)
+          classes = refs.grep(/\AClass\[/).map { |ref| Places.name_of(ref) }
+          scope = Scope.new(@catalog, [])
+          services = @catalog.declared.select { |one| one.type == :service && !scope.exempt?(one) && !scope.agent?(one) }
+          refs | services.select do |service|
+            service.containers.any? { |ref| refs.include?(ref) || classes.any? { |name| Places.below?(Places.name_of(ref), name) } }
+          end.map(&:ref)
         end
 
         def from_state(id, old)

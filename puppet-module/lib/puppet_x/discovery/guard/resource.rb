@@ -2,6 +2,7 @@
 
 require 'digest'
 require 'json'
+require 'zlib'
 require_relative 'firewall'
 
 module PuppetX
@@ -17,6 +18,14 @@ module PuppetX
         # Types that only pass a refresh on.
         RELAYS = %i[whit anchor].freeze
 
+        # A path, a name or a number.
+        WORD = %r{(?:/[\w.@-]+)+|[\w.@-]{2,}}n.freeze
+
+        # The words of each resource are stored. A larger file is data rather than configuration.
+        MOST_WORDS = 2000
+
+        RELOAD = /(?<!daemon-)reload|graceful|HUP|USR[12]/.freeze
+
         attr_reader :puppet, :type, :path
 
         def initialize(catalog, resource)
@@ -24,6 +33,7 @@ module PuppetX
           @puppet = resource
           @type = resource.class.name
           @path = resource[:path] if %i[file concat_file].include?(@type)
+          @checked = Puppet::Util::Storage.cache(resource)[:checked] if @type == :service || resource[:schedule]
         end
 
         def ref
@@ -32,9 +42,7 @@ module PuppetX
 
         # The same for a declared resource and for its purge.
         def key
-          return ref if type == :exec
-
-          @key ||= (path ? "file[#{path}]" : "#{type}[#{puppet.name}]").dup.force_encoding('UTF-8').scrub
+          @key ||= (type == :exec ? ref : "#{path ? :file : type}[#{path || puppet.name}]").dup.force_encoding('UTF-8').scrub
         end
 
         # The resource as notifications may name it.
@@ -44,22 +52,34 @@ module PuppetX
           "#{type.capitalize} in #{puppet.pathbuilder.grep(/\A[A-Z][\w:]*\z/).last || 'the node'}"
         end
 
-        # What the catalog says about the resource, apart from its relationships.
-        def text
-          values = puppet.parameters.reject { |_, param| param.metaparam? }.map do |name, param|
-            value = param.respond_to?(:actual_content) && param.actual_content
-            [name, value || (param.is_a?(Puppet::Property) ? param.should : param.value)].join('=').b
-          end
-          [ref.b, *values.sort].join("\n")
+        # The values that the catalog gives the resource, without its relationships.
+        def declaration
+          parameters.values.join("\n").b
         end
 
         def digest
-          Digest::SHA256.hexdigest(text)
+          @digest ||= Digest::SHA256.hexdigest([*parameters.sort.flatten, *fragments.map(&:digest).sort].join("\0"))[0, 16]
         end
 
-        # Whether the text has this number, and not as a part of an address or a version.
-        def mentions?(port)
-          text.match?(/(?<![[:alnum:].])#{port}(?![[:alnum:]]|\.\d)/)
+        # Checksums of the words in its values; none if it is to be absent or stopped.
+        def words
+          return [] if puppet.deleting? || stopped?
+
+          own = [puppet.name.to_s.b, *parameters.reject { |name, _| name == :mode }.values].join("\n").scan(WORD).uniq.first(MOST_WORDS)
+          own.map { |word| Zlib.crc32(word) } | fragments.flat_map(&:words)
+        end
+
+        # Whether what it wants can change without its declaration, as with a `source` or `ensure => latest`.
+        def open_ended?
+          return origin.nil? || origin.open_ended? if @catalog.generated?(puppet)
+
+          %i[package discovery_template_content].include?(type) || parameters[:ensure] == 'latest' || parameters.value?('deferred') ||
+            (!Firewall::RULE_TYPES.match?(type) && parameters.key?(:source)) || fragments.any?(&:open_ended?)
+        end
+
+        # Whether it can change the machine; a fragment or a schedule cannot.
+        def acts?
+          (path || puppet.properties.any?) && !declared_noop?
         end
 
         def tags
@@ -83,6 +103,8 @@ module PuppetX
 
         # The resources that Puppet refreshes when this one changes.
         def targets
+          return origin.targets if origin&.type == :concat_file
+
           @targets ||= begin
             edges = graph.adjacent(puppet, direction: :out, type: :edges)
                          .select { |edge| edge.callback == :refresh && edge.match?(:changed) }
@@ -91,16 +113,37 @@ module PuppetX
           end
         end
 
+        # Its targets, their targets, and so on.
+        def refreshed
+          found = targets.dup
+          found.each { |target| found.concat(target.targets - found) }
+        end
+
         def fragments
-          concat = path && @catalog.concat(path)
+          concat = path && @catalog.concat(path)&.puppet
           concat.respond_to?(:fragments) ? concat.fragments.map { |fragment| @catalog.view(fragment) } : []
+        end
+
+        # The declared resource that has generated this one, if that is known.
+        def origin
+          return unless @catalog.generated?(puppet)
+
+          @origin ||= @catalog.concat(path) || @catalog.generators.select { |one| one.generates?(self) }.max_by { |one| one.puppet.name.size }
+        end
+
+        def generator?
+          %i[resources tidy].include?(type) || (type == :file && puppet.recurse?)
         end
 
         # Whether the other one is a file of this recursive directory, or is removed by this purge.
         def generates?(other)
           return other.purged? && puppet[:name] == other.type.to_s if type == :resources
 
-          type == :file && puppet.recurse? && other.path&.start_with?("#{path}/")
+          generator? && other.path&.start_with?("#{puppet[:path]}/")
+        end
+
+        def purges_early?
+          puppet.is_a?(Firewall::LatePurge)
         end
 
         def purged?
@@ -117,6 +160,11 @@ module PuppetX
 
         def refresh_only?
           type == :exec && puppet[:refreshonly].to_s == 'true'
+        end
+
+        # Whether its refresh restarts or reloads a program. For an exec, only its command tells.
+        def restarts?
+          type != :exec || Regexp.union(RELOAD, 'restart').match?(parameters.values_at(:refresh, :command, :name).join(' '))
         end
 
         def firewall?
@@ -164,6 +212,12 @@ module PuppetX
           documents.map { |document| Resource.port(document) }
         end
 
+        # Both, as {#words}, if they differ.
+        def moved_ports
+          ports = service_ports.compact.uniq
+          ports.size < 2 ? [] : ports.map { |port| Zlib.crc32(port.to_s) }
+        end
+
         def self.port(document)
           service = document && document['service']
           service['port'] if service.is_a?(Hash) && service['port'].is_a?(Integer)
@@ -186,13 +240,18 @@ module PuppetX
           @held = puppet.noop = true
         end
 
+        # Puppet notes when it has examined a resource. A held one has not used up the period of its schedule.
+        def forget_examination
+          Puppet::Util::Storage.cache(puppet)[:checked] = @checked if type == :service || puppet[:schedule]
+        end
+
         def held?
           @held
         end
 
         # Whether the catalog wants the service stopped.
         def stopped?
-          puppet.should(:ensure) == :stopped
+          type == :service && puppet.should(:ensure) == :stopped
         end
 
         def down?
@@ -202,22 +261,29 @@ module PuppetX
           false
         end
 
-        # Whether this is a service that an earlier run has seen, and that should run but does not.
-        def crashed?
-          type == :service && puppet.should(:ensure) == :running && Puppet::Util::Storage.cache(puppet)[:checked] && down?
-        end
-
-        def runs_again?
-          puppet.check_all_attributes
-        rescue StandardError
-          false
+        # Whether this is a service that should run, and that an earlier run has seen.
+        def kept_running?
+          type == :service && puppet.should(:ensure) == :running && @checked
         end
 
         private
 
+        def parameters
+          @parameters ||= puppet.original_parameters.reject { |name, _| puppet.class.metaparam?(name) }.transform_values { |value| text(value) }
+        end
+
+        def text(value)
+          case value
+          when Array, Hash then value.to_a.map { |one| text(one) }.join(' ')
+          when Puppet::Pops::Types::PSensitiveType::Sensitive then text(value.unwrap)
+          else value.class.name.to_s.end_with?('::DeferredValue') ? 'deferred' : value.to_s.b
+          end
+        end
+
+        # Concat must not be asked for its content early: it remembers an empty one if a source is still missing.
         def wanted_content
           return '' if puppet.deleting?
-          return @catalog.concat(path).should_content if @catalog.concat(path)
+          return fragments.map { |fragment| text(fragment.puppet.original_parameters.fetch(:content)) }.join("\n") if type == :concat_file
 
           puppet.parameter(:content)&.actual_content || File.binread(puppet[:source].first.sub(%r{\Afile:/*}, '/'))
         end

@@ -25,11 +25,11 @@ module PuppetX
           # The report ends a drain, so it comes before any further question.
           @run.units.partition(&:grant).flatten.each { |unit| conclude(unit) }
           @conclusion.remember_instances(@registered)
-          @file.save
+          @file.write
           # All turns prove at the same time.
           @run.units.select(&:grant).each { |unit| await(unit) }
           @run.units.each { |unit| name_leftovers(unit) }
-          @file.save
+          @file.write
         end
 
         private

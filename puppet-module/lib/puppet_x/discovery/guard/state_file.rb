@@ -8,7 +8,8 @@ require_relative 'core/state'
 module PuppetX
   module Discovery
     class Guard
-      # Keeps the {State} in Puppet's `statedir`. Only one run at a time has it.
+      # Keeps the {State} in Puppet's `statedir`. Only one run at a time has it. What grows with the catalog has a file of its
+      # own, which a run writes at its end.
       #
       # @api private
       class StateFile
@@ -19,8 +20,12 @@ module PuppetX
           @path = File.join(directory, 'discovery_guard.json')
           @markers = []
           @busy = !lock
-          @state = State.new(read)
-          @written = text
+          @resources_path = File.join(directory, 'discovery_guard.resources')
+          stored = read(@path)
+          # Versions up to 0.5.0 have one file. After a run of theirs, the other one is out of date.
+          @released = stored.key?('guarded') || stored.key?('purgeable')
+          @written = @released ? {} : { @path => JSON.generate(stored), @resources_path => read(@resources_path) }
+          @state = State.new(stored.merge(@written.fetch(@resources_path, {})))
         end
 
         # Whether another run has the state.
@@ -52,12 +57,20 @@ module PuppetX
           end
         end
 
+        # Stores what a run that is killed must not lose. Of the held resources, that is only whether there are any.
         def save
-          now = text
-          return if busy? || (now == @written && @markers.empty?)
+          urgent = JSON.generate(state.to_stored.merge('held' => state.held.empty?))
+          write(resources: @released) unless urgent == @urgent
+          @urgent = urgent
+        end
 
-          Puppet::FileSystem.replace_file(Puppet::FileSystem.pathname(@path), 0o600) { |file| file.write(now) && file.fsync }
-          @written = now
+        def write(resources: true)
+          return if busy?
+
+          tables = { 'guarded' => state.guarded, 'applied' => state.applied }
+          replace(@resources_path, tables) { JSON.generate(tables) } if resources
+          JSON.generate(state.to_stored).then { |text| replace(@path, text) { text } }
+          @released = false
           FileUtils.rm_f(@markers.slice!(0..))
         rescue SystemCallError => e
           # A full disk must not keep a repair out. The agent still knows which turns are open.
@@ -79,16 +92,19 @@ module PuppetX
           true
         end
 
-        def read
-          stored = File.exist?(@path) ? JSON.parse(File.read(@path, encoding: 'UTF-8')) : {}
+        def read(path)
+          stored = File.exist?(path) ? JSON.parse(File.read(path, encoding: 'UTF-8')) : {}
           stored.is_a?(Hash) ? stored : raise(JSON::ParserError, 'it is not a JSON object')
         rescue JSON::ParserError, SystemCallError => e
-          Puppet.warning("#{@path} cannot be read, and is written anew; a refresh that was held may be lost: #{e.message[0, 100]}")
+          Puppet.warning("#{path} cannot be read, and is written anew; a refresh that was held may be lost: #{e.message[0, 100]}")
           {}
         end
 
-        def text
-          JSON.pretty_generate(state.to_stored)
+        def replace(path, content)
+          return if @written[path] == content
+
+          Puppet::FileSystem.replace_file(Puppet::FileSystem.pathname(path), 0o600) { |file| file.write(yield) && file.fsync }
+          @written[path] = content
         end
       end
     end

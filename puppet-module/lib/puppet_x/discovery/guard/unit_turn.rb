@@ -19,7 +19,7 @@ module PuppetX
           @unit = unit
           @transaction = run.catalog.transaction
           @requested_at = requested_at
-          @services = unit.manages.map { |ref| run.catalog[ref] }.select { |resource| resource&.type == :service }
+          @services = unit.services(run.catalog)
           @proof = ConfigurationProof.new(unit, @services, run.state)
           @changes = Changes.new
         end
@@ -29,15 +29,21 @@ module PuppetX
         # @param question [Run::Ask]
         # @return [String, nil] why the change may not happen
         def ask(question)
+          @waited = false
           return @turn.ask(question.drain) if @turn
 
-          turn = Turn.new(command(question.brief), known_ids, ->(line) { Puppet.notice("Turn of #{@unit.name}: #{line}") })
+          turn = Turn.new(command(question.brief), known_ids, method(:progress))
           turn.ask(question.drain).tap do |refusal|
             next if refusal
 
             @turn = turn
             @proof.prepare
           end
+        end
+
+        # Whether the last question has had to wait for other machines.
+        def waited?
+          @waited
         end
 
         # @param param the property that changes; nil for a refresh
@@ -73,6 +79,11 @@ module PuppetX
         end
 
         private
+
+        def progress(line)
+          @waited ||= line.start_with?(Turn::WAITING)
+          Puppet.notice("Turn of #{@unit.name}: #{line}")
+        end
 
         def known_ids
           @unit.instances.select(&:registered).map(&:id).uniq

@@ -6,22 +6,39 @@ require_relative '../../../../../puppet-module/lib/puppet_x/discovery/guard/core
 
 # What the core asks of a resource.
 class PlainResource
-  LISTS = %i[containers targets dependents fragments tags own_tags filtered_ports checked_services changed_lines service_ports].freeze
-  FLAGS = %i[relay? ends_stage? refresh_only? firewall? purged? noop? declared_noop? stopped? crashed? runs_again? generates?
-             mentions? rule_file?].freeze
+  LISTS = %i[containers targets dependents fragments tags own_tags filtered_ports checked_services changed_lines moved_ports words].freeze
+  FLAGS = %i[relay? ends_stage? refresh_only? firewall? purged? noop? declared_noop? stopped? kept_running? generates? rule_file?
+             open_ended? purges_early?].freeze
 
-  attr_reader :ref
-  alias key ref
+  attr_reader :ref, :facts
   alias label ref
-  alias digest ref
+  alias acts? ref
 
   LISTS.each { |name| define_method(name) { @facts[name] ||= [] } }
-  FLAGS.each { |name| define_method(name) { |*| @facts[name] } }
+  FLAGS.each { |name| define_method(name) { |*| @facts.fetch(name, false) } }
 
   def initialize(ref, facts)
     @ref = ref
     @facts = facts
     dependents.concat(targets)
+  end
+
+  def key
+    ref.downcase
+  end
+
+  def origin; end
+
+  def restarts?
+    type != :exec || @facts[:restarts?]
+  end
+
+  def digest
+    words.inspect
+  end
+
+  def refreshed
+    targets + targets.flat_map(&:refreshed)
   end
 
   def type
@@ -64,6 +81,12 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
     catalog[ref] = PlainResource.new(ref, facts.merge(containers: containers))
   end
 
+  # Applies the catalog whole. Then the commit gives these resources other words.
+  def commit(changes)
+    next_run.tap { |first| catalog.each_value { |resource| first.settled(resource) } }.conclude
+    changes.each { |resource, word| resource.facts[:words] = [word] }
+  end
+
   def instance(id, port)
     PuppetX::Discovery::Guard::Instance.new(
       id: id, definition: "/d/service_#{id}.json", declared: true, registered: true, manages: ["Service[#{id}]"],
@@ -76,8 +99,8 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
   end
 
   # Answers the questions of a change, and returns whether it may happen.
-  def change?(resource, paused: nil, **options)
-    while (decision = run.change(resource, **options)).is_a?(described_class::Ask)
+  def change?(resource, kind = nil, paused: nil)
+    while (decision = run.change(resource, kind)).is_a?(described_class::Ask)
       questions << [decision.unit.name, decision.drain ? 'drain' : 'slot', ('briefly' if decision.brief)].compact.join(' ')
       run.answer(decision, ('paused' if decision.unit.name == paused))
     end
@@ -145,75 +168,105 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
     expect(questions).to eq ['web drain', 'api drain briefly']
   end
 
-  it 'skips what depends on a held change, but not a later stage' do
-    user = declare('User[gone]')
-    web.dependents << declare('Whit[main]', relay?: true, ends_stage?: true, dependents: [user]) << declare('Exec[test]')
+  it 'skips the changes that depend on a held one, but not drift or a later stage' do
+    user, changed, same = %w[User[gone] Exec[changed] Exec[same]].map { |ref| declare(ref) }
+    web.dependents << declare('Whit[main]', relay?: true, ends_stage?: true, dependents: [user]) << changed << same
+    commit(web => 1, user => 2, changed => 3)
     expect(change?(web, paused: 'web')).to be false
-    expect([run.skip?(catalog['Exec[test]'], true), run.skip?(user, false)]).to eq [true, false]
-    expect(state.refreshes).to include 'Exec[test]'
+    expect([changed, same, user].map { |resource| run.skip?(resource) }).to eq [true, false, false]
   end
 
   it 'does not couple services through a shared reload' do
     reload = declare('Exec[reload]', refresh_only?: true, dependents: [web, api])
-    change?(declare('File[/api]', targets: [reload, api]), paused: 'api')
-    expect([reload, web, api].map { |resource| run.skip?(resource, false) }).to eq [false, false, true]
+    files = [api, web].map { |service| declare("File[/#{service.ref}]", targets: [reload, service]) }
+    commit(files.zip([1, 2]))
+    expect(files.map { |file| change?(file, paused: 'api') }).to eq [false, true]
   end
 
-  it 'holds an unguarded package after a held source only if it changes' do
-    same, upgraded = %w[ssh tool].map { |name| declare("Package[#{name}]", dependents: [declare("Service[#{name}]")]) }
+  it 'holds a package after a held source only if the commit changes it' do
+    same, upgraded = %w[ssh tool].map { |name| declare("Package[#{name}]", open_ended?: true) }
     update = declare('Exec[update]', refresh_only?: true, dependents: [same, upgraded])
-    change?(declare('File[/source]', 'Class[Profile::Api]', targets: [update]), paused: 'api')
-    expect([run.skip?(same, false), change?(upgraded)]).to eq [false, false]
-    expect(%w[ssh tool].map { |name| run.skip?(catalog["Service[#{name}]"], false) }).to eq [false, true]
+    source = declare('File[/source]', 'Class[Profile::Api]', targets: [update])
+    commit(source => 1, upgraded => 2)
+    change?(source, paused: 'api')
+    expect([run.skip?(same), run.skip?(upgraded)]).to eq [false, true]
   end
 
-  context 'when an instance without manages moves to another port' do
-    let!(:parts) do
-      [declare('File[/d/service_cache.json]', service_ports: [90, 91]), declare('Firewall[cache]', filtered_ports: [91..91]),
-       declare('File[/cache]', mentions?: true, targets: [declare('Service[cache]')])]
+  context 'with a change of a guarded file' do
+    let!(:file) { declare('File[/web]', targets: [web]) }
+
+    it 'holds what gets the same new word, in this run and the next, but no account' do
+      half, common, account = %w[File[/half] File[/common] User[bob]].map { |ref| declare(ref) }
+      declare('File[/old]', words: [2])
+      commit(file => 1, half => 1, account => 1, common => 2)
+      file.words << 2
+      expect([half, common, account, file].map { |resource| change?(resource, paused: 'web') }).to eq [false, true, true, false]
+      run.conclude
+      expect(next_run.change(half)).to be_a described_class::Ask
     end
+
+    { 'comes before the service' => -> { { dependents: [web] } }, 'the profile declares' => -> { { tags: %w[profile::web] } } }
+      .each do |relation, facts|
+      it "holds the change of a program that #{relation}, but not without the guarded change" do
+        back = declare('File[/back]', targets: [declare('Service[back]', **instance_exec(&facts))])
+        commit(back => 1)
+        expect(next_run.change(back)).to be_a described_class::Apply
+        file.words << 2
+        expect(change?(back, paused: 'web')).to be false
+      end
+    end
+
+    it 'holds both of two services if one needs the other, but starts a crashed program' do
+      web.facts.merge!(kept_running?: true, words: [3])
+      api.dependents << web
+      commit(file => 1, api => 2)
+      expect([change?(file, paused: 'api'), change?(api), run.skip?(web), change?(web, :start)]).to eq [false, false, false, true]
+    end
+
+    it 'drains before the first change of the group, although that alone would need no drain' do
+      page = declare('File[/page]', 'Class[Profile::Web]')
+      commit(file => 1, page => 2)
+      change?(page)
+      expect(questions).to eq ['web drain']
+    end
+
+    context "when another service's file from a source is held" do
+      let!(:certificate) { declare('File[/certificate]', open_ended?: true, targets: [api], dependents: [web]) }
+
+      before { commit(file => 1) }
+
+      it('does not begin') { expect([change?(certificate, paused: 'api'), change?(file)]).to eq [false, false] }
+
+      it 'completes what has begun' do
+        expect([change?(file), change?(certificate, paused: 'api')]).to eq [true, false]
+        expect(run.refresh(web)).to be_a described_class::Apply
+      end
+    end
+  end
+
+  context 'when an instance without manages moves to a port that the catalog already has' do
+    let!(:parts) do
+      declare('File[/other]', words: [91])
+      [declare('File[/d/service_cache.json]', moved_ports: [90, 91]), declare('Firewall[cache]'),
+       declare('File[/cache]', targets: [declare('Service[cache]')])]
+    end
+
+    before { commit(parts.product([91]) << [api, 1]) }
 
     it('takes no turn') { expect(parts.map { |part| change?(part, paused: 'api') }).to all be true }
 
-    it 'does not begin while its restart could be held' do
+    it 'does not begin while its restart would be held' do
       api.dependents << catalog['Service[cache]']
       expect(parts.map { |part| change?(part, paused: 'api') }).to all be false
     end
   end
 
-  it 'begins no change that needs the held one of another service, but starts a crashed program' do
-    crashed = declare('Service[web]', crashed?: true)
-    api.dependents << crashed
-    change?(api, paused: 'api')
-    expect(change?(declare('File[/web]', targets: [crashed]))).to be false
-    expect([run.skip?(crashed, false), change?(crashed, starts: true)]).to eq [false, true]
-  end
-
-  context 'when a service moves to another port' do
-    let!(:port) { declare('File[/port]', targets: [web]) }
-
-    before { instances.last.port = 8080 }
-
-    it 'does not begin while another service could hold what it depends on' do
-      declare('File[/certificate]', targets: [web, api])
-      expect(change?(port, paused: 'api')).to be false
-    end
-
-    it 'does not begin while another service could hold its file of firewall rules' do
-      declare('File[/rules]', rule_file?: true, filtered_ports: [81..81, 8080..8080], changed_lines: [[], %w[81 8080]])
-      expect(change?(port, paused: 'api')).to be false
-    end
-
-    it 'needs no other turn for a shared resource that is already in sync' do
-      run.settled(declare('File[/certificate]', targets: [web, api]))
-      expect(change?(port, paused: 'api')).to be true
-    end
-  end
-
-  it 'takes a turn for a command of every run only if it refreshes the service' do
-    commands = [[], [web]].map { |targets| declare("Exec[#{targets.size}]", 'Class[Profile::Web]', runs_again?: true, targets: targets) }
-    commands.each { |command| next_run.settled(command, executed: true) }
-    expect(commands.map { |command| change?(command, paused: 'web') }).to eq [true, false]
+  it 'takes a turn without a commit only for a restart, or for what comes from outside the catalog' do
+    echo, reload = [false, true].map { |restarts| declare("Exec[#{restarts}]", 'Class[Profile::Web]', restarts?: restarts) }
+    facts = [{}, { targets: [echo] }, { targets: [reload] }, { targets: [web] }, { open_ended?: true }]
+    resources = facts.each_with_index.map { |more, number| declare("Exec[#{number}]", 'Class[Profile::Web]', **more) }
+    commit({})
+    expect(resources.map { |resource| change?(resource, paused: 'web') }).to eq [true, true, false, false, false]
   end
 
   it 'fails a turn that ends between a change and its refresh' do

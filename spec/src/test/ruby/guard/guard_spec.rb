@@ -189,7 +189,7 @@ RSpec.describe 'the guard of rolling changes' do
     before { run(1, no_turn, instance) }
 
     { 'manages the same resource' => { declared_in: 'profile::www' },
-      'is new in the same class' => { manages: "Class['app']" } }.each do |relation, parameters|
+      'is new in the same class' => { manages: '' } }.each do |relation, parameters|
       it "needs the turn of its predecessor if it #{relation}" do
         run(2, no_turn, instance('www', **parameters))
         expect([versions, definitions]).to eq [%w[1 1], ['service_web.json']]
@@ -200,7 +200,7 @@ RSpec.describe 'the guard of rolling changes' do
     end
 
     it 'is no replacement if it has nothing in common with the other' do
-      expect(run(2, turn, instance('www', declared_in: 'profile::www', manages: "Class['app']"))).to include(/"Lost":\["web"\]/)
+      expect(run(2, turn, instance('www', declared_in: 'profile::www', manages: ''))).to include(/"Lost":\["web"\]/)
       expect([versions, definitions]).to eq [%w[2 2], ['service_www.json']]
     end
 

@@ -100,7 +100,7 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
   it 'evaluates the condition of a command after the wait' do
     run(1, no_turn, instance)
     done = machine.path('done/schema')
-    machine.write('meanwhile', "mkdir #{done}")
+    machine.write('meanwhile', "mkdir #{done}; echo 'Waiting: web1 restarts'")
     journal = run(2, turn, instance, "exec { '/bin/mkdir #{done}': creates => '#{done}' } ~> Class['app']")
     expect([journal.grep(/error|Exec/), versions]).to eq [[], %w[2 2]]
   end
@@ -115,7 +115,8 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
 
   context 'with a firewall' do
     def ports(type, **attributes)
-      rule = double(type: type, puppet: double(original_parameters: attributes), purged?: false, rule_file?: false)
+      rule = double(type: type, puppet: double(original_parameters: attributes), purged?: false, rule_file?: false,
+                    declaration: attributes.fetch(:todest, ''))
       PuppetX::Discovery::Guard::Firewall.ports(rule)
     end
 
@@ -123,6 +124,7 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
       expect(ports(:firewall, dport: [22, '8000:8100'])).to eq [22..22, 8000..8100]
       expect(ports(:firewalld_rich_rule, port: { 'port' => '1-2' })).to eq [1..2]
       expect(ports(:ufw_rule, to_ports_app: '80,443')).to eq [80..80, 443..443]
+      expect(ports(:firewall, dport: 8080, todest: '10.0.0.1:80')).to eq [8080..8080, 80..80]
       expect([ports(:firewall, dport: '! 22'), ports(:firewallchain), ports(:ufw_rule, to_ports_app: 'A B')]).to all(eq([0..65_535]))
     end
 

@@ -19,7 +19,7 @@ module PuppetX
           @waited = waited
           @settled = settled
           forget_removed
-          remember_guarded
+          remember(run.commit, pending(run.plan))
         end
 
         # A run that has nothing left to do has repaired an open turn, which the agent must learn.
@@ -81,7 +81,7 @@ module PuppetX
 
         # Whether the catalog stops the unit's services.
         def stopped?(unit)
-          services = unit.manages.map { |ref| @catalog[ref] }.select { |one| one&.type == :service }
+          services = unit.services(@catalog)
           services.any? && services.all?(&:stopped?)
         end
 
@@ -115,23 +115,32 @@ module PuppetX
           ids = @units.flat_map(&:ids)
           # A refresh outlives a lost role, whose program still runs.
           @state.refreshes.select! { |ref, _| @catalog[ref] || @units.any? { |unit| unit.lost.any? && unit.manages.include?(ref) } }
-          [@state.held, @state.failed, @state.routine].each { |table| table.select! { |ref, _| @catalog[ref] } }
+          [@state.held, @state.failed].each { |table| table.select! { |ref, _| @catalog[ref] } }
           @state.created.reject! { |_, concerned| (concerned & ids).empty? }
           [@state.open, @state.changed, @state.unproved].each { |list| list.replace(list & ids) }
           @state.valid.replace(@state.valid & @units.flat_map(&:manages))
         end
 
-        # A resource that was held, skipped or has failed may still have a change to come, and so stays guarded.
-        def remember_guarded
+        # The keys of the resources that may still have a change to come, because they were held, skipped or have failed. A
+        # group that waits for its turn stays whole, or the next run could not tell what belongs to it.
+        def pending(plan)
           open = @catalog.resources.reject { |resource| @settled.key?(resource) || resource.declared_noop? }
-          kept = @state.guarded.slice(*open.map(&:key))
+          held = open.select { |resource| @state.held.key?(resource.ref) && @scope.owners(resource).any? }
+          waiting = held.flat_map { |resource| plan.groups(resource, @scope.owners(resource)) }.reject(&:progress)
+          stalled = open.flat_map { |resource| plan.groups(resource) }.select { |group| group.progress == :stalled }
+          (open + open.flat_map(&:fragments)).map(&:key) | (waiting | stalled).flat_map(&:keys)
+        end
+
+        def remember(commit, pending)
+          kept = @state.guarded.slice(*pending)
           @unsettled = kept.values.flatten.uniq
           scope = Scope.new(@catalog, @units)
           @catalog.declared.each do |resource|
             ids = scope.owners(resource).flat_map(&:ids)
             kept[resource.key] = kept.fetch(resource.key, []) | ids if ids.any?
           end
-          @state.guarded.replace(kept.sort.to_h)
+          @state.guarded = kept
+          @state.applied = commit.applied(pending | @catalog.declared.select(&:declared_noop?).map(&:key))
         end
       end
     end

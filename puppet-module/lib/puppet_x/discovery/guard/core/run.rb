@@ -1,9 +1,9 @@
 # frozen_string_literal: true
 
+require_relative 'commit'
 require_relative 'conclusion'
-require_relative 'dependents'
 require_relative 'instance'
-require_relative 'moves'
+require_relative 'plan'
 require_relative 'scope'
 require_relative 'state'
 require_relative 'unit'
@@ -14,13 +14,14 @@ module PuppetX
       # Decides, for one Puppet run, which changes happen now. The classes in this directory get the catalog, the state of
       # earlier runs and the agent's answers, and use no Puppet, file, process or clock.
       #
-      # A turn begins just before the first guarded change, and ends with the run. Without a turn the change is held, and what
-      # depends on it is skipped. The resource is then still out of sync, so the next run makes up for it.
+      # The {Plan} says which changes belong together, and whose turns they need. These turns begin just before the first of
+      # them, and end with the run. Without them the changes are held, and the machine is managed as by its old catalog. The
+      # resources are then still out of sync, so the next run makes up for them.
       #
       # @api private
       class Run
         # Types whose changes interrupt no program, unless they refresh one.
-        PASSIVE = %i[file file_line cron ssh_authorized_key discovery_template_content].freeze
+        PASSIVE = %i[file concat_file file_line cron ssh_authorized_key discovery_template_content].freeze
 
         # A new directory may have thousands of files, and its own name is enough.
         MOST_CREATED = 50
@@ -31,21 +32,20 @@ module PuppetX
         Apply = Struct.new(:units)
         Hold = Struct.new(:units)
 
-        attr_reader :catalog, :units, :scope, :state
+        attr_reader :catalog, :units, :scope, :state, :commit, :plan
 
         # @param catalog [Catalog] or anything with its methods
         # @param busy whether another run has the state
         def initialize(catalog, instances, state, busy: false)
           @catalog = catalog
           @state = state
-          @busy = busy
           @units = Unit.of(instances, state)
+          @units.each { |unit| unit.refusal = 'Another Puppet run is in progress on this machine.' } if busy
           @scope = Scope.new(catalog, @units, state.guarded.dup)
-          @dependents = Dependents.new(@scope)
+          @commit = Commit.new(catalog, state)
+          @plan = Plan.new(@commit, @scope, @units)
           @undone = state.refreshes.keys
-          @before = {}.compare_by_identity
-          @settled = {}.compare_by_identity
-          @moves = Moves.new(catalog, @units, state.guarded.dup, @settled)
+          @before, @settled, @dependents, @walked = Array.new(4) { {}.compare_by_identity }
           @failures = []
         end
 
@@ -54,44 +54,32 @@ module PuppetX
           @undone.include?(resource.ref)
         end
 
-        # Whether the resource waits for a held change. A program that has crashed is started with the files that it had.
-        #
-        # @param notified whether a refresh is queued for it, which Puppet would forget
-        def skip?(resource, notified)
-          return false unless @dependents.include?(resource)
+        # Whether the resource must not even be examined, because it may need a held change. A program may have crashed.
+        def skip?(resource)
+          waits?(resource) && !should_be_running?(resource)
+        end
 
-          @dependents.follow(resource)
-          return false if resource.relay? || resource.crashed?
-
-          owe(resource, []) if notified && !resource.noop?
-          true
+        # Notes a refresh, which Puppet would forget.
+        def owe(resource, units = [])
+          @state.refreshes[resource.ref] = @state.refreshes.fetch(resource.ref, []) | units.flat_map(&:ids)
         end
 
         # Decides on the change of a property.
         #
-        # @param starts whether it only starts or enables a service
+        # @param kind [Symbol, nil] `:start` or `:enable` if it does only that to a service
         # @return [Ask, Apply, Hold]
-        def change(resource, starts: false)
-          partners = @moves.for_unguarded(resource)
-          return Hold.new([]) if @dependents.postpone?(resource)
+        def change(resource, kind = nil)
+          return restart_crashed(resource) if kind == :start && should_be_running?(resource)
+          return Apply.new([]) if drift?(resource) && (kind || resource.type != :service)
 
-          units = owners(resource)
-          return decide(resource, @units & (units | partners), true) if partners.any? && !starts
-          return Apply.new([]) if units.empty? || routine?(resource)
-
-          # What the start of a service refreshes asks for its own turn.
-          own = starts ? units.select { |unit| unit.manages.include?(resource.ref) } : []
-          return Apply.new([]) if only_crashed?(resource, own)
-
-          decide(resource, own.empty? ? units : own, !starts && interrupts?(resource, units), start: own.any?)
+          decide(resource, !kind && interrupts?(resource))
         end
 
         # @return [Ask, Apply, Hold]
         def refresh(resource)
-          units = owners(resource)
-          decision = @dependents.include?(resource) ? Hold.new(units) : decide(resource, units, !resource.firewall?)
-          owe(resource, units) if decision.is_a?(Hold)
-          decision
+          return Apply.new([]) if drift?(resource) && !resource.restarts?
+
+          decide(resource, !resource.firewall?).tap { |decision| owe(resource, owners(resource)) if decision.is_a?(Hold) }
         end
 
         # Takes the agent's answer.
@@ -112,12 +100,10 @@ module PuppetX
 
         # Notes that a resource is as the catalog wants it, and has had its refreshes.
         #
-        # @param executed whether it is an exec whose conditions have let it run
-        # @return whether that must be stored at once
-        def settled(resource, executed: false)
+        # @return whether the state has changed
+        def settled(resource)
           @settled[resource] = true
           @before.delete(resource)
-          note_routine(resource, executed) if resource.type == :exec
           [@state.refreshes, @state.held, @state.failed].count { |table| table.delete(resource.ref) }.positive?
         end
 
@@ -134,7 +120,7 @@ module PuppetX
         # @return [Conclusion] for a run that has reached the end of its catalog
         def conclude
           @failures.each do |resource|
-            ids = owners(resource).flat_map(&:ids) & @state.open
+            ids = (owners(resource) | @plan.groups(resource).flat_map(&:units)).flat_map(&:ids) & @state.open
             @state.failed[resource.ref] = ids if ids.any?
           end
           Conclusion.new(self, @units.select(&:waited?), @settled)
@@ -149,32 +135,79 @@ module PuppetX
           @units.select { |unit| guarding.include?(unit) || unit.among?(due) }
         end
 
-        # A start with the files that the program had is no change, so nothing may delay it, as after a boot.
-        def only_crashed?(service, units)
-          units.any? && units.none? { |unit| unit.grant || unit.repair? } && service.crashed?
+        def groups(resource)
+          @plan.groups(resource, owners(resource))
         end
 
-        def interrupts?(resource, units)
-          return units.any? { |unit| unit.new_ports.any? } if resource.firewall?
-
-          !PASSIVE.include?(resource.type) || @scope.definition?(resource) || resource.targets.any?
+        # Whether the resource may want something else than in the last run.
+        def new?(resource)
+          @commit.changes?(resource) || resource.open_ended?
         end
 
-        # @param start whether the change starts the units' own service, which only the agent may delay
-        def decide(resource, units, drain, start: false)
-          units = (start ? units : @moves.with_partners(units)).select(&:needs_turn?)
-          return Apply.new([]) if units.empty?
+        # Whether a change only restores what the last run has left, and restarts nothing that is guarded. In a turn, it may
+        # follow from an earlier change.
+        def drift?(resource)
+          return true if resource.type == :notify
+          return false if new?(resource) || @scope.definition?(resource) || owners(resource).any? { |unit| unit.among?(@state.changed) }
 
-          units.each { |unit| unit.refusal ||= 'Another Puppet run is in progress on this machine.' } if @busy
-          units.each { |unit| unit.obstacle ||= obstacle(resource) } unless start
-          return hold(resource, units) if units.any? { |unit| start ? unit.refusal : unit.reason }
-
-          question(units, drain) || apply(resource, units)
+          resource.refreshed.none? { |target| target.restarts? && @scope.owners(target).any? }
         end
 
-        # Why the change would not be completed even with a turn.
-        def obstacle(resource)
-          closed = resource.targets.find { |target| !target.scheduled? && @scope.owners(target).any? }
+        def interrupts?(resource)
+          !resource.firewall? && (!PASSIVE.include?(resource.type) || @scope.definition?(resource) || resource.targets.any?)
+        end
+
+        def should_be_running?(resource)
+          resource.kept_running? && !@commit.was_off?(resource)
+        end
+
+        # Nothing delays the start. After a failed turn it is a repair, which must be proved.
+        def restart_crashed(service)
+          units = owners(service).select { |unit| unit.needs_turn? && (unit.grant || unit.repair?) }
+          question(units.reject(&:refusal), false) || apply(service, units.select(&:grant))
+        end
+
+        def waits?(resource)
+          return false if @dependents.empty? || resource.relay?
+
+          @plan.groups(resource).any? { |group| group.progress == :stalled } || (behind_held?(resource) && new?(resource))
+        end
+
+        # Whether a guarded change, or the refresh that follows it, would lack a held change.
+        def incomplete?(resource)
+          waits?(resource) || [resource, *resource.refreshed].any? { |one| behind_held?(one) && owners(one).any? }
+        end
+
+        # A group that has begun is completed: what is held so late is not one of its changes.
+        def behind_held?(resource)
+          return false unless @dependents.key?(resource) || @dependents.key?(resource.origin)
+
+          groups(resource).none? { |group| group.progress == :begun && group.units.none?(&:reason) }
+        end
+
+        def decide(resource, drain)
+          groups = groups(resource).reject { |group| group.progress == :begun }
+          units = turns(resource)
+          return hold(resource, units) if units.any?(&:reason) || incomplete?(resource)
+
+          changes = units.empty? ? [] : groups.flat_map { |group| @plan.changes(group) }.reject { |one| @settled.key?(one) } - [resource]
+          obstacle = obstacle([resource, *changes])
+          return hold(resource, units.each { |unit| unit.obstacle = obstacle }) if obstacle && units.any?
+
+          question(units, drain || changes.any? { |one| interrupts?(one) }) || apply(resource, units, groups)
+        end
+
+        # The units whose turns a change needs. A repair waits for no other unit.
+        def turns(resource)
+          owners = owners(resource)
+          units = @units & (owners | groups(resource).flat_map(&:units))
+          repairs = units.select(&:repair?)
+          (repairs.any? && (owners - repairs).empty? ? repairs : units).select(&:needs_turn?)
+        end
+
+        # Why the changes would not be completed even with a turn.
+        def obstacle(changes)
+          closed = changes.flat_map(&:targets).uniq.find { |target| !target.scheduled? && @scope.owners(target).any? }
           "#{closed.ref} cannot be refreshed outside its schedule." if closed
         end
 
@@ -188,7 +221,10 @@ module PuppetX
         end
 
         # A run that is killed after this change must not lose its refreshes.
-        def apply(resource, units)
+        def apply(resource, units, groups = [])
+          groups.each { |group| group.progress ||= :begun }
+          return Apply.new([]) if units.empty?
+
           @before[resource] ||= [@state.refreshes.dup, @state.changed.dup]
           units.each do |unit|
             unit.attempted = true
@@ -201,46 +237,10 @@ module PuppetX
         def hold(resource, units)
           @state.held[resource.ref] = units.flat_map(&:ids)
           # All files of a directory depend on its purge, although none needs another one to be gone.
-          @dependents.add(resource) unless resource.purged?
-          hold_together(resource, units)
+          dependents = resource.purged? ? [] : @plan.dependents([resource], units, @walked)
+          dependents.each { |one| @dependents[one] = true }
+          (@plan.groups(resource) | @plan.groups_at(dependents)).each { |group| group.progress ||= :stalled if group.units.none?(&:reason) }
           Hold.new(units)
-        end
-
-        # A unit does not begin a change of which a part, or the refresh, would have to wait. The firewall belongs to all
-        # units, and is no part of any.
-        def hold_together(resource, units)
-          cause = units.find(&:reason)
-          @units.select { |unit| !unit.grant && !unit.reason && unit.needs_turn? }.each do |unit|
-            services = unit.manages.map { |ref| @catalog[ref] }.select { |one| one&.type == :service }
-            next unless (units.include?(unit) && !resource.firewall?) || services.any? { |service| @dependents.include?(service) }
-
-            unit.obstacle = "They need #{resource.label}, which is held for #{cause.name}."
-          end
-        end
-
-        def owe(resource, units)
-          @state.refreshes[resource.ref] = @state.refreshes.fetch(resource.ref, []) | units.flat_map(&:ids)
-        end
-
-        # An exec that would run again right after it has run, and refreshes nothing that is guarded, says nothing about a
-        # commit. It takes a turn only when its declaration changes.
-        def routine?(resource)
-          return true if resource.type == :notify
-
-          resource.type == :exec && @state.routine[resource.ref] == resource.digest && refreshes_no_unit?(resource)
-        end
-
-        def note_routine(resource, executed)
-          return if executed && routine?(resource)
-
-          @state.routine.delete(resource.ref)
-          return unless executed && @scope.owners(resource).any? && refreshes_no_unit?(resource) && resource.runs_again?
-
-          @state.routine[resource.ref] = resource.digest
-        end
-
-        def refreshes_no_unit?(resource)
-          resource.targets.all? { |target| @scope.owners(target).empty? }
         end
       end
     end

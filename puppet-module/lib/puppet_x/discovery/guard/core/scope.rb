@@ -26,13 +26,13 @@ module PuppetX
 
         def owners(resource)
           @owners[resource] ||= if exempt?(resource)
-                                  of_last_run(resource)
+                                  of_last_run(resource.key)
                                 elsif agent?(resource) || definition?(resource)
                                   of_definition(resource) | listing(resource)
                                 elsif resource.rule_file?
                                   @whole | of_rule_file(resource)
                                 else
-                                  @whole | of_catalog(resource, resource.fragments) | of_access(resource) | of_last_run(resource)
+                                  @whole | of_catalog(resource, resource.fragments) | of_firewall(resource) | of_last_run(resource.key)
                                 end
         end
 
@@ -48,6 +48,16 @@ module PuppetX
         def definition?(resource)
           @directories ||= @units.flat_map(&:definitions).map { |path| path[%r{\A.*/}] }.uniq
           resource.path && @directories.any? { |directory| resource.path.start_with?("#{directory}service_", "#{directory}check_") }
+        end
+
+        def of_last_run(key)
+          ids = @earlier[key]
+          ids ? @units.select { |unit| unit.among?(ids) } : []
+        end
+
+        # The old and the new ports of the instances that move, also of those without `manages`, as {Resource#words}.
+        def moved_ports
+          @catalog.declared.select { |resource| definition?(resource) }.flat_map(&:moved_ports)
         end
 
         private
@@ -66,9 +76,9 @@ module PuppetX
         def of_rule_file(resource)
           removed, added = resource.changed_lines
           fragments = resource.fragments
-          fragments = fragments.select { |one| added.any? { |line| one.text.include?(line) } } if [*removed, *added].any?
-          found = of_catalog(resource, fragments) | of_access(resource)
-          found.empty? && added.to_a.empty? ? of_last_run(resource) : found
+          fragments = fragments.select { |one| added.any? { |line| one.declaration.include?(line) } } if [*removed, *added].any?
+          found = of_catalog(resource, fragments) | of_firewall(resource)
+          found.empty? && added.to_a.empty? ? of_last_run(resource.key) : found
         end
 
         def listing(resource)
@@ -76,16 +86,9 @@ module PuppetX
           @units.select { |unit| @listed[unit].any? { |one| one.equal?(resource) || one.generates?(resource) } }
         end
 
-        # What decides whether clients reach an instance: the firewall, and whatever follows it to a new port.
-        def of_access(resource)
-          @units.select do |unit|
-            resource.filtered_ports.any? { |range| unit.ports.any?(range) } || unit.new_ports.any? { |port| resource.mentions?(port) }
-          end
-        end
-
-        def of_last_run(resource)
-          ids = @earlier[resource.key]
-          ids ? @units.select { |unit| unit.among?(ids) } : []
+        def of_firewall(resource)
+          ranges = resource.filtered_ports
+          @units.select { |unit| ranges.any? { |range| unit.ports.any?(range) } }
         end
 
         def of_definition(resource)

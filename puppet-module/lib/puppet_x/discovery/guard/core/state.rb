@@ -7,21 +7,21 @@ module PuppetX
       #
       # @api private
       class State
-        TABLES = %w[instances guarded refreshes held failed routine created].freeze
+        TABLES = %w[instances refreshes held failed created].freeze
         LISTS = %w[open changed unproved valid].freeze
 
         # @return [Hash] {Instance#to_stored} of each instance, by its id
         attr_reader :instances
 
         # @return [Hash] the ids of the instances that guarded a resource in the last run, by its key
-        attr_reader :guarded
+        attr_accessor :guarded
+
+        # @return [Hash] the digest and the words of each resource as it was last applied, by its key
+        attr_accessor :applied
 
         # @return [Hash] the ids of the instances concerned, by the reference of a resource. Puppet sends a refresh only
         #   once, so `refreshes` has those that are still due.
         attr_reader :refreshes, :held, :failed
-
-        # @return [Hash] the digest of each exec that runs in every run
-        attr_reader :routine
 
         # @return [Hash] the ids of the instances whose unproved turn has created a file, by its path
         attr_reader :created
@@ -36,10 +36,11 @@ module PuppetX
         def initialize(stored = {})
           # Version 0.4.0 has stored less.
           stored = { 'guarded' => stored['purgeable'], 'changed' => stored['open'].dup }.merge(stored)
-          @instances, @guarded, @refreshes, @held, @failed, @routine, @created = TABLES.map { |key| stored[key] || {} }
+          @instances, @refreshes, @held, @failed, @created, @guarded, @applied = [*TABLES, 'guarded', 'applied'].map { |key| stored[key] || {} }
           @open, @changed, @unproved, @valid = LISTS.map { |key| stored[key] || [] }
         end
 
+        # Without `guarded` and `applied`, which grow with the catalog.
         def to_stored
           (TABLES + LISTS).to_h { |key| [key, public_send(key)] }
         end

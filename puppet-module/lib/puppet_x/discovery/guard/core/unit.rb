@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require_relative 'places'
+
 module PuppetX
   module Discovery
     class Guard
@@ -86,9 +88,13 @@ module PuppetX
           instances.flat_map { |one| [one.port, one.old_port] }.compact.uniq
         end
 
-        # The ports to which the catalog moves the instances.
-        def new_ports
-          @new_ports ||= @new ? [] : instances.map(&:port).compact - instances.map(&:old_port)
+        def services(catalog)
+          manages.map { |ref| catalog[ref] }.select { |resource| resource&.type == :service }
+        end
+
+        # The names of the classes that declare the instances. Puppet gives them as tags to the classes that these declare.
+        def profiles
+          instances.filter_map { |one| one.containers&.grep(/\AClass\[/)&.first }.map { |container| Places.name_of(container) }
         end
 
         # The instances that have left the catalog without a replacement.

@@ -10,39 +10,60 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The stub of {@code discovery::endpoints} in the module's reference, run by rspec-puppet. */
+/** The manual's stub of {@code discovery::endpoints} and of Hiera, run by rspec-puppet. */
 class EndpointsStubTest {
   @Test
-  void theDocumentedStubReplacesTheFunctionInAClassOfAnotherModule() throws IOException {
+  void theDocumentedStubAnswersAllLookupsOfAProfile() throws IOException {
     Path home = Distribution.directory("endpoints-stub");
-    Path module = Path.of("../puppet-module").toAbsolutePath().normalize();
+    Path project = Path.of("..").toAbsolutePath().normalize();
     Matcher block =
-        Pattern.compile("(?s)```ruby\n(describe 'profile::balancer'.*?)```")
-            .matcher(Files.readString(module.resolve("REFERENCE.md")));
+        Pattern.compile("(?s)```ruby\n(# spec/spec_helper.rb.*?)```")
+            .matcher(Files.readString(project.resolve("docs/operate/puppet.md")));
     assertTrue(block.find());
     Files.writeString(
         Files.createDirectories(home.resolve("spec/classes")).resolve("balancer_spec.rb"),
         """
+        require '%1$s/spec/facter/test_configuration'
+        %3$s
         require 'rspec-puppet'
-        RSpec.configure { |settings| settings.module_path = '%s/modules' }
+        RSpec.configure do |settings|
+          settings.module_path = '%2$s/modules'
+          settings.hiera_config = '%2$s/hiera.yaml'
+        end
+        describe 'profile::balancer' do
+          it { is_expected.to compile }
+          it { is_expected.to contain_file('/backends').with_content('192.0.2.1:80 192.0.2.2:5432') }
+          it { is_expected.to contain_file('/late').with_content('1') }
+        end
         """
-                .formatted(home)
-            + block.group(1));
-    // No agent listens on that port, so the real function would fail the catalog.
+            .formatted(project, home, block.group(1)));
+    // No agent listens on that port, so the real functions would fail the catalog.
+    int port = Ports.free();
+    Files.writeString(
+        home.resolve("hiera.yaml"),
+        """
+        version: 5
+        hierarchy:
+          - { name: agent, lookup_key: discovery_hiera, uris: ['kv:common'], options: { port: %d, timeout: 1 } }
+        """
+            .formatted(port));
     Files.writeString(
         Files.createDirectories(home.resolve("modules/profile/manifests")).resolve("balancer.pp"),
         """
-        class profile::balancer {
+        class profile::balancer (Array $databases = lookup('discovery::host_ports::db')) {
           $options = { port => %d, timeout => 1 }
           $all = discovery::endpoints('web', $options) + discovery::endpoints('other', $options)
-          notify { 'late': message => Deferred('discovery::endpoints', ['web', $options]) }
-          file { '/etc/balancer/backends': content => $all.map |$e| { "${e['address']}:${e['port']}\\n" }.join }
+          file { '/backends': content => ($all.map |$e| { "${e['address']}:${e['port']}" } + $databases).join(' ') }
+          $late = Deferred('discovery::endpoints', ['web', $options])
+          file { '/late': content => Deferred('inline_epp', ['<%%= $all.size %%>', { 'all' => $late }]) }
         }
         """
-            .formatted(Ports.free()));
-    Files.createSymbolicLink(home.resolve("modules/discovery"), module);
+            .formatted(port));
+    Files.createSymbolicLink(home.resolve("modules/discovery"), project.resolve("puppet-module"));
+    Files.createSymbolicLink(
+        home.resolve("modules/discovery_hiera"), project.resolve("hiera-backend"));
     String output =
         Command.of("rspec").in(home).with("HOME", home.toString()).run().requireSuccess().out();
-    assertTrue(output.contains("1 example, 0 failures"), output);
+    assertTrue(output.contains("3 examples, 0 failures"), output);
   }
 }

@@ -124,7 +124,7 @@ class Site
     when :directory then "file { '#{path}': source => '#{source(version)}', recurse => true, purge => true"
     when :exec then "exec { '#{item.name}': command => '/bin/touch #{path}.#{version}', creates => '#{path}.#{version}'"
     when :conditional then "exec { '#{item.name}': command => '/bin/touch #{path}.#{version}', unless => '/bin/ls #{path}.#{version}'"
-    when :package then "package { '#{item.name}': ensure => '#{version}.0', provider => recorded"
+    when :package then "package { '#{item.name}': ensure => '#{item.name[1..]}.#{version}', provider => recorded"
     when :setting then "setting { '#{item.name}': value => '#{version}'"
     end
   end

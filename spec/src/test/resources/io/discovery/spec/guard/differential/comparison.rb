@@ -14,6 +14,8 @@ class Comparison
     end
   end
 
+  EDITED = 'edited'
+
   Step = Struct.new(:commit, :manifest, :catalog, :state, :journal)
 
   def initialize(plan, host)
@@ -56,8 +58,15 @@ class Comparison
     @manifest.outside.each { |name, text| @host.write("outside/#{name}", text) }
     return unless step.commit
 
-    @host.crash(step.commit.crash) if step.commit.crash
+    drift(step.commit)
     @host.next_day if @plan.parts.any? { |part| part.shape == :renewal && step.commit.changes.key?(part.id) }
+  end
+
+  def drift(commit)
+    programs = @host.state.keys.grep(%r{\Arun/}).map { |name| File.basename(name) } - ['shared']
+    @host.crash(programs[commit.crash % programs.size]) if commit.crash
+    file = commit.edit && @manifest.files[commit.edit % @manifest.files.size]
+    @host.write(file, EDITED) if file && @host.read(file)
   end
 
   def plain(step)
@@ -72,16 +81,16 @@ class Comparison
     @journals = []
     period.each do |step|
       deploy(step)
-      @history << "commit #{step.commit.to_h.slice(:changes, :crash).compact}" if step.commit
+      @history << "commit #{step.commit.to_h.slice(:changes, :crash, :edit).compact}" if step.commit
       step.commit&.runs&.each { |grants| run(step, grants) }
     end
+    compare_drift(period.first) if period.one? && period.first.commit&.changes&.empty?
     run(period.last, answers(Plan::TURN))
     compare_refreshes(period)
   end
 
   def run(step, grants)
-    # The agent lets Puppet repair a program that is down.
-    grants = @plan.programs.to_h { |each| [each.name, each.guarded && @host.read("run/#{each.name}") ? grants[each.name] : Plan::TURN] }
+    grants = @plan.programs.to_h { |each| [each.name, each.guarded ? grants[each.name] : Plan::TURN] }
     before = @host.state
     journal = @host.converge(step.catalog, grants)
     @history << ["run with #{grants}", *journal].join("\n  ") if step.commit
@@ -97,16 +106,44 @@ class Comparison
       demand('the files end the same', different.grep_v(%r{\Arun/}))
       demand('the programs have loaded the same', different)
     end
-    demand('no program is refreshed without a drain', refused.reject { |name| before["run/#{name}"] == now["run/#{name}"] })
-    demand('every program runs', @plan.names.reject { |name| now["run/#{name}"] })
-    demand('the firewall admits the port in use', @plan.names.reject { |name| reachable?(name, now) })
+    running = refused.select { |name| before["run/#{name}"] }
+    demand('no program is refreshed without a drain', running.reject { |name| before["run/#{name}"] == now["run/#{name}"] })
+    demand('every program runs', plain.keys.grep(%r{\Arun/}) - now.keys)
+    # What a person has broken stays so until the restart that repairs it has its turn.
+    @plan.names.reject { |name| edited?(name, now) }.each { |name| check_instance(name, now) }
     waiting = ['shared', *refused.flat_map { |name| @plan.related(name) }]
     demand('nothing unrelated waits', different.grep_v(Regexp.union(waiting)))
   end
 
-  def reachable?(program, state)
-    port = JSON.parse(state["run/#{program}"])["etc/#{program}/port"]
-    port.nil? || state.any? { |name, text| name.start_with?('rules/', 'run/shared') && text.include?(port) }
+  def edited?(program, state)
+    state.any? { |name, text| name.match?(%r{\A(etc|run)/#{program}}) && text.include?(EDITED) }
+  end
+
+  # Whether held or not, a program works, and would after a restart.
+  def check_instance(program, state)
+    loaded = JSON.parse(state["run/#{program}"])
+    demand('a program runs with the files on the disk', loaded == @host.configuration_of(program) ? [] : [program])
+    demand('clients reach the port in use', [*loaded["etc/#{program}/port"]].reject { |port| reachable?(port, state) })
+    parts = @plan.parts.select { |part| part.program == program }
+    demand('both halves change, or neither', parts.reject { |part| fits?(part, loaded["etc/#{program}/#{part.id}"], state) })
+  end
+
+  def reachable?(port, state)
+    [%w[rules/ run/shared], %w[puppet.d/]].all? { |places| state.any? { |name, text| name.start_with?(*places) && text.include?(port) } }
+  end
+
+  def fits?(part, value, state)
+    case part.shape
+    when :socket, :protocol then JSON.parse(state["run/#{part.program}_back"])["etc/#{part.program}_back/#{part.id}"] == value
+    when :document_root then File.exist?(value)
+    else true
+    end
+  end
+
+  # Without a commit, only the restart of a running program takes a turn.
+  def compare_drift(step)
+    restarts = step.commit.edit && step.journal.grep(/\Arefresh [a-z_]+\z/).any?
+    demand('drift that restarts nothing takes no turn', @journals.flatten.grep(/\Aturn/)) unless restarts
   end
 
   # Commits that arrive together need one refresh for all, or none if they cancel each other; the states show a lost one.
@@ -114,6 +151,9 @@ class Comparison
     plain, guarded = [period.map(&:journal), @journals].map { |journals| journals.flat_map { |lines| lines.grep(/\Arefresh /).uniq }.tally }
     demand('no refresh is lost', plain.keys - guarded.keys) if period.one?
     demand('no refresh is invented', guarded.keys - plain.keys)
+    # A program that has crashed is started before its turn.
+    return if period.any? { |step| step.commit&.crash }
+
     # What depends on the turns of several programs may be refreshed in each.
     split = ['shared', *@plan.names.reject { |name| @plan.related(name).one? }]
     demand('no refresh is repeated', guarded.keys.grep_v(Regexp.union(split)).select { |line| guarded[line] > plain[line] })

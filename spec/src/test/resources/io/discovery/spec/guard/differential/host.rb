@@ -22,10 +22,13 @@ class Host < Machine
         case $grants in *$step*) ;; *) answer='hold: no slot' ;; esac
       done
       case $begun$answer in hold*) echo 'Postponed: no slot' >&2; exit 75 ;; esac
-      begun=yes
+      [ -n "$begun" ] || echo 'Waiting: another machine has the slot'
       for program in $programs; do
-        [ ! -e "outside/$program.schema" ] || { read -r schema <"outside/$program.schema"; printf %s "$schema" >"var/$program/schema"; }
+        [ -z "$begun" ] && [ -e "outside/$program.schema" ] || continue
+        read -r schema <"outside/$program.schema"
+        printf %s "$schema" >"var/$program/schema"
       done
+      begun=yes
       echo "discovery: $answer"
     done
     echo 'error: a turn has ended without a report' >>journal
@@ -44,12 +47,17 @@ class Host < Machine
     directories = [*STATE, 'state', 'grants', 'outside']
     FileUtils.rm_rf(directories.map { |name| path(name) })
     directories += [*programs, 'base', 'shared'].flat_map { |name| ["etc/#{name}", "var/#{name}"] }
+    directories += programs.flat_map { |name| ["etc/#{name}_back", "etc/#{name}_worker"] }
     directories.each { |name| Dir.mkdir(path(name)) }
   end
 
   def start(name)
     note("refresh #{name}")
-    write("run/#{name}", JSON.generate(contents("{etc/#{name}/**/*,packages/#{name}}")))
+    write("run/#{name}", JSON.generate(configuration_of(name)))
+  end
+
+  def configuration_of(name)
+    contents("{etc/#{name}/**/*,packages/#{name}}")
   end
 
   def crash(name)

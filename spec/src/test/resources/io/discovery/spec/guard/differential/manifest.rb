@@ -20,11 +20,15 @@ class Manifest
   # The files that are not Puppet's, such as the newest certificate of an authority.
   attr_reader :outside
 
+  # The files whose content the code has.
+  attr_reader :files
+
   def initialize(plan, versions, host)
     @plan = plan
     @versions = versions
     @host = host
     @outside = {}
+    @files = []
     @classes = Hash.new { |all, name| all[name] = [] }
     @defines = {}
     @settings = plan.names.to_h { |name| [name, { id: name, unit: 0, port: port_of(name, 0) }] }
@@ -134,6 +138,7 @@ class Manifest
   end
 
   def file(name, more = '', content: version)
+    files << name
     %(file { "#{path(name)}": content => "#{content}", #{more} })
   end
 
@@ -154,6 +159,12 @@ class Manifest
     define 'concat', 'concat_file { $title: }'
     define 'concat::fragment($target, $content)', 'concat_fragment { $title: target => $target, content => $content }'
     %(concat::fragment { "#{title}": target => '#{path(name)}', content => "#{content}" })
+  end
+
+  def pair(content)
+    back = "#{program}_back"
+    declare config, file(etc, "notify => #{service}", content: content)
+    declare back, file("etc/#{back}/#{id}", "notify => Service['#{back}']", content: content), "service { '#{back}': ensure => running }"
   end
 
   def port_of(name, number)

@@ -14,8 +14,9 @@ class Plan
   Part = Struct.new(:id, :shape, :program, :other, :place)
 
   # `changes` has +1 for a new version of a part, and -1 for a revert. Each of `runs` has the answers by program. Unless the
-  # commit `settles`, the next one arrives while changes are still held.
-  Commit = Struct.new(:changes, :crash, :runs, :settles)
+  # commit `settles`, the next one arrives while changes are still held. The numbers `crash` and `edit` select the drift that
+  # comes with it: a program that stops, and a file that a person changes. Without changes, that is all that happens.
+  Commit = Struct.new(:changes, :crash, :edit, :runs, :settles)
 
   attr_reader :programs, :parts, :commits, :order
 
@@ -41,8 +42,8 @@ class Plan
   def related(name)
     pairs = parts.select { |part| Shapes::JOINING.include?(part.shape) }.map { |part| [part.program, part.other] }
     pairs << having(:port_in_ruleset)
-    # An unguarded package may come from a held source.
-    pairs << having(:upgrade) if programs.any? { |each| !each.guarded && having(:upgrade).include?(each.name) }
+    # A package may come from any held source.
+    pairs << having(:upgrade)
     names.reduce([name]) { |found, _| found | pairs.reject { |pair| (pair & found).empty? }.flatten.compact }
   end
 
@@ -66,7 +67,7 @@ class Plan
 
   def smaller_commits(index)
     commit = commits[index]
-    [*(edit { commits[index].crash = nil } if commit.crash),
+    [*%i[crash edit].select { |drift| commit[drift] }.map { |drift| edit { commits[index][drift] = nil } },
      *commit.runs.each_index.map { |i| edit { commits[index].runs.delete_at(i) } },
      *commit.changes.keys.map { |id| edit { commits[index].changes.delete(id) } }]
   end
@@ -98,9 +99,10 @@ class Plan
   end
 
   def commit(may_revert)
-    changed = parts.select { one_in(2) } | [pick(parts)]
+    changed = one_in(4) ? [] : parts.select { one_in(2) } | [pick(parts)]
+    crash, edit = Array.new(2) { @random.rand(1000) if one_in(changed.empty? ? 2 : 5) }
     direction = may_revert && one_in(4) ? -1 : 1
     runs = Array.new(@random.rand(1..2)) { names.to_h { |name| [name, pick(ANSWERS)] } }
-    Commit.new(changed.to_h { |part| [part.id, direction] }, (pick(names) if one_in(5)), runs, one_in(3))
+    Commit.new(changed.to_h { |part| [part.id, direction] }, crash, edit, runs, one_in(3))
   end
 end

@@ -35,7 +35,7 @@ module Shapes
   # haproxy and concat: the members of a backend come and go as fragments.
   def fragments
     declare config, "concat { '#{path(etc)}': } ~> #{service}", fragment(id, etc, 'global')
-    (version % 3).times { |number| declare place, fragment("#{id}_#{number}", etc, "member#{number}") }
+    (version % 3).times { |number| declare place, fragment("#{id}_#{number}", etc, "#{program}_member#{number}") }
   end
 
   # postgresql: a rule only reloads, by an exec after the service.
@@ -64,7 +64,7 @@ module Shapes
   def upgrade
     declare 'apt::update', "exec { 'update': command => 'copy var/*/source var/shared/lists', refreshonly => true }"
     declare place, file("var/#{program}/source", "notify => Class['apt::update']")
-    declare "#{program}::install", "Class['apt::update'] -> package { '#{program}': ensure => '#{version}.0' } ~> #{service}"
+    declare "#{program}::install", "Class['apt::update'] -> package { '#{program}': ensure => '#{port_of(program, 0)}.#{version}' } ~> #{service}"
   end
 
   # apt: an update in every run.
@@ -137,6 +137,28 @@ module Shapes
 
   def backend
     declare place, "Service['#{other}'] -> #{file(etc)} ~> #{service}"
+  end
+
+  # php-fpm: the name of a socket is all that two programs have in common.
+  def socket
+    pair("/run/#{program}#{version}.sock")
+  end
+
+  # They have no word in common, but the front end needs the back end.
+  def protocol
+    pair(version)
+    declare place, "Service['#{program}_back'] -> #{service}"
+  end
+
+  # Another class replaces the directory that the program serves.
+  def document_root
+    (2..8).each { |number| declare 'releases', "file { '#{path("#{var}.#{number}")}': ensure => #{number == version ? 'file' : 'absent'} }" }
+    declare config, file(etc, "notify => #{service}", content: path("#{var}.#{version}"))
+  end
+
+  # No check sees it, and `manages` does not list it.
+  def worker
+    declare "profile::#{program}", "#{file("etc/#{program}_worker/#{id}")} ~> service { '#{program}_worker': ensure => running }"
   end
 
   def prerequisite
