@@ -24,6 +24,9 @@ module PuppetX
         # The words of each resource are stored. A larger file is data rather than configuration.
         MOST_WORDS = 2000
 
+        # Stands for a value that Puppet computes only when it reaches the resource.
+        DEFERRED = "\0deferred"
+
         RELOAD = /(?<!daemon-)reload|graceful|HUP|USR[12]/.freeze
 
         attr_reader :puppet, :type, :path
@@ -73,7 +76,7 @@ module PuppetX
         def open_ended?
           return origin.nil? || origin.open_ended? if @catalog.generated?(puppet)
 
-          %i[package discovery_template_content].include?(type) || parameters[:ensure] == 'latest' || parameters.value?('deferred') ||
+          %i[package discovery_template_content].include?(type) || parameters[:ensure] == 'latest' || declaration.include?(DEFERRED) ||
             (!Firewall::RULE_TYPES.match?(type) && parameters.key?(:source)) || fragments.any?(&:open_ended?)
         end
 
@@ -276,7 +279,7 @@ module PuppetX
           case value
           when Array, Hash then value.to_a.map { |one| text(one) }.join(' ')
           when Puppet::Pops::Types::PSensitiveType::Sensitive then text(value.unwrap)
-          else value.class.name.to_s.end_with?('::DeferredValue') ? 'deferred' : value.to_s.b
+          else value.class.name.to_s.end_with?('::DeferredValue') ? DEFERRED : value.to_s.b
           end
         end
 

@@ -16,6 +16,38 @@ RSpec.describe 'the guard of rolling changes' do
     expect(versions).to eq %w[1 1]
   end
 
+  it 'fails no resource that needs the source or the provider which a held change brings' do
+    tool = machine.path('done/tool')
+    Puppet::Type.type(:setting).provide(:tool, parent: :recorded) { confine exists: tool }
+    code = <<~PUPPET
+      file { '#{tool}': ensure => directory, notify => Service['app'] }
+      -> file { '#{machine.path('www/copy')}': source => '#{tool}', recurse => true } -> setting { 'a': value => 1, provider => tool }
+    PUPPET
+    run(1, no_turn, instance)
+    expect(run(1, no_turn, instance, code)).to eq %w[started refused]
+    expect(run(1, turn, instance, code).grep(/\Aerror|Setting\[/)).to eq ['sync Setting[a]']
+  ensure
+    Puppet::Type.type(:setting).unprovide(:tool)
+  end
+
+  it 'starts neither a new nor a stopped program before the turn that configures it' do
+    worker = ->(state) { "class app::worker { service { 'worker': ensure => #{state}, provider => recorded } } include app::worker" }
+    run(1, no_turn, instance)
+    2.times { expect(run(2, no_turn, instance, worker.call('running'))).to eq %w[started refused] }
+    run(1, turn, instance, worker.call('stopped'))
+    2.times { expect(run(2, no_turn, instance, worker.call('running'))).to eq %w[started refused] }
+  end
+
+  it 'stores as much during a turn for many resources as for few' do
+    sizes = [1, 200].map do |count|
+      pages = ->(text) { "Integer[1, #{count}].each |$n| { file { \"#{machine.path('www')}/$n\": content => #{text}, notify => Service[app] } }" }
+      run(1, turn, instance, pages.call('a'))
+      run(1, turn, instance, pages.call('b'), signal: :KILL, after: count + 5)
+      machine.read('state/discovery_guard.json').size
+    end
+    expect(sizes.last).to be < 2 * sizes.first
+  end
+
   context 'while the agent is down' do
     def agent(version)
       <<~PUPPET

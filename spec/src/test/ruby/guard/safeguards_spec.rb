@@ -62,6 +62,10 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
       expect(machine.read('warnings')).to include 'The reload of web is not validated'
     end
 
+    it 'treats the service of a managed class as a listed one' do
+      expect(run(2, turn, instance(manages: "Class['app']", scope: 'restart_first => true'), **reload)).to include 'stop app'
+    end
+
     it 'restarts on request, unless another machine has proved the change' do
       first = instance(scope: 'restart_first => true')
       journal = run(2, turn, first, **reload)
@@ -105,6 +109,12 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
     expect([journal.grep(/error|Exec/), versions]).to eq [[], %w[2 2]]
   end
 
+  it 'evaluates it only once if the turn is free' do
+    run(1, no_turn, instance)
+    run(1, turn, instance, "exec { '/bin/true': unless => '/bin/sh -c \"echo >>#{machine.path('done/asked')}; false\"' } ~> Class['app']")
+    expect(machine.read('done/asked')).to eq "\n"
+  end
+
   it 'does not use up the schedule of a held command' do
     run(1, no_turn, instance)
     daily = "schedule { 'day': period => daily } exec { '/bin/true': schedule => 'day', notify => Service['app'] }"
@@ -114,6 +124,25 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
   end
 
   context 'with a firewall' do
+    # As in puppet-firewalld, the purge happens in `generate`, and a property reports it.
+    before(:context) do
+      GuardedMachine.home
+      Puppet::Type.newtype(:firewalld_rule) { newparam(:name) }
+      Puppet::Type.newtype(:firewalld_purge) do
+        newparam(:name)
+        newproperty(:purged) do
+          defaultto 'all'
+          define_method(:retrieve) { resource.instance_variable_get(:@found) ? 'none' : 'all' }
+          define_method(:sync) { nil }
+        end
+        define_method(:generate) do
+          @found = Machine.current.read('done/undeclared')
+          FileUtils.rm_f(Machine.current.path('done/undeclared')) unless self[:noop]
+          []
+        end
+      end
+    end
+
     def ports(type, **attributes)
       rule = double(type: type, puppet: double(original_parameters: attributes), purged?: false, rule_file?: false,
                     declaration: attributes.fetch(:todest, ''))
@@ -126,6 +155,18 @@ RSpec.describe 'the guard, when a commit would be its own judge' do
       expect(ports(:ufw_rule, to_ports_app: '80,443')).to eq [80..80, 443..443]
       expect(ports(:firewall, dport: 8080, todest: '10.0.0.1:80')).to eq [8080..8080, 80..80]
       expect([ports(:firewall, dport: '! 22'), ports(:firewallchain), ports(:ufw_rule, to_ports_app: 'A B')]).to all(eq([0..65_535]))
+    end
+
+    it 'holds a purge that a type of firewalld would make before the run, until the turn' do
+      machine.write('done/undeclared', '')
+      rule = ->(port) { "firewalld_purge { 'all': } class profile::web::rule { firewalld_rule { '#{port}': } } include profile::web::rule" }
+      run(1, no_turn, instance, rule.call(80))
+      expect(machine.read('done/undeclared')).to be_nil
+      machine.write('done/undeclared', '')
+      2.times { run(1, no_turn, instance, rule.call(81)) }
+      expect(machine.read('done/undeclared')).to eq ''
+      run(1, turn, instance, rule.call(81))
+      expect(machine.read('done/undeclared')).to be_nil
     end
 
     it 'holds a file of rules only for the lines that may concern the instance' do

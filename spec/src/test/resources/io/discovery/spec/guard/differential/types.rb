@@ -47,8 +47,9 @@ module Types
         newparam(:path, namevar: true)
         define_method(:fragments) { catalog.resources.select { |each| each.type == :concat_fragment && each[:target] == title } }
         define_method(:generate) { [@file = Puppet::Type.type(:file).new(path: title, ensure: :file)] }
-        define_method(:should_content) { fragments.map { |each| "#{each[:content]}\n" }.sort.join }
-        define_method(:eval_generate) { [@file.tap { @file[:content] = should_content }] }
+        define_method(:eval_generate) { [@file.tap { @file[:content] = fragments.map { |each| "#{each[:content]}\n" }.sort.join }] }
+        # The real one remembers an empty content if it is called before a fragment's source exists.
+        define_method(:should_content) { Machine.current.note('error: concat was asked for its content') }
       end
     end
   end
