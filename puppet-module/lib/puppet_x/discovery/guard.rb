@@ -63,7 +63,7 @@ module PuppetX
       # `:discovery_waited` if the resource must be examined again, because its conditions may have changed during the wait.
       def change?(param)
         resource = @catalog.view(param.resource)
-        kind = { running: :start, true: :enable, false: :enable }[param.should] if resource.type == :service
+        kind = { 'running' => :start, 'true' => :enable, 'false' => :enable }[param.should.to_s] if resource.type == :service
         while (decision = @run.change(resource, kind)).is_a?(Run::Ask)
           throw :discovery_waited if ask(decision) && !@applied && !LOCAL_TYPES.include?(resource.type)
         end

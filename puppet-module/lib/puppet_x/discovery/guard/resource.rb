@@ -45,7 +45,9 @@ module PuppetX
 
         # The same for a declared resource and for its purge.
         def key
-          @key ||= (type == :exec ? ref : "#{path ? :file : type}[#{path || puppet.name}]").dup.force_encoding('UTF-8').scrub
+          return ref.scrub if type == :exec
+
+          @key ||= (path ? "file[#{path}]" : "#{type}[#{puppet.name}]").dup.force_encoding('UTF-8').scrub
         end
 
         # The resource as notifications may name it.
@@ -131,7 +133,8 @@ module PuppetX
         def origin
           return unless @catalog.generated?(puppet)
 
-          @origin ||= @catalog.concat(path) || @catalog.generators.select { |one| one.generates?(self) }.max_by { |one| one.puppet.name.size }
+          @origin ||= @catalog.concat(path) ||
+                      @catalog.generators.select { |one| one.generates?(self) }.max_by { |one| one.puppet.name.size }
         end
 
         def generator?
@@ -272,7 +275,8 @@ module PuppetX
         private
 
         def parameters
-          @parameters ||= puppet.original_parameters.reject { |name, _| puppet.class.metaparam?(name) }.transform_values { |value| text(value) }
+          @parameters ||= puppet.original_parameters.reject { |name, _| puppet.class.metaparam?(name) }
+                                .transform_values { |value| text(value) }
         end
 
         def text(value)

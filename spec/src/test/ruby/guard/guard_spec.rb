@@ -40,7 +40,8 @@ RSpec.describe 'the guard of rolling changes' do
 
   it 'stores as much during a turn for many resources as for few' do
     sizes = [1, 200].map do |count|
-      pages = ->(text) { "Integer[1, #{count}].each |$n| { file { \"#{machine.path('www')}/$n\": content => #{text}, notify => Service[app] } }" }
+      paths = Array.new(count) { |number| machine.path("www/#{number}") }
+      pages = ->(text) { "file { #{paths}: content => #{text}, notify => Service['app'] }" }
       run(1, turn, instance, pages.call('a'))
       run(1, turn, instance, pages.call('b'), signal: :KILL, after: count + 5)
       machine.read('state/discovery_guard.json').size

@@ -9,15 +9,15 @@ module PuppetX
       # @api private
       class Commit
         # @return [Array] the keys of the resources that are new, changed or removed
-        attr_reader :keys
+        attr_reader :changed_keys
 
         # Without an earlier catalog, each resource counts as changed.
         def initialize(catalog, state)
           @applied = state.applied.dup
           @declared = catalog.declared.reject { |resource| resource.relay? || resource.type == :notify }.group_by(&:key)
-          @keys = (@declared.keys | @applied.keys).reject { |key| @applied.dig(key, 0) == digest(key) }
-          @words = @keys.to_h { |key| [key, resources(key).flat_map(&:words).uniq] }
-          @replaces_rule = @keys.any? { |key| key.start_with?('firewalld_') && state.guarded.key?(key) }
+          @changed_keys = (@declared.keys | @applied.keys).reject { |key| @applied.dig(key, 0) == digest(key) }
+          @words = @changed_keys.to_h { |key| [key, resources(key).flat_map(&:words).uniq] }
+          @replaces_rule = @changed_keys.any? { |key| key.start_with?('firewalld_') && state.guarded.key?(key) }
         end
 
         # The declarations of a key; none for a removed one.
@@ -39,9 +39,9 @@ module PuppetX
         #
         # @param ports words that always count
         def sharing_words(ports)
-          old = @keys.to_h { |key| [key, applied_words(key)] }
+          old = @changed_keys.to_h { |key| [key, applied_words(key)] }
           holders = (ports | rare(difference(old.values.flatten, @words.values.flatten))).to_h { |word| [word, []] }
-          @keys.each { |key| difference(old[key], @words[key]).each { |word| holders[word]&.push(key) } }
+          @changed_keys.each { |key| difference(old[key], @words[key]).each { |word| holders[word]&.push(key) } }
           holders.values.uniq
         end
 
@@ -49,7 +49,7 @@ module PuppetX
         #
         # @param pending the keys whose change has not happened
         def applied(pending)
-          done = @keys - pending
+          done = @changed_keys - pending
           entries = done.select { |key| @declared.key?(key) }.to_h { |key| [key, [digest(key), [@words[key].pack('N*')].pack('m0')]] }
           @applied.slice(*(@applied.keys - done)).merge(entries)
         end
@@ -71,7 +71,7 @@ module PuppetX
         def rare(words)
           return [] if words.empty? || @applied.empty?
 
-          words - (@applied.keys - @keys).flat_map { |key| applied_words(key) }
+          words - (@applied.keys - @changed_keys).flat_map { |key| applied_words(key) }
         end
       end
     end

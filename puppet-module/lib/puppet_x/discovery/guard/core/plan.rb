@@ -28,7 +28,7 @@ module PuppetX
           @scope = scope
           @groups = {}
           @changes_at = {}.compare_by_identity
-          commit.keys.each { |key| add(key) }
+          commit.changed_keys.each { |key| add(key) }
           commit.sharing_words(scope.moved_ports).each { |keys| join(*keys.grep_v(ACCOUNT).select { |key| may_wait?(key) }) }
           join_backends(units.select { |unit| @groups[unit] && changes(@groups[unit]).any? })
           nil while units.filter_map { |unit| @groups[unit] }.uniq.any? { |group| join_dependents(group) }
@@ -55,7 +55,8 @@ module PuppetX
         def dependents(changes, units, seen = {}.compare_by_identity)
           # Many programs share one reload of systemd or one update of apt, which each change runs again.
           shared = changes.flat_map(&:targets).uniq.select { |target| target.refresh_only? && @scope.owners(target).empty? }
-          follow(changes, seen) { |one| !shared.include?(one) } | follow(shared, {}) { |one| needs_shared?(one, units) }
+          direct = follow(changes, seen) { |one| !shared.include?(one) }
+          direct | follow(shared, {}) { |one| needs_shared?(one, units) }
         end
 
         private

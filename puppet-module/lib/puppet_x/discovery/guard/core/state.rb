@@ -36,7 +36,8 @@ module PuppetX
         def initialize(stored = {})
           # Version 0.4.0 has stored less.
           stored = { 'guarded' => stored['purgeable'], 'changed' => stored['open'].dup }.merge(stored)
-          @instances, @refreshes, @held, @failed, @created, @guarded, @applied = [*TABLES, 'guarded', 'applied'].map { |key| stored[key] || {} }
+          @instances, @refreshes, @held, @failed, @created = TABLES.map { |key| stored[key] || {} }
+          @guarded, @applied = %w[guarded applied].map { |key| stored[key] || {} }
           @open, @changed, @unproved, @valid = LISTS.map { |key| stored[key] || [] }
         end
 

@@ -64,7 +64,8 @@ module Shapes
   def upgrade
     declare 'apt::update', "exec { 'update': command => 'copy var/*/source var/shared/lists', refreshonly => true }"
     declare place, file("var/#{program}/source", "notify => Class['apt::update']")
-    declare "#{program}::install", "Class['apt::update'] -> package { '#{program}': ensure => '#{port_of(program, 0)}.#{version}' } ~> #{service}"
+    release = "#{port_of(program, 0)}.#{version}"
+    declare "#{program}::install", "Class['apt::update'] -> package { '#{program}': ensure => '#{release}' } ~> #{service}"
   end
 
   # apt: an update in every run.
@@ -152,7 +153,7 @@ module Shapes
 
   # Another class replaces the directory that the program serves.
   def document_root
-    (2..8).each { |number| declare 'releases', "file { '#{path("#{var}.#{number}")}': ensure => #{number == version ? 'file' : 'absent'} }" }
+    (2..8).each { |one| declare 'releases', "file { '#{path(var)}.#{one}': ensure => #{one == version ? 'file' : 'absent'} }" }
     declare config, file(etc, "notify => #{service}", content: path("#{var}.#{version}"))
   end
 
