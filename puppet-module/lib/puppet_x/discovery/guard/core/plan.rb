@@ -66,7 +66,8 @@ module PuppetX
           join(key, *(resources.empty? ? @scope.of_last_run(key) : resources.flat_map { |resource| @scope.owners(resource) }))
           return unless may_wait?(key)
 
-          resources.select(&:acts?).flat_map { |one| [one, *one.refreshed.select(&:restarts?)] }.each { |one| (@changes_at[one] ||= []) << key }
+          affected = resources.select(&:acts?).flat_map { |one| [one, *one.refreshed.select(&:restarts?)] }
+          affected.each { |one| (@changes_at[one] ||= []) << key }
         end
 
         def may_wait?(key)
