@@ -279,10 +279,11 @@ module Discovery
     # systemd does not watch the directories while this program runs, nor for a moment after that. So it must handle the
     # last change before it ends: changes at the end of a run follow within moments, those of operators within seconds.
     def follow
+      watched = [@conf || DEBIAN_CONF, ALL_IN_ONE_CONF, *[SUMMARY, REPORT, RUN_LOCK, DISABLED].flat_map { |name| paths(name) }]
       before = pid = nil
       quiet = 0
       while quiet < QUIET || alive?(pid)
-        now = fingerprint
+        now = fingerprint(watched)
         quiet = now == before ? quiet + 1 : 0
         pid = copy if quiet.zero?
         before = now
@@ -304,6 +305,11 @@ module Discovery
 
         report = nil
       end
+      # Parsing takes a second for 20,000 resources, so a change of a lock does not repeat it.
+      files = [usual_tags, fingerprint([summary, report].compact)]
+      return if files == @copied
+
+      @copied = files
       text = summary && read(summary, SUMMARY_BYTES)
       run = text && Run.new(text, report_texts(report))
       run = refuse(summary, 'it has no time of a last run; the next run of Puppet fixes it') if run && !run.time?
@@ -358,10 +364,8 @@ module Discovery
       summary&.start_with?('/opt/puppetlabs/') || File.exist?(ALL_IN_ONE_CONF) ? ALL_IN_ONE_CONF : DEBIAN_CONF
     end
 
-    def fingerprint
-      [@conf || DEBIAN_CONF, ALL_IN_ONE_CONF, *[SUMMARY, REPORT, RUN_LOCK, DISABLED].flat_map { |name| paths(name) }].map do |path|
-        status(path)&.then { |it| [it.ino, it.size, it.mtime, it.ctime] }
-      end
+    def fingerprint(files)
+      files.map { |path| status(path)&.then { |found| [found.ino, found.size, found.mtime, found.ctime] } }
     end
 
     def paths(name)
