@@ -25,7 +25,7 @@ License: Apache-2.0 AND MIT AND BSD-3-Clause AND GPL-2.0-only WITH Classpath-exc
 %{?maintainer:Packager: %{maintainer}}
 # For the C functions that the agent finds at run time. rpm adds what the ELF files of the runtime need.
 Requires: libc.so.6(GLIBC_2.28)(64bit)
-Requires: coreutils, diffutils, findutils, gawk, grep, gzip, sed, /usr/bin/flock
+Requires: coreutils, diffutils, findutils, grep, gzip, sed, /usr/bin/flock
 Requires(pre): /usr/sbin/groupadd, /usr/sbin/useradd
 # From version 4.19 on, rpm requires a package that provides the owners of files.
 Provides: user(discovery), group(discovery)

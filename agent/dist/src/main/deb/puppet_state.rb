@@ -12,7 +12,7 @@
 #
 # DISCOVERY_PUPPET_DIRS   directories of Puppet, separated by blanks
 # DISCOVERY_PUPPET_CONF   path of puppet.conf
-# DISCOVERY_PUPPET_OUT    output directory
+# DISCOVERY_PUPPET_OUT    output directory; with the suffix .kept, that for what must outlast a reboot
 # DISCOVERY_GROUP         group that can read the copies
 
 require 'etc'
@@ -247,15 +247,19 @@ module Discovery
     PID_BYTES = 16
     # Seconds without a change before --follow ends.
     QUIET = 10
+    # Seconds without a run of "puppet agent" after which a machine counts as moved to "puppet apply".
+    MOVED = 86_400
 
     def initialize(environment)
       given = environment.reject { |_, value| value.empty? }
       @directories = given.fetch('DISCOVERY_PUPPET_DIRS', DIRECTORIES).split
       @conf = given['DISCOVERY_PUPPET_CONF']
       @out = given.fetch('DISCOVERY_PUPPET_OUT', '/run/discovery/puppet')
+      @kept = given.key?('DISCOVERY_PUPPET_OUT') ? "#{@out}.kept" : '/var/lib/discovery-puppet'
       @group = Etc.getgrnam(given.fetch('DISCOVERY_GROUP', 'discovery')).gid
       prepare(File.dirname(@out), 0o755, 'run chown root and chmod 0755 on it')
       prepare_for_agent(@out)
+      prepare(@kept, 0o700, 'remove it')
     rescue ArgumentError => e
       abort "puppet-state: not written directory=#{@out} why=#{e.message}; reinstall the package discovery"
     end
@@ -316,16 +320,21 @@ module Discovery
       publish_run(run, usual_tags)
     end
 
-    # A partial run leaves the result of the last whole one in place.
+    # A partial run leaves the result of the last whole one in place, also after a reboot.
     def publish_run(run, usual_tags)
-      usual_rank = read("#{@out}/usual_rank", 1).to_i
-      publish('usual_rank', run.rank.to_s) if run && run.rank > usual_rank
       partial = run&.partial?(usual_rank, usual_tags)
       prepare_for_agent("#{@out}/partial") if partial
-      (partial ? { 'partial/' => run } : { 'partial/' => nil, '' => run }).each do |place, shown|
-        publish("#{place}changed_resources", shown&.resources)
-        publish("#{place}#{SUMMARY}", shown&.summary)
+      { 'changed_resources' => run&.resources, SUMMARY => run&.summary }.each do |name, text|
+        publish("partial/#{name}", partial ? text : nil)
+        publish(name, partial ? read("#{@kept}/#{name}", SUMMARY_BYTES) : text)
+        publish(name, text, @kept) unless partial
       end
+      publish('rank', run.rank.to_s, @kept) if run && !partial && run.rank.positive?
+    end
+
+    def usual_rank
+      rank = read("#{@kept}/rank", 1).to_i
+      Time.now - changed_at("#{@kept}/#{SUMMARY}") > MOVED ? [rank, 1].min : rank
     end
 
     def report_texts(path)
@@ -411,14 +420,14 @@ module Discovery
     end
 
     # Replaces a file atomically, or removes it. An unchanged file stays, so that processes that watch it are not notified.
-    def publish(name, text)
-      path = "#{@out}/#{name}"
+    def publish(name, text, directory = @out)
+      path = "#{directory}/#{name}"
       return if text&.b == (File.binread(path) if File.exist?(path))
       return File.delete(path) unless text
 
-      File.binwrite("#{@out}/.next", text)
-      File.chown(nil, @group, "#{@out}/.next")
-      File.rename("#{@out}/.next", path)
+      File.binwrite("#{directory}/.next", text)
+      File.chown(nil, @group, "#{directory}/.next")
+      File.rename("#{directory}/.next", path)
     end
 
     def prepare_for_agent(directory)

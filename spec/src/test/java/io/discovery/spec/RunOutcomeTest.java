@@ -171,6 +171,11 @@ class RunOutcomeTest {
       previous = copied("partial/" + SUMMARY);
     }
 
+    agent.apply(NOTIFY);
+    Files.move(home.resolve("copy"), home.resolve("copy-before-the-reboot"));
+    copy();
+    assertEquals(whole, copied(SUMMARY));
+
     Files.writeString(home.resolve("confdir/puppet.conf"), "tags = notify\n");
     agent.run(REQUESTED);
     copy();
