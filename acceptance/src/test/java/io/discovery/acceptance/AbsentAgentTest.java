@@ -65,6 +65,7 @@ class AbsentAgentTest {
       awaitOutput(client, cause, "info");
       server.kill();
       awaitOutput(client, "which servers are running", "why", "web");
+      awaitOutput(client, "Check which servers run: discovery members", "status", "-timeout=50s");
     }
   }
 
