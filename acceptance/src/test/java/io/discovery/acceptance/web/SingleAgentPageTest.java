@@ -157,6 +157,8 @@ class SingleAgentPageTest {
       browser.await(".gap", "from 3 Feb 2020, 02:30 to 3 Feb 2020, 03:30");
       browser.go("services/never");
       browser.await(".figures", "unknown");
+      browser.go("services?sort=availability");
+      browser.await("tbody tr:first-child", "web", "%");
     } finally {
       browser.zone("");
     }

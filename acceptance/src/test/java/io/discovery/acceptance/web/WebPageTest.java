@@ -121,10 +121,6 @@ class WebPageTest extends Scenario {
     browser.await(".problem.maintenance", "cache is in maintenance", "new disk");
     browser.await(".problem .badge", "Critical Degraded Maintenance");
     browser.await("h1", "1 service is down, 1 service is degraded");
-    browser.go("services");
-    browser.click("Availability");
-    browser.await("th[aria-sort]", "Availability");
-    browser.await("tbody tr:first-child", "cache", "%");
   }
 
   @Test

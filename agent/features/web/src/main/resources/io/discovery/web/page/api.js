@@ -51,6 +51,8 @@ export function path(parts, ...values) {
 /**
  * Resolves to {data, text, index, hasLeader}; data is null if the object does not exist.
  * `accept` lists further statuses whose body is JSON.
+ * @param {string} target
+ * @param {{method?: string, body?: BodyInit, signal?: AbortSignal, accept?: number[]}} options
  */
 export async function request(target, { method = 'GET', body, signal, accept = [] } = {}) {
   const local = LOCAL.test(target);

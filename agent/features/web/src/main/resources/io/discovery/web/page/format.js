@@ -23,7 +23,10 @@ export function span(from, until) {
 export const clock = (when) => TIME.format(new Date(when));
 export const day = (when) => DAY.format(new Date(when));
 
-/** A sentence of the agent, with its times in the browser's zone like all others. */
+/**
+ * A sentence of the agent, with its times in the browser's zone like all others.
+ * @type {(text: string) => string}
+ */
 export const local = (text) =>
   text.replace(/(?<![^\s(])\d{4}-\d\d-\d\dT[\d:.]+Z(?=[.,:;)]*(\s|$))/g, (when) => (Number.isNaN(Date.parse(when)) ? when : time(when)));
 

@@ -181,7 +181,10 @@ export function useHistories(rows) {
         }
         const answer = await request(path`timeline/availability/${next.Name}?stale&steps=24`, { signal: abort.signal }).catch((error) => ({ error }));
         answers.set(next.Name, { ...answer, status: next.Status, at: Date.now() });
-        if (due.length === 1 || Date.now() - drawn > 500) redraw((drawn = Date.now()));
+        if (due.length === 1 || Date.now() - drawn > 500) {
+          drawn = Date.now();
+          redraw((/** @type {number} */ n) => n + 1);
+        }
       }
     })();
     return () => abort.abort();
