@@ -274,20 +274,14 @@ class RollingTest {
     c.signal("TERM");
     c.awaitEnd();
     assertSays(POSTPONED, "c reboots", rolling(b, "-service=cache -wait=1s", "true"));
-    assertSays(
-        1,
-        "would have to wait: cache is allowed",
-        b.command("rolling", "-reboot", "-dry-run").run());
+    assertSays(1, "and c reboots", b.command("rolling", "-reboot", "-dry-run").run());
 
     Path file = c.definitions().resolveSibling("data/rolling.json");
     String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
     Files.writeString(file, Files.readString(file).replace(boot, "earlier"));
     c.start().ready();
     assertSays(POSTPONED, "c reboots", rolling(b, "-service=cache -wait=1s", "true"));
-    assertSays(
-        1,
-        "would have to wait: cache is allowed",
-        b.command("rolling", "-reboot", "-dry-run").run());
+    assertSays(1, "and c reboots", b.command("rolling", "-reboot", "-dry-run").run());
     Files.writeString(up(c, "queue"), "");
     assertSays(0, "Restarted", rolling(b, "-service=cache", "true"));
     awaitAnswers("queue", 2);
