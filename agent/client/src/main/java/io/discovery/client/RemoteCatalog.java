@@ -381,25 +381,20 @@ public final class RemoteCatalog
 
   @Override
   public CompletionStage<Applied> submit(Command command, String token, Origin origin) {
-    return left
-        ? CompletableFuture.failedStage(
-            new CommandFailure(
-                CommandFailure.Kind.REFUSED,
-                "the write was refused, because this agent has left the cluster"))
-        : send(command, token)
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure != null) {
-                    choice.writeFailed(scheduler.nanos());
-                  }
-                })
-            .thenCompose(
-                applied -> {
-                  long index = follower.cache().toLocalIndex(applied.index());
-                  return writes
-                      .awaitIndex(index)
-                      .thenApply(_ -> new Applied(index, applied.result()));
-                });
+    if (left) {
+      return CompletableFuture.failedStage(
+          new CommandFailure(
+              CommandFailure.Kind.REFUSED,
+              "the write was refused, because this agent has left the cluster"));
+    }
+    choice.writeSent(scheduler.nanos());
+    return send(command, token)
+        .whenComplete((_, failure) -> choice.writeEnded(scheduler.nanos(), failure != null))
+        .thenCompose(
+            applied -> {
+              long index = follower.cache().toLocalIndex(applied.index());
+              return writes.awaitIndex(index).thenApply(_ -> new Applied(index, applied.result()));
+            });
   }
 
   /**

@@ -184,7 +184,8 @@ class SourceChoiceTest {
     assertEquals(10, held(WEB, OLD, rebuilt));
     for (int i = 0; i < 8; i++) {
       pass(5);
-      client.writeFailed(now);
+      client.writeSent(now);
+      client.writeEnded(now, /* failed= */ true);
     }
     report(client, true, false);
 
@@ -232,7 +233,8 @@ class SourceChoiceTest {
   @Test
   void theWaitOutlastsTheNextAttemptOfAFailedWrite() {
     assertEquals(10, held(WEB, OLD, new Version(2, 5)));
-    client.writeFailed(now);
+    client.writeSent(now);
+    client.writeEnded(now, /* failed= */ true);
 
     assertEquals(15, held(WEB, OLD, new Version(2, 5)));
   }

@@ -21,6 +21,11 @@ final class Settling {
   private long begunAt = NEVER;
   private long until;
 
+  /** The writes of this agent that have no result yet, and since when there has been one. */
+  private int writes;
+
+  private long writingSince;
+
   /** Whether the time begins again if the leader is lost. */
   private boolean holding;
 
@@ -70,15 +75,28 @@ final class Settling {
     }
   }
 
+  void writeSent(long now) {
+    writingSince = writes++ == 0 ? now : writingSince;
+  }
+
+  void writeEnded(long now, boolean failed) {
+    if (failed) {
+      prolong(now);
+    }
+    writes--;
+  }
+
   boolean awaitsLeader() {
     return holding && begunAt == NEVER;
   }
 
+  /** A write's timeout is no shorter than the time, so its failure could come too late. */
   boolean lasts(long now) {
-    return begunAt != NEVER && now < until;
+    return begunAt != NEVER
+        && (now < until || (writes > 0 && writingSince < until && now - begunAt < MAX_SETTLE));
   }
 
   long remaining(long now) {
-    return lasts(now) ? until - now : 0;
+    return lasts(now) ? (now < until ? until - now : SECOND) : 0;
   }
 }

@@ -210,9 +210,13 @@ public final class SourceChoice {
     settling.interrupt();
   }
 
-  /** A write has failed. After a rebuild, those of the other agents probably fail, too. */
-  public synchronized void writeFailed(long now) {
-    settling.prolong(now);
+  public synchronized void writeSent(long now) {
+    settling.writeSent(now);
+  }
+
+  /** If a write fails after a rebuild, those of the other agents probably fail, too. */
+  public synchronized void writeEnded(long now, boolean failed) {
+    settling.writeEnded(now, failed);
   }
 
   /**
