@@ -223,6 +223,15 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
       expect([change?(file, paused: 'api'), change?(api), run.skip?(web), change?(web, :start)]).to eq [false, false, false, true]
     end
 
+    it 'does not fail the turn for an unguarded resource that only comes after it' do
+      web.dependents << (later = declare('Exec[later]'))
+      commit(file => 1, later => 2)
+      [file, web].each { |resource| change?(resource) && run.settled(resource) }
+      change?(later)
+      run.failed(later, false)
+      expect(run.conclude.failure(run.units.last)).to be_nil
+    end
+
     it 'drains before the first change of the group, although that alone would need no drain' do
       page = declare('File[/page]', 'Class[Profile::Web]')
       commit(file => 1, page => 2)
@@ -242,6 +251,13 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
         expect(run.refresh(web)).to be_a described_class::Apply
       end
     end
+  end
+
+  it 'does not couple services through a resource that is declared noop' do
+    file = declare('File[/web]', targets: [web])
+    commit(file => 1)
+    declare('File[/both]', targets: [web, api], declared_noop?: true)
+    expect(change?(file, paused: 'api')).to be true
   end
 
   context 'when an instance without manages moves to a port that the catalog already has' do

@@ -15,7 +15,9 @@ module PuppetX
         def initialize(catalog, state)
           @applied = state.applied.dup
           @declared = catalog.declared.reject { |resource| resource.relay? || resource.type == :notify }.group_by(&:key)
-          @changed_keys = (@declared.keys | @applied.keys).reject { |key| @applied.dig(key, 0) == digest(key) }
+          @changed_keys = (@declared.keys | @applied.keys).reject do |key|
+            @applied.dig(key, 0) == digest(key) || resources(key).any?(&:declared_noop?)
+          end
           @words = @changed_keys.to_h { |key| [key, resources(key).flat_map(&:words).uniq] }
           @replaces_rule = @changed_keys.any? { |key| key.start_with?('firewalld_') && state.guarded.key?(key) }
         end

@@ -140,7 +140,7 @@ module PuppetX
             kept[resource.key] = kept.fetch(resource.key, []) | ids if ids.any?
           end
           @state.guarded = kept
-          @state.applied = commit.applied(pending | @catalog.declared.select(&:declared_noop?).map(&:key))
+          @state.applied = commit.applied(pending)
         end
       end
     end

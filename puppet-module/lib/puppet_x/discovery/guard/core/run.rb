@@ -120,7 +120,7 @@ module PuppetX
         # @return [Conclusion] for a run that has reached the end of its catalog
         def conclude
           @failures.each do |resource|
-            ids = (owners(resource) | @plan.groups(resource).flat_map(&:units)).flat_map(&:ids) & @state.open
+            ids = owners(resource).flat_map(&:ids) & @state.open
             @state.failed[resource.ref] = ids if ids.any?
           end
           Conclusion.new(self, @units.select(&:waited?), @settled)
