@@ -12,9 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A good commit ends as it would under plain Puppet, only later: generated sequences of commits,
- * applied with and without the guard. {@code -Dguard.cases=N} sets the number of cases for each
- * version, {@code -Dguard.first=N} the first seed of all versions.
+ * A good commit ends as it would under plain Puppet, only later, and a held instance keeps working:
+ * generated sequences of commits and drift, applied with and without the guard. {@code
+ * -Dguard.cases=N} sets the number of cases for each version, {@code -Dguard.first=N} the first
+ * seed of all versions.
  */
 @Tag("extended")
 class GoodCommitsTest {
