@@ -57,7 +57,7 @@ final class DefinitionFiles {
     for (String path : paths) {
       byte[] content = files.size() < MAX_READ ? read(path) : new byte[0];
       boolean mentioned =
-          name.matcher(path).find()
+          name.matcher(path.substring(path.lastIndexOf('/') + 1)).find()
               || name.matcher(new String(content, StandardCharsets.UTF_8)).find();
       files.add(
           new ExplanationInput.File(
