@@ -115,6 +115,16 @@ module Discovery
       other_manifest || @sections['discovery'].key?('partial') || (@skips_builtin && !usual_tags)
     end
 
+    def noop?
+      @sections['report'].key?('noop')
+    end
+
+    # Whether only a real run can tell that the machine has recovered.
+    def unfinished?
+      outcome = @sections['report'].values_at('status', 'cached_catalog_status')
+      !noop? && (outcome.include?('failed') || outcome.include?('on_failure') || @sections['discovery'].key?('held'))
+    end
+
     def summary
       lines = [*SECTIONS, 'report'].reject { |name| @sections[name].empty? }.flat_map do |name|
         ["#{name}:", *@sections[name].map { |key, value| "  #{key}: #{quoted(value)}".rstrip }]
@@ -247,7 +257,7 @@ module Discovery
     PID_BYTES = 16
     # Seconds without a change before --follow ends.
     QUIET = 10
-    # Seconds without a run of "puppet agent" after which a machine counts as moved to "puppet apply".
+    # Seconds without a whole run after which a machine counts as moved to "puppet apply", or to noop.
     MOVED = 86_400
 
     def initialize(environment)
@@ -322,19 +332,26 @@ module Discovery
 
     # A partial run leaves the result of the last whole one in place, also after a reboot.
     def publish_run(run, usual_tags)
-      partial = run&.partial?(usual_rank, usual_tags)
+      partial = run && (run.partial?(usual_rank, usual_tags) || (run.noop? && recent? && status("#{@kept}/unfinished")))
       prepare_for_agent("#{@out}/partial") if partial
       { 'changed_resources' => run&.resources, SUMMARY => run&.summary }.each do |name, text|
         publish("partial/#{name}", partial ? text : nil)
         publish(name, partial ? read("#{@kept}/#{name}", SUMMARY_BYTES) : text)
         publish(name, text, @kept) unless partial
       end
-      publish('rank', run.rank.to_s, @kept) if run && !partial && run.rank.positive?
+      return if partial || run.nil?
+
+      publish('rank', run.rank.to_s, @kept) if run.rank.positive?
+      publish('unfinished', run.unfinished? ? '' : nil, @kept)
     end
 
     def usual_rank
       rank = read("#{@kept}/rank", 1).to_i
-      Time.now - changed_at("#{@kept}/#{SUMMARY}") > MOVED ? [rank, 1].min : rank
+      recent? ? rank : [rank, 1].min
+    end
+
+    def recent?
+      Time.now - changed_at("#{@kept}/#{SUMMARY}") < MOVED
     end
 
     def report_texts(path)

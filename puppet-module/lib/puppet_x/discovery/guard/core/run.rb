@@ -150,7 +150,7 @@ module PuppetX
           return true if resource.type == :notify
           return false if new?(resource) || @scope.definition?(resource) || owners(resource).any? { |unit| unit.among?(@state.changed) }
 
-          resource.refreshed.none? { |target| target.restarts? && @scope.owners(target).any? }
+          [*([resource] if resource.type == :exec), *resource.refreshed].none? { |one| one.restarts? && @scope.owners(one).any? }
         end
 
         def interrupts?(resource)

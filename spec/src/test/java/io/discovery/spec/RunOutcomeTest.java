@@ -161,6 +161,7 @@ class RunOutcomeTest {
             () -> agent.run(REQUESTED, "--tags=service"),
             () -> agent.run(REQUESTED, "--skip_tags=file"),
             () -> agent.apply(NOTIFY),
+            () -> agent.run(REQUESTED, "--noop"),
             () -> runAndCopy(version, NOTIFY, REQUESTED, "--tags=notify"));
     String previous = "";
     for (Executable each : partialRuns) {

@@ -183,7 +183,7 @@ class RollingTest {
     awaitAnswers("ldap", 1);
     assertSays(
         POSTPONED,
-        "of 2 instances unavailable, and stopped was stopped",
+        "of 2 instances unavailable, and stopped is down",
         rolling(a, "-service=ldap -wait=1s", "true"));
     rolling(server, "release stopped").requireSuccess();
     assertSays(0, "Restarted", rolling(a, "-service=ldap", "true"));

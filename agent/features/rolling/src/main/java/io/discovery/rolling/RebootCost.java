@@ -66,7 +66,9 @@ record RebootCost(String node, List<InstanceHealthJson> services, String obstacl
       return StatusText.bad("down, because no other machine has a healthy instance");
     }
     if (!of.healthy()) {
-      return "no change, because this machine does not serve it now";
+      return of.answered()
+          ? "loses an instance that has failed, which protect_threshold keeps in DNS"
+          : "no change, because this machine does not serve it now";
     }
     return left == 1 ? "1 healthy instance remains" : left + " healthy instances remain";
   }

@@ -160,6 +160,7 @@ abstract class TurnVerb extends ApiVerb {
     if (turn.phase() == Phase.WAITING) {
       String obstacle = turn.obstacle();
       if (!obstacle.isEmpty()) {
+        // By this word, the Puppet module knows that conditions may have changed meanwhile.
         show("Waiting: " + obstacle);
       }
       // Without an obstacle, the servers have only just become able to decide.

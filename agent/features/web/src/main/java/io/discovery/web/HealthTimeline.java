@@ -27,7 +27,7 @@ final class HealthTimeline {
   /**
    * When a status began.
    *
-   * @param exact false if it began before the first observation, at an unknown time
+   * @param exact false if it may have begun before its instance was first observed
    */
   record Since(long millis, boolean exact) {}
 
@@ -47,7 +47,7 @@ final class HealthTimeline {
     wallTimes = times;
     Registry before = last;
     last = registry;
-    Since time = new Since(now, before != null);
+
     MapDiff.between(
         before == null ? Collections.emptySortedMap() : before.nodes(),
         registry.nodes(),
@@ -55,7 +55,18 @@ final class HealthTimeline {
             MapDiff.between(
                 checks(old),
                 checks(next),
-                (id, was, is) -> changed(new Id(node, id), was, is, time)));
+                (id, was, is) ->
+                    changed(
+                        new Id(node, id),
+                        was,
+                        is,
+                        new Since(now, was != null || isKnown(old, is)))));
+  }
+
+  /** An instance that returns with its agent may have failed long before. */
+  private static boolean isKnown(@Nullable NodeEntry before, @Nullable Versioned<Check> added) {
+    String id = added == null ? "" : added.value().serviceId();
+    return before != null && (id.isEmpty() || before.services().containsKey(id));
   }
 
   private static SortedMap<String, Versioned<Check>> checks(@Nullable NodeEntry node) {

@@ -5,6 +5,7 @@ import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.web.HealthSummary.Status;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -174,14 +175,20 @@ record ProblemList(Status status, String headline, List<Entry> entries) {
         others++;
       }
     }
-    int down =
-        (int)
-            health.services.values().stream()
-                .filter(each -> each.status() == Status.CRITICAL && services.contains(each.name()))
-                .count();
+    List<Status> statuses =
+        health.services.values().stream()
+            .filter(each -> services.contains(each.name()))
+            .map(HealthSummary.Problem::status)
+            .toList();
     return Stream.of(
-            clause(down, "service is down", "services are down"),
-            clause(services.size() - down, "service is degraded", "services are degraded"),
+            clause(
+                Collections.frequency(statuses, Status.CRITICAL),
+                "service is down",
+                "services are down"),
+            clause(
+                Collections.frequency(statuses, Status.DEGRADED),
+                "service is degraded",
+                "services are degraded"),
             clause(machines.size(), "machine is down", "machines are down"),
             services.isEmpty()
                 ? clause(others, "problem needs attention", "problems need attention")

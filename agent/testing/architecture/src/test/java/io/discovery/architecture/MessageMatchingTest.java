@@ -156,6 +156,7 @@ class MessageMatchingTest {
         .matcher(Project.read(shipped(ADAPTER + ".java").getFirst()))
         .results()
         .forEach(each -> words.add(ADAPTER + "." + each.group(1)));
+    words.add("show(\"Waiting: ");
     words.removeIf(code::contains);
     assertEquals(List.of(), words, "released agents and Puppet modules depend on these words");
   }

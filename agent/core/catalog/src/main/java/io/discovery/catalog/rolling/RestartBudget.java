@@ -111,7 +111,7 @@ public final class RestartBudget {
 
     Departures.stopped(state, service).entrySet().stream()
         .filter(it -> !gone.contains(it.getKey().node()))
-        .forEach(it -> unavailable.putIfAbsent(it.getKey(), it.getValue() + " was stopped"));
+        .forEach(it -> unavailable.putIfAbsent(it.getKey(), it.getValue() + " is down"));
     // Clients of the catalog API may write any text.
     limit =
         limits.stream()

@@ -309,6 +309,9 @@ final class ServiceIncidents {
     if (excluded > 0 && health.healthy() == 0) {
       down += ", " + excluded + " more out of service";
     }
+    if (health.answered() > health.healthy()) {
+      down += ", but kept in DNS by protect_threshold";
+    }
     return MachineService.of(service)
         .map(it -> it.failure(nodes))
         .orElse(

@@ -119,7 +119,8 @@ final class EventText {
       case MACHINE_JOINED -> "joined";
       case MACHINE_FAILED -> "went down: its agent does not answer";
       case MACHINE_RETURNED -> "returned";
-      case MACHINE_LEFT -> "went down or was removed";
+      case MACHINE_LEFT ->
+          of.cause() == Cause.MACHINE ? "went down: its agent was stopped" : "left the catalog";
       case PUPPET_CHANGED -> "changed resources";
       case PUPPET_FAILED, TURN_FAILED -> "failed";
       case PUPPET_HELD -> "held changes";

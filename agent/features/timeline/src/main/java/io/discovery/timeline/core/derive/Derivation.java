@@ -73,6 +73,9 @@ public final class Derivation {
     if (before.registry() != after.registry() || before.expected() != after.expected()) {
       List<NodeDiff> nodes = NodeDiff.of(entry);
       nodes.forEach(node -> NodeEvents.addCauses(node, events));
+      if (before.expected() != after.expected()) {
+        NodeEvents.addExpiredMaintenance(events);
+      }
       new InstanceEvents(events, tallies, outages, onlyPassing).add(nodes);
       NodeEvents.addOtherResults(nodes, events);
     }

@@ -1,5 +1,8 @@
 package io.discovery.timeline.core.derive;
 
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.expected.Absence;
+import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
@@ -22,14 +25,54 @@ final class NodeEvents {
     EventKind kind = kind(node);
     if (kind != null) {
       Event.Builder event = events.onMachine(Event.of(kind), node.name());
-      events.add(kind == EventKind.MACHINE_LEFT ? events.byClient(event) : event);
+      if (kind == EventKind.MACHINE_LEFT) {
+        boolean stopped =
+            Expectations.absentOn(events.entry.after(), node.name()).stream()
+                .anyMatch(it -> it.cause() == Absence.Cause.SHUT_DOWN);
+        event = stopped ? event.cause(Event.Cause.MACHINE) : events.byClient(event);
+      }
+      events.add(event);
     }
     for (NodeDiff.CheckDiff each : node.checks) {
       Check check = each.latest();
-      if (isIntervention(check) && !Turn.isDrain(check) && hasTarget(node.after, check)) {
+      if (isIntervention(check)
+          && !Turn.isDrain(check)
+          && hasTarget(node.after, check)
+          && !isContinued(each, node.name(), events.entry.before())) {
         events.add(intervention(node.name(), check, each.after() != null, events));
       }
     }
+  }
+
+  /** Whether the check returns with its machine, which was in maintenance while it was absent. */
+  private static boolean isContinued(NodeDiff.CheckDiff check, String node, Snapshot before) {
+    return check.before() == null
+        && Expectations.absentOn(before, node).stream().anyMatch(it -> has(it, check.latest()));
+  }
+
+  /** Adds the end of each maintenance that has expired while its machine was absent. */
+  static void addExpiredMaintenance(EntryEvents events) {
+    Snapshot after = events.entry.after();
+    Set<List<String>> reported = new HashSet<>();
+    for (Absence was : Expectations.absent(events.entry.before())) {
+      Absence still = after.expected().absences().get(was.key());
+      NodeEntry node = after.registry().findNode(was.node().name());
+      boolean back = node != null && node.services().containsKey(was.service().id());
+      for (Check check : was.checks()) {
+        boolean ended =
+            node != null && back
+                ? !node.checks().containsKey(check.id())
+                : still != null && !has(still, check);
+        if (ended && isIntervention(check) && reported.add(List.of(was.key().node(), check.id()))) {
+          Event.Builder end = intervention(was.node().name(), check, false, events);
+          events.add(check.serviceId().isEmpty() ? end : end.service(was.service().name()));
+        }
+      }
+    }
+  }
+
+  private static boolean has(Absence absence, Check check) {
+    return absence.checks().stream().anyMatch(each -> each.id().equals(check.id()));
   }
 
   private static @Nullable EventKind kind(NodeDiff node) {

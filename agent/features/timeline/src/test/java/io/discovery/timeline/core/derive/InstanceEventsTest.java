@@ -68,12 +68,28 @@ class InstanceEventsTest {
         "instance.entered n1 web w MACHINE");
     log.expect(
         new Command.DeregisterNode("n1"),
-        "machine.left n1 web",
+        "machine.left n1 web MACHINE",
         "instance.left n1 web w MACHINE Absent: the machine is shut down");
     log.expect(
         new ExpectedCommands.Retire("n1", "bob"),
         "operator.action n1 web node.retire",
         "instance.removed n1 web w it is no longer expected");
+  }
+
+  @Test
+  void maintenanceBeginsAndEndsOnceAcrossAReboot() {
+    Check maintenance = intervention(Intervention.Kind.MAINTENANCE, "w", "bob");
+    log.apply(register("n1", WEB, maintenance));
+    for (Check[] afterBoot : new Check[][] {{maintenance}, {}}) {
+      log.apply(new ExpectedCommands.Declare("n1", List.of("w"), false));
+      log.apply(new Command.DeregisterNode("n1"));
+      assertEquals(
+          afterBoot.length == 0 ? List.of("maintenance.end") : List.of(),
+          log.apply(register("n1", WEB, afterBoot)).stream()
+              .filter(each -> each.kind() == EventKind.OPERATOR_ACTION)
+              .map(Event::subject)
+              .toList());
+    }
   }
 
   @Test
