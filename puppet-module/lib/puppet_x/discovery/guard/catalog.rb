@@ -44,6 +44,14 @@ module PuppetX
           @concats[path]
         end
 
+        # The declared directories that contain a path.
+        def directories_of(path)
+          return [] if path.count('/') < 2
+
+          @paths ||= declared.select(&:path).to_h { |resource| [resource.path.b, true] }
+          File.dirname(path).then { |parent| [*(parent if @paths.key?(parent)), *directories_of(parent)] }
+        end
+
         # The declared resources that purge, tidy or recurse.
         def generators
           @generators ||= declared.select(&:generator?)

@@ -66,12 +66,17 @@ module PuppetX
           @digest ||= Digest::SHA256.hexdigest([*parameters.sort.flatten, *fragments.map(&:digest).sort].join("\0"))[0, 16]
         end
 
-        # Checksums of the words in its values; none if it is to be absent or stopped.
+        # Checksums of the words in its values, and of the declared directories above them; none if it is to be absent or stopped.
         def words
           return [] if puppet.deleting? || stopped?
 
-          own = [puppet.name.to_s.b, *parameters.reject { |name, _| name == :mode }.values].join("\n").scan(WORD).uniq.first(MOST_WORDS)
-          own.map { |word| Zlib.crc32(word) } | fragments.flat_map(&:words)
+          values = parameters.reject { |name, _| name == :mode || (name == :ensure && type != :package) }.values
+          own = [puppet.name.to_s.b, *values].join("\n").scan(WORD).uniq.first(MOST_WORDS)
+          (own | own.flat_map { |word| @catalog.directories_of(word) }).map { |word| Zlib.crc32(word) } | fragments.flat_map(&:words)
+        end
+
+        def path_word
+          Zlib.crc32(path.b)
         end
 
         # Whether what it wants can change without its declaration, as with a `source` or `ensure => latest`.

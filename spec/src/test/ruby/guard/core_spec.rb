@@ -8,7 +8,7 @@ require_relative '../../../../../puppet-module/lib/puppet_x/discovery/guard/core
 class PlainResource
   LISTS = %i[containers targets dependents fragments tags own_tags filtered_ports checked_services changed_lines moved_ports words].freeze
   FLAGS = %i[relay? ends_stage? refresh_only? firewall? purged? noop? declared_noop? stopped? kept_running? generates? rule_file?
-             open_ended? purges_early?].freeze
+             open_ended? purges_early? down?].freeze
 
   attr_reader :ref, :facts
   alias label ref
@@ -47,6 +47,10 @@ class PlainResource
 
   def path
     ref[/\AFile\[(.*)\]/, 1]
+  end
+
+  def path_word
+    path.sum
   end
 
   def scheduled?
@@ -205,6 +209,14 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
       expect(next_run.change(half)).to be_a described_class::Ask
     end
 
+    it 'holds a file that a guarded one names or requires' do
+      declare('File[/conf]', targets: [web], words: ['/named'.sum])
+      named, other = %w[File[/named] File[/other]].map { |ref| declare(ref) }
+      required = declare('File[/required]', dependents: [file])
+      commit(file => 1, named => 2, required => 3, other => 4)
+      expect([named, required, other].map { |resource| change?(resource, paused: 'web') }).to eq [false, false, true]
+    end
+
     { 'comes before the service' => -> { { dependents: [web] } }, 'the profile declares' => -> { { tags: %w[profile::web] } } }
       .each do |relation, facts|
       it "holds the change of a program that #{relation}, but not without the guarded change" do
@@ -283,6 +295,20 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
     resources = facts.each_with_index.map { |more, number| declare("Exec[#{number}]", 'Class[Profile::Web]', **more) }
     commit({})
     expect(resources.map { |resource| change?(resource, paused: 'web') }).to eq [true, true, false, false, false]
+  end
+
+  it 'restores the file of a crashed service without a turn' do
+    file = declare('File[/web]', targets: [web])
+    web.facts.merge!(kept_running?: true, down?: true, words: [1])
+    commit({})
+    expect(change?(file, paused: 'web')).to be true
+  end
+
+  it 'does not drain for an unchanged exec, even in a turn' do
+    resources = [declare('File[/source]', 'Class[Profile::Web]', open_ended?: true), declare('Exec[report]', 'Class[Profile::Web]')]
+    commit({})
+    resources.each { |resource| change?(resource) }
+    expect(questions).to eq ['web slot']
   end
 
   it 'fails a turn that ends between a change and its refresh' do

@@ -22,6 +22,10 @@ module PuppetX
           @replaces_rule = @changed_keys.any? { |key| key.start_with?('firewalld_') && state.guarded.key?(key) }
         end
 
+        def declared
+          @declared.values.flatten
+        end
+
         # The declarations of a key; none for a removed one.
         def resources(key)
           @declared.fetch(key, [])

@@ -30,7 +30,9 @@ module PuppetX
           @changes_at = {}.compare_by_identity
           commit.changed_keys.each { |key| add(key) }
           commit.sharing_words(scope.moved_ports).each { |keys| join(*keys.grep_v(ACCOUNT).select { |key| may_wait?(key) }) }
-          join_backends(units.select { |unit| @groups[unit] && changes(@groups[unit]).any? })
+          changing = units.select { |unit| @groups[unit] && changes(@groups[unit]).any? }
+          changing.each { |unit| join_inputs(unit) }
+          join_backends(changing)
           nil while units.filter_map { |unit| @groups[unit] }.uniq.any? { |group| join_dependents(group) }
         end
 
@@ -87,6 +89,15 @@ module PuppetX
 
         def group_of(member)
           Group.new.tap { |group| (member.is_a?(String) ? group.keys : group.units) << member }
+        end
+
+        # A program reads the files that its configuration names or that a changed file requires, such as the key of a certificate.
+        def join_inputs(unit)
+          files = @changes_at.keys.select { |one| one.path && @scope.owners(one).empty? }
+          own = files.empty? ? [] : @commit.declared.select { |one| @scope.owners(one).include?(unit) }
+          named = own.flat_map(&:words) & files.map(&:path_word)
+          changed = changes(@groups[unit]).select(&:path)
+          join(unit, *files.select { |file| named.include?(file.path_word) || (file.dependents & changed).any? }.map(&:key))
         end
 
         # A program may be the back end of those that come after it, and of a unit whose profile declares it.

@@ -72,7 +72,7 @@ module PuppetX
           return restart_crashed(resource) if kind == :start && should_be_running?(resource)
           return Apply.new([]) if drift?(resource) && (kind || resource.type != :service)
 
-          decide(resource, !kind && interrupts?(resource))
+          decide(resource, !kind && interrupts?(resource) && (resource.type == :service || !harmless?(resource)))
         end
 
         # @return [Ask, Apply, Hold]
@@ -144,13 +144,17 @@ module PuppetX
           @commit.changes?(resource) || resource.open_ended?
         end
 
-        # Whether a change only restores what the last run has left, and restarts nothing that is guarded. In a turn, it may
-        # follow from an earlier change.
+        # In a turn, even a harmless change may follow from an earlier one.
         def drift?(resource)
-          return true if resource.type == :notify
-          return false if new?(resource) || @scope.definition?(resource) || owners(resource).any? { |unit| unit.among?(@state.changed) }
+          resource.type == :notify || (owners(resource).none? { |unit| unit.among?(@state.changed) } && harmless?(resource))
+        end
 
-          [*([resource] if resource.type == :exec), *resource.refreshed].none? { |one| one.restarts? && @scope.owners(one).any? }
+        # Whether a change only restores what the last run has left, and restarts nothing that is guarded and runs.
+        def harmless?(resource)
+          return false if new?(resource) || @scope.definition?(resource)
+
+          commands = resource.type == :exec ? [resource, *resource.refreshed] : resource.refreshed
+          commands.all? { |one| !one.restarts? || @scope.owners(one).empty? || (should_be_running?(one) && one.down?) }
         end
 
         def interrupts?(resource)
