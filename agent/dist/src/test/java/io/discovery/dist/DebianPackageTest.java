@@ -107,6 +107,7 @@ class DebianPackageTest {
     expected.put("/usr/libexec/discovery/", directory);
     expected.put("/usr/libexec/discovery/run-puppet", program);
     expected.put("/usr/libexec/discovery/puppet-state", program);
+    expected.put("/usr/libexec/discovery/puppet_run.rb", plain);
     expected.put("/usr/libexec/discovery/puppet_state.rb", plain);
     expected.put("/usr/libexec/discovery/puppet-certificates", program);
     expected.put("/usr/lib/discovery/runtime/", directory);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Bugs of the agent, as edits of its sources. */
 public enum SiteBug {
-  // Faults of version 0.5.0, searched among all events.
+  // Faults of version 0.5.0.
   REBOOT_BYPASSES_THE_GUARD(
       "",
       "promise 2",
@@ -21,7 +21,7 @@ public enum SiteBug {
       "an agent does not recover",
       Source.REJOIN.edit("started = true;", "started = true; over = BUG && !member;")),
   HANDOVER_ANSWERS_429(
-      "",
+      "RESTART",
       "429",
       Source.RAFT.edit(
           "return TRANSFERRING;",
