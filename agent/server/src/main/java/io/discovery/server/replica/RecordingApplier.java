@@ -48,6 +48,10 @@ public final class RecordingApplier implements Applier {
         stamped.wallTime() == 0 && hasCaughtUp.getAsBoolean() ? wallTime() : stamped.wallTime();
     if (time != 0) {
       WallTimes known = wallTimes;
+      if (known.offsets().isEmpty() && hasCaughtUp.getAsBoolean()) {
+        // All servers may just have been down, which must not move the earlier times.
+        known = known.after(0, 0);
+      }
       wallTimes = known.after(stamped.clusterTime(), time);
     }
     entries.add(

@@ -57,12 +57,14 @@ final class NodeEvents {
     for (Absence was : Expectations.absent(events.entry.before())) {
       Absence still = after.expected().absences().get(was.key());
       NodeEntry node = after.registry().findNode(was.node().name());
-      boolean back = node != null && node.services().containsKey(was.service().id());
+      if (node != null && !node.services().containsKey(was.service().id())) {
+        node = null;
+      }
       for (Check check : was.checks()) {
         boolean ended =
-            node != null && back
-                ? !node.checks().containsKey(check.id())
-                : still != null && !has(still, check);
+            node == null
+                ? (still != null && !has(still, check))
+                : !node.checks().containsKey(check.id());
         if (ended && isIntervention(check) && reported.add(List.of(was.key().node(), check.id()))) {
           Event.Builder end = intervention(was.node().name(), check, false, events);
           events.add(check.serviceId().isEmpty() ? end : end.service(was.service().name()));
