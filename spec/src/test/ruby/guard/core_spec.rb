@@ -297,6 +297,13 @@ RSpec.describe PuppetX::Discovery::Guard::Run do
     expect(resources.map { |resource| change?(resource, paused: 'web') }).to eq [true, true, false, false, false]
   end
 
+  it 'takes a turn for an unchanged exec that manages lists' do
+    deploy = declare('Exec[deploy]')
+    instances.last.manages << deploy.ref
+    commit({})
+    expect(change?(deploy, paused: 'web')).to be false
+  end
+
   it 'restores the file of a crashed service without a turn' do
     file = declare('File[/web]', targets: [web])
     web.facts.merge!(kept_running?: true, down?: true, words: [1])

@@ -77,7 +77,7 @@ module PuppetX
 
         # @return [Ask, Apply, Hold]
         def refresh(resource)
-          return Apply.new([]) if drift?(resource) && !resource.restarts?
+          return Apply.new([]) if drift?(resource) && !restarts?(resource)
 
           decide(resource, !resource.firewall?).tap { |decision| owe(resource, owners(resource)) if decision.is_a?(Hold) }
         end
@@ -154,7 +154,12 @@ module PuppetX
           return false if new?(resource) || @scope.definition?(resource)
 
           commands = resource.type == :exec ? [resource, *resource.refreshed] : resource.refreshed
-          commands.all? { |one| !one.restarts? || @scope.owners(one).empty? || (should_be_running?(one) && one.down?) }
+          commands.all? { |one| !restarts?(one) || @scope.owners(one).empty? || (should_be_running?(one) && one.down?) }
+        end
+
+        # An exec in `manages` counts, whatever its command is.
+        def restarts?(resource)
+          resource.restarts? || @units.any? { |unit| unit.manages.include?(resource.ref) }
         end
 
         def interrupts?(resource)
