@@ -53,6 +53,11 @@ class ViewsAgreeTest {
       return (first + "-" + second + "-" + threshold).toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Services that fail on the same port would share their incident. */
+    int port() {
+      return 10_000 + 1_000 * first.ordinal() + 100 * second.ordinal() + threshold;
+    }
+
     long count(Predicate<Condition> wanted) {
       return Stream.of(first, second).filter(wanted).count();
     }
@@ -145,10 +150,10 @@ class ViewsAgreeTest {
     agent.drop(
         pool.name() + ".json",
         """
-        {"service": {"name": "%s", "port": 80, "protect_threshold": %d,
+        {"service": {"name": "%s", "port": %d, "protect_threshold": %d,
                      "check": {"ttl": "1h", "status": "passing"}}}
         """
-            .formatted(pool.name(), pool.threshold));
+            .formatted(pool.name(), pool.port(), pool.threshold));
   }
 
   private static boolean allAnswer(Agent server, List<Pool> pools) throws IOException {
