@@ -156,17 +156,18 @@ abstract class TurnVerb extends ApiVerb {
   }
 
   private void awaitGrant(TurnClient turn) {
-    turn.awaitEndOf(Phase.WAITING, PROMPT);
+    String first = firstObstacle(turn);
     if (turn.phase() == Phase.WAITING) {
-      String obstacle = turn.obstacle();
-      if (!obstacle.isEmpty()) {
+      if (!first.isEmpty()) {
         // By this word, the Puppet module knows that conditions may have changed meanwhile.
-        show("Waiting: " + obstacle);
+        show("Waiting: " + first);
       }
       // Without an obstacle, the servers have only just become able to decide.
       turn.awaitEndOf(
           Phase.WAITING,
-          obstacle.isEmpty() && wait.compareTo(SETTLING) < 0 ? PROMPT.multipliedBy(3) : wait);
+          first.isEmpty() && wait.compareTo(SETTLING) < 0
+              ? PROMPT.multipliedBy(3)
+              : wait.plus(PROMPT));
     }
     if (turn.phase() == Phase.WAITING) {
       String obstacle = turn.obstacle();
@@ -184,6 +185,17 @@ abstract class TurnVerb extends ApiVerb {
                     id
                         + " is the only instance of its service that can take its traffic, so it is"
                         + " not drained."));
+  }
+
+  /** Asks often, so that even a short wait is noticed. Empty if the servers name none promptly. */
+  private static String firstObstacle(TurnClient turn) {
+    String obstacle = "";
+    long end = System.nanoTime() + PROMPT.toNanos();
+    while (obstacle.isEmpty() && turn.phase() == Phase.WAITING && end - System.nanoTime() > 0) {
+      turn.awaitEndOf(Phase.WAITING, PROMPT.dividedBy(10));
+      obstacle = turn.phase() == Phase.WAITING ? turn.obstacle() : "";
+    }
+    return obstacle;
   }
 
   private void awaitGrace(TurnClient turn, boolean drain) {
