@@ -48,14 +48,11 @@ class ViewsAgreeTest {
       List<String> urgent,
       boolean absentInMetrics) {}
 
-  private record Pool(Condition first, Condition second, int threshold, boolean onlyPassing) {
+  /** Each has its own port, because services that fail on one port share their incident. */
+  private record Pool(
+      Condition first, Condition second, int threshold, boolean onlyPassing, int port) {
     String name() {
       return (first + "-" + second + "-" + threshold).toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    /** Services that fail on the same port would share their incident. */
-    int port() {
-      return 10_000 + 1_000 * first.ordinal() + 100 * second.ordinal() + threshold;
     }
 
     long count(Predicate<Condition> wanted) {
@@ -138,8 +135,8 @@ class ViewsAgreeTest {
     for (Condition first : Condition.values()) {
       for (Condition second : Condition.values()) {
         if (!first.isAbsent() && first.compareTo(second) <= 0) {
-          pools.add(new Pool(first, second, 0, onlyPassing));
-          pools.add(new Pool(first, second, 60, onlyPassing));
+          pools.add(new Pool(first, second, 0, onlyPassing, 10_000 + pools.size()));
+          pools.add(new Pool(first, second, 60, onlyPassing, 10_000 + pools.size()));
         }
       }
     }
