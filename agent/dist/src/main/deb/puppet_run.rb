@@ -95,10 +95,14 @@ module Discovery
       @has_class || @sections['time'].key?('discovery_guard') ? 1 : 0
     end
 
-    # Whether the run has left out a part of the machine's catalog. An aborted one does not tell its classes.
-    def partial?(usual_rank, usual_tags)
-      other_manifest = rank < usual_rank && (usual_rank == 2 || @sections['report']['transaction_completed'] != 'false')
-      other_manifest || @sections['discovery'].key?('partial') || (@skips_builtin && !usual_tags)
+    # Whether the run has applied something else than the machine's catalog. An aborted one does not tell its classes.
+    def other_manifest?(usual_rank)
+      rank < usual_rank && (usual_rank == 2 || @sections['report']['transaction_completed'] != 'false')
+    end
+
+    # Whether tags that are not in puppet.conf have left out a part of the catalog.
+    def tagged?(usual_tags)
+      @sections['discovery'].key?('partial') || (@skips_builtin && !usual_tags)
     end
 
     def noop?

@@ -156,15 +156,24 @@ module Discovery
 
     # A partial run leaves the result of the last whole one in place, also after a reboot.
     def publish_run(run, usual_tags)
-      partial = run && (run.partial?(usual_rank, usual_tags) || (run.noop? && recent? && status("#{@kept}/unfinished")))
+      partial = run && partial?(run, usual_tags)
       prepare_for_agent("#{@out}/partial") if partial
       { 'changed_resources' => run&.resources, SUMMARY => run&.summary }.each do |name, text|
         publish("partial/#{name}", partial ? text : nil)
         publish(name, partial ? read("#{@kept}/#{name}", SUMMARY_BYTES) : text)
         publish(name, text, @kept) unless partial
       end
-      return if partial || run.nil?
+      remember(run, usual_tags) if run && !partial
+    end
 
+    # On a machine whose runs have all had tags, as from cron, these are its whole runs.
+    def partial?(run, usual_tags)
+      run.other_manifest?(usual_rank) || (run.tagged?(usual_tags) && status("#{@kept}/untagged")) ||
+        (run.noop? && recent? && status("#{@kept}/unfinished"))
+    end
+
+    def remember(run, usual_tags)
+      publish('untagged', '', @kept) unless run.tagged?(usual_tags) || run.noop?
       publish('rank', run.rank.to_s, @kept) if run.rank.positive?
       publish('unfinished', run.unfinished? ? '' : nil, @kept)
     end

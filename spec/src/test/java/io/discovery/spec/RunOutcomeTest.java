@@ -185,6 +185,15 @@ class RunOutcomeTest {
   }
 
   @OnEachPuppet
+  void runsThatAllHaveTagsAreWhole(PuppetVersion version) throws Exception {
+    for (int i = 0; i < 2; i++) {
+      runAndCopy(version, NOTIFY, REQUESTED, "--tags=notify");
+      assertNotEquals("", copied(SUMMARY));
+      assertEquals("", copied("partial/" + SUMMARY));
+    }
+  }
+
+  @OnEachPuppet
   void changedFailedAndHeldResourcesAreListedWithoutSecrets(PuppetVersion version)
       throws Exception {
     String manifest =
