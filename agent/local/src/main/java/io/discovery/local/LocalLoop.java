@@ -4,6 +4,7 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.CheckResult;
 import io.discovery.checks.CheckRun;
@@ -15,6 +16,7 @@ import io.discovery.localstate.LocalState;
 import io.discovery.localstate.Output;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.Settings;
+import io.discovery.localstate.checkpoint.Checkpoint;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
@@ -52,8 +54,8 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   private static final Logger LOG = System.getLogger("io.discovery.local");
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** How long a stop waits for an event loop that may hang, ms. */
-  private static final long MAX_END_MILLIS = 500;
+  /** How long to wait for an event loop or a disk that may hang, ms. */
+  private static final long MAX_WAIT_MILLIS = 500;
 
   private final Vertx vertx;
   private final Context context;
@@ -168,14 +170,19 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     onLoop(this::end);
     CompletionStage<?> closed =
         ended
-            .completeOnTimeout(null, MAX_END_MILLIS, TimeUnit.MILLISECONDS)
+            .completeOnTimeout(null, MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS)
             .thenCompose(_ -> store.close());
     return runners.stop().thenCombine(closed, (_, _) -> null);
   }
 
+  private CompletionStage<@Nullable Void> checkpoint(boolean last) {
+    Checkpoint taken = state.checkpoint(now(), last).orElse(null);
+    return taken == null ? CompletableFuture.completedFuture(null) : store.keep(taken, last);
+  }
+
   private void end() {
     stopped = true;
-    state.checkpoint(now(), /* last= */ true).ifPresent(last -> store.keep(last, true));
+    var _ = checkpoint(/* last= */ true);
     ended.complete(null);
     callers.values().forEach(shown -> shown.complete(null));
     vertx.cancelTimer(timer);
@@ -233,9 +240,19 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     return call(ticket -> new Input.DeregisterCheck(ticket, id));
   }
 
+  /** A new status is acknowledged only when a crash can no longer undo it. */
   @Override
   public CompletionStage<Void> report(String checkId, CheckStatus status, String output) {
-    return call(ticket -> new Input.Report(ticket, checkId, status, output));
+    Check old = view().checks().get(checkId);
+    CompletionStage<Void> shown = call(ticket -> new Input.Report(ticket, checkId, status, output));
+    return old != null && old.status() == status ? shown : shown.thenCompose(_ -> checkpointed());
+  }
+
+  /** Completes when a checkpoint of the present state is stored, or soon if the disk hangs. */
+  private CompletionStage<@Nullable Void> checkpointed() {
+    CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
+    onLoop(() -> checkpoint(/* last= */ false).thenRun(() -> done.complete(null)));
+    return done.completeOnTimeout(null, MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -320,7 +337,7 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   }
 
   private CompletionStage<@Nullable Void> store(Output output) {
-    output.checkpoint().ifPresent(next -> store.keep(next, /* last= */ false));
+    var _ = output.checkpoint().map(next -> store.keep(next, /* last= */ false));
     return store
         .apply(output.store())
         .whenComplete(

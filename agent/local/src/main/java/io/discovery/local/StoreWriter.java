@@ -53,7 +53,8 @@ final class StoreWriter {
   /** Changes of one caller. */
   private record Waiting(List<Output.Storing> changes, CompletableFuture<@Nullable Void> stored) {}
 
-  private record Taken(Checkpoint checkpoint, boolean last, long at) {}
+  private record Taken(
+      Checkpoint checkpoint, boolean last, long at, CompletableFuture<@Nullable Void> written) {}
 
   StoreWriter(RegistrationStore store, History history) {
     this.store = store;
@@ -75,22 +76,34 @@ final class StoreWriter {
         thread);
   }
 
-  /** Stores a checkpoint, unless a later one arrives before the disk is ready. */
-  void keep(Checkpoint next, boolean last) {
-    if (checkpoint.getAndSet(new Taken(next, last, System.currentTimeMillis())) == null) {
-      try {
-        thread.execute(this::writeCheckpoint);
-      } catch (RejectedExecutionException e) {
-        // The disk hangs, and the next checkpoint tries again.
-        checkpoint.set(null);
-      }
+  /**
+   * Stores a checkpoint, unless a later one arrives before the disk is ready. Completes when one of
+   * them is written, or has failed.
+   */
+  CompletableFuture<@Nullable Void> keep(Checkpoint next, boolean last) {
+    long at = System.currentTimeMillis();
+    CompletableFuture<@Nullable Void> written = new CompletableFuture<>();
+    Taken replaced =
+        checkpoint.getAndUpdate(
+            old -> new Taken(next, last, at, old == null ? written : old.written()));
+    if (replaced != null) {
+      return replaced.written();
     }
+    try {
+      thread.execute(this::writeCheckpoint);
+    } catch (RejectedExecutionException e) {
+      // The disk hangs, and the next checkpoint tries again.
+      checkpoint.set(null);
+      written.complete(null);
+    }
+    return written;
   }
 
   private void writeCheckpoint() {
     Taken taken = checkpoint.getAndSet(null);
     if (taken != null) {
       checkpointFile.write(taken.checkpoint(), taken.last(), taken.at());
+      taken.written().complete(null);
     }
   }
 

@@ -17,6 +17,7 @@ import io.discovery.checks.CheckRunners;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.local.puppet.PuppetRuns;
 import io.discovery.localstate.Settings;
+import io.discovery.localstate.checkpoint.Resumption;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
@@ -208,6 +209,18 @@ class LocalLoopTest {
     get(loop.deregisterService("api"));
     assertFalse(hasService("api"));
     assertEquals(List.of(), stored().services());
+  }
+
+  @Test
+  void aNewStatusIsInTheCheckpointWhenItsReportCompletes() throws Exception {
+    CheckDefinition ttl = check("api_ttl", "api", new CheckKind.Ttl(Duration.ofMinutes(1)));
+    get(loop.register(service("api", ttl), false));
+    for (CheckStatus each : List.of(CheckStatus.PASSING, CheckStatus.CRITICAL)) {
+      get(loop.report("api_ttl", each, ""));
+      Resumption crashed = new CheckpointFile(data, "").read(Resumption.FIRST_START, 0);
+      assertEquals(
+          each, Objects.requireNonNull(crashed.checkpoint().results().get("api_ttl")).status());
+    }
   }
 
   @Test
