@@ -167,22 +167,12 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-invariant</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.discovery</groupId>
         <artifactId>discovery-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
         <artifactId>discovery-os</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.discovery</groupId>
-        <artifactId>discovery-telemetry</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -219,11 +209,6 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-client</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.discovery</groupId>
         <artifactId>discovery-serf</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -232,11 +217,6 @@
         <artifactId>discovery-serf</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.discovery</groupId>
-        <artifactId>discovery-checks</artifactId>
-        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
@@ -378,11 +358,6 @@
       <dependency>
         <groupId>io.discovery</groupId>
         <artifactId>discovery-simulator</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.discovery</groupId>
-        <artifactId>discovery-history</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -23,7 +23,7 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-history</artifactId>
+      <artifactId>discovery-simulator</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>

@@ -14,7 +14,6 @@
   <modules>
     <module>testing/progress</module>
     <module>testing/freeports</module>
-    <module>base/invariant</module>
     <module>base/runtime</module>
     <module>core/raft</module>
     <module>core/gossip</module>
@@ -25,39 +24,18 @@
     <module>core/federation</module>
     <module>base/document</module>
     <module>base/os</module>
-    <module>base/telemetry</module>
     <module>base/tls</module>
     <module>rpc</module>
     <module>backend</module>
     <module>server</module>
-    <module>client</module>
     <module>serf</module>
-    <module>checks</module>
     <module>config</module>
     <module>local</module>
     <module>api</module>
     <module>command</module>
-    <module>features/git</module>
-    <module>features/jgit</module>
-    <module>features/notify</module>
-    <module>features/rolling</module>
-    <module>features/templates</module>
-    <module>features/inventory</module>
-    <module>features/reservations</module>
-    <module>features/fleet</module>
-    <module>features/expected</module>
-    <module>features/timeline</module>
-    <module>features/external</module>
-    <module>features/watches</module>
-    <module>features/snapshots</module>
-    <module>features/datacenters</module>
-    <module>features/migration</module>
-    <module>features/doctor</module>
-    <module>features/queries</module>
-    <module>features/web</module>
+    <module>features</module>
     <module>agent</module>
     <module>cli</module>
-    <module>testing/history</module>
     <module>testing/simulator</module>
     <module>dist</module>
     <module>testing/architecture</module>

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-client</artifactId>
+      <artifactId>discovery-backend</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>

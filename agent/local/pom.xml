@@ -8,16 +8,56 @@
     <version>0.6.0-SNAPSHOT</version>
   </parent>
   <artifactId>discovery-local</artifactId>
-  <name>discovery: the local state on its event loop</name>
+  <name>discovery: the local state on its event loop, and the runners of checks</name>
 
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-checks</artifactId>
+      <artifactId>discovery-config</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-config</artifactId>
+      <artifactId>discovery-tls</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-freeports</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty-shaded</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-services</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <!-- Test fixtures of other modules. They are not built if tests are skipped. -->
+  <profiles>
+    <profile>
+      <id>fixtures</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.discovery</groupId>
+          <artifactId>discovery-tls</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-telemetry</artifactId>
+      <artifactId>discovery-os</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>

@@ -29,10 +29,6 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-telemetry</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
       <artifactId>discovery-freeports</artifactId>
       <scope>test</scope>
     </dependency>

@@ -17,11 +17,6 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
       <artifactId>discovery-freeports</artifactId>
       <scope>test</scope>
     </dependency>

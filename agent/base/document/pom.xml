@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>discovery-document</artifactId>
-  <name>discovery: JSON, YAML and HCL documents, secrets, URLs</name>
+  <name>discovery: JSON, YAML and HCL documents, secrets, URLs, assertions</name>
 
   <dependencies>
     <dependency>

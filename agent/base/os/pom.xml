@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>discovery-os</artifactId>
-  <name>discovery: files, sockets and signals</name>
+  <name>discovery: files, sockets, signals, log and metrics</name>
 
   <dependencies>
     <dependency>

@@ -17,10 +17,6 @@
       <artifactId>discovery-document</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-invariant</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>

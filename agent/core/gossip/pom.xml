@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-invariant</artifactId>
+      <artifactId>discovery-document</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.re2j</groupId>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-invariant</artifactId>
+      <artifactId>discovery-document</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>

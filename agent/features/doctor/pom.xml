@@ -4,9 +4,8 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.discovery</groupId>
-    <artifactId>discovery-agent-parent</artifactId>
+    <artifactId>discovery-features</artifactId>
     <version>0.6.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>discovery-doctor</artifactId>
   <name>discovery: diagnosis of a host</name>
@@ -15,14 +14,6 @@
     <dependency>
       <groupId>io.discovery</groupId>
       <artifactId>discovery-snapshots</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-command</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -4,54 +4,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.discovery</groupId>
-    <artifactId>discovery-agent-parent</artifactId>
+    <artifactId>discovery-features</artifactId>
     <version>0.6.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>discovery-expected</artifactId>
   <name>discovery: absent instances and retired machines</name>
-
-  <dependencies>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-command</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
-
-  <!-- Test fixtures of other modules. They are not built if tests are skipped. -->
-  <profiles>
-    <profile>
-      <id>fixtures</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.discovery</groupId>
-          <artifactId>discovery-api</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.discovery</groupId>
-          <artifactId>discovery-command</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.discovery</groupId>
-          <artifactId>discovery-serf</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -4,21 +4,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.discovery</groupId>
-    <artifactId>discovery-agent-parent</artifactId>
+    <artifactId>discovery-features</artifactId>
     <version>0.6.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>discovery-git</artifactId>
   <name>discovery: synchronisation of the key/value store from Git</name>
-
-  <dependencies>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-command</artifactId>
-    </dependency>
-  </dependencies>
 </project>

@@ -39,10 +39,6 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-history</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
       <artifactId>discovery-agent</artifactId>
       <scope>test</scope>
     </dependency>

@@ -13,7 +13,7 @@ build_instrumented_copy() {
     copy_project "$COVERAGE/project"
     cd "$COVERAGE/project" || exit
     # JaCoCo reads its options from the class path. One module is part of the agent, the other of each test.
-    for module in agent/base/invariant agent/testing/progress; do
+    for module in agent/base/document agent/testing/progress; do
         mkdir -p "$module/src/main/resources"
         printf 'destfile=%s\n' "$EXECUTIONS" >"$module/src/main/resources/jacoco-agent.properties"
     done

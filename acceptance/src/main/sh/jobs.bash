@@ -97,7 +97,7 @@ copy_project() { # directory
     tar -c --exclude=target --exclude=.git --exclude=./published . | tar -xC "$1"
 }
 
-# Prints the directories of the Maven modules that have code.
+# Prints the directories of the Maven modules that have code, and of the parent of the features.
 modules() { dirname {agent/*,agent/*/*,spec,acceptance}/pom.xml; }
 
 # Compiles and packages. The tests of a module can start when its target/test.args exists.

@@ -9,7 +9,7 @@
  *
  * <p>{@link io.discovery.acceptance.faults.Cluster} injects the faults. Meanwhile {@link
  * io.discovery.acceptance.faults.Clients} runs clients, each at its own server, and their histories
- * go to the checkers of {@code agent/testing/history}. The method is that of Jepsen (Kyle
+ * go to the checkers of {@code io.discovery.history}. The method is that of Jepsen (Kyle
  * Kingsbury), with the checker that the simulator uses.
  *
  * <p>Invariants: the histories of clients must be consistent under every fault; clients must be

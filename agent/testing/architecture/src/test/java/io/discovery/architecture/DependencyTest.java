@@ -8,20 +8,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The dependencies that ARCHITECTURE.md allows, as far as the modules' POMs do not decide them. */
 class DependencyTest {
-  /** The tests of {@code jgit} are those of {@code git} that need a real repository. */
-  private static final Pattern IN_ITS_MODULE =
-      Pattern.compile("/(\\w+)/src/\\w+/java/io/discovery/\\1/|/jgit/src/test/");
-
   private static final String RUNTIME = "io.discovery.runtime..";
 
   private static final Set<String> MEANINGLESS_NAMES =
@@ -202,15 +194,10 @@ class DependencyTest {
         .check(ModuleClasses.CLASSES.that(not(resideInAnyPackage(leftOut))));
   }
 
+  /** Maven does not see a cycle between two of them that share a module. */
   @Test
-  void packagesAreNamedAfterTheirModule() {
-    List<Path> elsewhere =
-        Project.sources().stream()
-            .filter(file -> file.startsWith("agent"))
-            .filter(file -> !IN_ITS_MODULE.matcher(file.toString()).find())
-            .toList();
-    assertEquals(
-        List.of(), elsewhere, "the packages of the module NAME begin with io.discovery.NAME");
+  void theMainPackagesHaveNoCycles() {
+    slices().matching("io.discovery.(*)..").should().beFreeOfCycles().check(ModuleClasses.CLASSES);
   }
 
   @Test

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -47,29 +49,56 @@ class LayersTest {
         "move the shared type down, or let the higher module implement an interface");
   }
 
+  /** The tests of {@code jgit} are those of {@code git} that need a real repository. */
+  @Test
+  void packagesAreInTheModuleThatTheDiagramShows() {
+    StringJoiner places = new StringJoiner("|").add("/jgit/src/test/");
+    for (String entry : diagram().keySet()) {
+      String module = entry.split("\\+", -1)[0];
+      places.add("/" + module + "/src/\\w+/java/io/discovery/(" + entry.replace('+', '|') + ")/");
+    }
+    Pattern inItsModule = Pattern.compile(places.toString());
+    List<Path> elsewhere =
+        Project.sources().stream()
+            .filter(file -> file.startsWith("agent"))
+            .filter(file -> !inItsModule.matcher(file.toString()).find())
+            .toList();
+    assertEquals(
+        List.of(), elsewhere, "the packages of the module NAME begin with io.discovery.NAME");
+  }
+
   private int layer(String module) {
     return requireNonNull(layers.get(module), module + " is not in the diagram of ARCHITECTURE.md");
   }
 
-  /** A layer begins with an indentation of two spaces, and continues on lines with more. */
   private static Map<String, Integer> layers() {
+    Map<String, Integer> layers = new TreeMap<>();
+    diagram().forEach((entry, layer) -> layers.put(entry.split("\\+", -1)[0], layer));
+    return layers;
+  }
+
+  /**
+   * Returns the layer of each entry, such as {@code os+telemetry}. A layer begins with an
+   * indentation of two spaces, and continues on lines with more.
+   */
+  private static Map<String, Integer> diagram() {
     String page = Project.read(Path.of("ARCHITECTURE.md"));
     int start = page.indexOf(DIAGRAM_START) + DIAGRAM_START.length();
-    Map<String, Integer> layers = new TreeMap<>();
+    Map<String, Integer> entries = new TreeMap<>();
     int layer = 0;
     for (String line : page.substring(start, page.indexOf("```", start)).lines().toList()) {
       layer += line.startsWith("   ") ? 0 : 1;
-      for (String module : line.replaceAll("#.*|\\w+/", "").strip().split(" +", -1)) {
-        layers.put(module, layer);
+      for (String entry : line.replaceAll("#.*|\\w+/", "").strip().split(" +", -1)) {
+        entries.put(entry, layer);
       }
     }
-    return layers;
+    return entries;
   }
 
   private static Map<String, Path> poms() {
     Map<String, Path> poms = new TreeMap<>();
     for (Path pom : Project.files("pom.xml")) {
-      if (pom.startsWith("agent") && pom.getNameCount() > 2) {
+      if (pom.startsWith("agent") && !Project.read(pom).contains("<modules>")) {
         poms.put(pom.getName(pom.getNameCount() - 2).toString(), pom);
       }
     }
