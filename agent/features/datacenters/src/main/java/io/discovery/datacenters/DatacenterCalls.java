@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionStage;
 record DatacenterCalls(
     ServerDatacenters datacenters,
     PollResponder polls,
+    PollRelay copies,
     ClientRpcHandler clients,
     CatalogAccess catalog,
     String serverService) {
@@ -115,7 +116,7 @@ record DatacenterCalls(
           // Another server may know it.
           ? Reply.of(Reply.Status.BUSY, "the server knows no datacenter " + asked.datacenter())
               .now()
-          : polls.relay(
+          : copies.relay(
               asked.poll(),
               source,
               () -> datacenters.reachOf(asked.datacenter()),

@@ -137,7 +137,14 @@ public final class ServerDatacenters
 
   /** Starts to connect and to answer. */
   public void start(ClientRpcHandler clients) {
-    calls = new DatacenterCalls(this, polls, clients, catalog, settings.serverService());
+    calls =
+        new DatacenterCalls(
+            this,
+            polls,
+            new PollRelay(Scheduler.SYSTEM, thread, catalog),
+            clients,
+            catalog,
+            settings.serverService());
     if (!directory.targets().isEmpty() || !declared.isEmpty()) {
       thread.execute(() -> use(directory));
     }

@@ -6,7 +6,8 @@
  * servers of other datacenters ({@code Dialer}, {@code DatacenterPolicy}), and a {@code
  * RemoteDatacenter} for each of them. A client agent has {@link
  * io.discovery.datacenters.ClientDatacenters} instead, and asks only its own servers. Both read
- * through a {@code FollowedCatalog}; {@code PollResponder} is the other end of it.
+ * through a {@code FollowedCatalog}; the other end of it is {@code PollResponder}, or for a client
+ * agent {@code PollRelay}.
  *
  * <p>{@code server} and {@code api} know this module only by the interfaces of {@code backend} that
  * it implements; the backends in {@code agent} create it.

@@ -67,7 +67,7 @@ class ManyRemoteSubscribersTest {
         }
       };
 
-  private record Server(SerialExecutor thread, PollResponder polls, FollowedCatalog copy) {}
+  private record Server(SerialExecutor thread, PollRelay polls, FollowedCatalog copy) {}
 
   private final LargeCatalog catalog = new LargeCatalog();
   private final List<SerialExecutor> threads =
@@ -83,7 +83,7 @@ class ManyRemoteSubscribersTest {
   private Server server(SerialExecutor thread) {
     return new Server(
         thread,
-        responder(thread),
+        new PollRelay(Scheduler.SYSTEM, thread, catalog),
         new FollowedCatalog(
             Scheduler.SYSTEM,
             thread,
