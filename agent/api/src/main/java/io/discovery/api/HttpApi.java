@@ -34,6 +34,7 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
@@ -153,7 +154,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
                 new SessionEndpoints(agent),
                 new OperatorEndpoints(agent),
                 new AutopilotEndpoints(agent),
-                new UsageEndpoint(agent, this),
+                new UsageEndpoint(agent, new OwnApi(this, agent.node())),
                 new DatacenterEndpoints(agent),
                 new KeyringEndpoint(agent),
                 new EventEndpoints(agent.gossip()),

@@ -1,5 +1,6 @@
 package io.discovery.command;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.AgentJson.SelfJson;
 import io.discovery.document.secret.Secret;
@@ -11,7 +12,6 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
-import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -60,7 +60,8 @@ public final class ApiClient {
     this.url = AgentUrl.of(address, tls != null);
     this.token = token;
     this.common =
-        (datacenter.isEmpty() ? "" : "&dc=" + encode(datacenter)) + (stale ? "&stale=" : "");
+        (datacenter.isEmpty() ? "" : "&dc=" + PercentEncoding.encode(datacenter))
+            + (stale ? "&stale=" : "");
     this.tls = tls;
     this.readTimeout = READ_TIMEOUT;
   }
@@ -110,26 +111,6 @@ public final class ApiClient {
     url =
         new AgentUrl(
             (AgentUrl.isSecure(url.base()) ? "https://" : "http://") + address, url.user());
-  }
-
-  /** Replaces each {@code {}} of a path and its query by the next value, percent-encoded. */
-  public static String path(String template, String... values) {
-    String path = template;
-    for (String value : values) {
-      int at = path.indexOf("{}");
-      path = path.substring(0, at) + encode(value) + path.substring(at + 2);
-    }
-    return path;
-  }
-
-  /** Percent-encodes one path segment or query value. */
-  public static String encode(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-  }
-
-  /** Percent-encodes a key, except its slashes. */
-  public static String encodePath(String text) {
-    return encode(text).replace("%2F", "/");
   }
 
   public Response get(String path) {

@@ -1,6 +1,7 @@
 package io.discovery.command;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.api.http.PercentEncoding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class InstanceIds {
       if (node.isEmpty()) {
         return client.get("/v1/agent/services").as(new TypeReference<>() {});
       }
-      Response answer = client.get(ApiClient.path("/v1/catalog/node/{}", node));
+      Response answer = client.get(PercentEncoding.target("/v1/catalog/node/{}", node));
       return answer.text().strip().equals("null") ? Map.of() : answer.as(OfNode.class).services();
     } catch (ApiException e) {
       return Map.of();

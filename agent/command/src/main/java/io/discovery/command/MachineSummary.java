@@ -1,5 +1,6 @@
 package io.discovery.command;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.InstanceHealthJson;
 import io.discovery.api.model.LookupsJson;
 import io.discovery.api.model.LookupsJson.UsedService;
@@ -45,7 +46,7 @@ public record MachineSummary(
   public static Optional<Machine> find(ApiClient agent, String name) {
     List<Machine> similar;
     try {
-      String path = ApiClient.path("/v1/overview/nodes?stale&search={}", name);
+      String path = PercentEncoding.target("/v1/overview/nodes?stale&search={}", name);
       similar = agent.withReadTimeout(WAIT).get(path).as(Machines.class).nodes();
     } catch (ApiException e) {
       return Optional.empty();
@@ -60,13 +61,13 @@ public record MachineSummary(
 
   /** The instances on a machine, also the absent ones. */
   public static List<InstanceHealthJson> instances(ApiClient client, String node) {
-    String path = ApiClient.path(InstanceHealthJson.PATH + "?stale&node={}", node);
+    String path = PercentEncoding.target(InstanceHealthJson.PATH + "?stale&node={}", node);
     return client.send("GET", path).okSince("0.6.0").list(InstanceHealthJson.class);
   }
 
   public static MachineSummary read(ApiClient client, Machine machine) {
-    String lookups = ApiClient.path(LookupsJson.PATH + "{}?stale", machine.name());
-    String runs = ApiClient.path("/v1/fleet/puppet?stale&node={}", machine.name());
+    String lookups = PercentEncoding.target(LookupsJson.PATH + "{}?stale", machine.name());
+    String runs = PercentEncoding.target("/v1/fleet/puppet?stale&node={}", machine.name());
     List<String> notes = new ArrayList<>();
     return new MachineSummary(
         machine,

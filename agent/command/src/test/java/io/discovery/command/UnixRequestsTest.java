@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.api.http.PercentEncoding;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -82,7 +83,7 @@ class UnixRequestsTest {
                 "0",
                 "",
                 ""));
-    Response response = client("api").get(ApiClient.path("/v1/kv/{}", "a {}"));
+    Response response = client("api").get(PercentEncoding.target("/v1/kv/{}", "a {}"));
     assertTrue(response.isTrue());
     assertEquals(7, response.index());
     assertEquals("GET /v1/kv/a%20%7B%7D?dc=dc2 HTTP/1.1", head.get().getFirst());

@@ -3,17 +3,16 @@ package io.discovery.api.acl;
 import io.discovery.api.http.Authentication;
 import io.discovery.api.http.CatalogRead;
 import io.discovery.api.http.Endpoints;
-import io.discovery.api.http.HashBlockingQuery;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpLimits;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Permission;
 import io.discovery.api.http.Query;
-import io.discovery.api.http.ReadOptions;
 import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.ResponseWriter;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
+import io.discovery.api.http.TopicWait;
 import io.discovery.api.model.AclJson;
 import io.discovery.api.model.AclJson.PolicyJson;
 import io.discovery.api.model.AclJson.RoleJson;
@@ -34,7 +33,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -124,20 +122,7 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
 
   /** The token of the request. It is no {@link CatalogRead}, whose answers clients share. */
   private void self(HttpExchange exchange) {
-    ReadOptions options = ReadOptions.of(exchange.query());
-    options.whenCurrent(exchange, catalog, () -> awaitSelf(exchange, options.index()));
-  }
-
-  private void awaitSelf(HttpExchange exchange, long seen) {
-    Topic topic = new Topic.Acls();
-    AtomicReference<CatalogAccess.Watch> watch = new AtomicReference<>(() -> {});
-    new HashBlockingQuery(
-            exchange,
-            wake -> watch.getAndSet(catalog.watch(topic, seen, wake)).cancel(),
-            _ -> watch.getAndSet(() -> {}).cancel(),
-            () -> catalog.published().snapshot().indexOf(topic) > seen,
-            () -> answerSelf(exchange))
-        .begin();
+    TopicWait.then(exchange, catalog, () -> List.of(new Topic.Acls()), () -> answerSelf(exchange));
   }
 
   private void answerSelf(HttpExchange exchange) {

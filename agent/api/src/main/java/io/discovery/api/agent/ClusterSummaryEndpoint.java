@@ -17,6 +17,7 @@ import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.LocalView;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.os.HostPort;
+import io.discovery.runtime.Stages;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,8 +27,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 
 /**
  * {@code /v1/agent/cluster}: the cluster as this agent knows it, for Puppet's facts. The answer
@@ -62,25 +64,19 @@ public record ClusterSummaryEndpoint(AgentParts of, long startedAt) implements E
 
   private void answer(HttpExchange exchange) {
     SortedMap<String, String> refused = new ConcurrentSkipListMap<>();
-    CompletableFuture<?>[] reports =
+    Stream<CompletionStage<?>> reports =
         of.local().view().services().values().stream()
             .map(Service::name)
             .distinct()
-            .filter(
-                name -> of.backend().access().settings().certnames() && exchange.showsLocal(name))
-            .map(
-                name ->
-                    of.local()
-                        .serviceReport(name)
-                        .thenAccept(
-                            report ->
-                                report.declared().stream()
-                                    .filter(ServiceReport.Declared::reserved)
-                                    .forEach(
-                                        each -> refused.put(each.service().id(), each.problem())))
-                        .toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new);
-    exchange.after(CompletableFuture.allOf(reports), _ -> answer(exchange, refused));
+            .filter(name -> exchange.access().settings().certnames() && exchange.showsLocal(name))
+            .map(name -> of.local().serviceReport(name).thenAccept(it -> addRefused(it, refused)));
+    exchange.after(Stages.all(reports), _ -> answer(exchange, refused));
+  }
+
+  private static void addRefused(ServiceReport report, Map<String, String> to) {
+    report.declared().stream()
+        .filter(ServiceReport.Declared::reserved)
+        .forEach(each -> to.put(each.service().id(), each.problem()));
   }
 
   /**
@@ -145,23 +141,19 @@ public record ClusterSummaryEndpoint(AgentParts of, long startedAt) implements E
     LocalView view = of.local().view();
     Map<String, CheckStatus> byServiceId = new HashMap<>();
     for (Check check : view.checks().values()) {
-      byServiceId.merge(check.serviceId(), check.status(), ClusterSummaryEndpoint::worst);
+      byServiceId.merge(check.serviceId(), check.status(), CheckStatus::worst);
     }
     CheckStatus ofNode = byServiceId.getOrDefault("", CheckStatus.PASSING);
     Map<String, CheckStatus> byName = new HashMap<>();
     for (Service service : view.services().values()) {
       if (exchange.showsLocal(service.name())) {
-        CheckStatus status = worst(ofNode, byServiceId.getOrDefault(service.id(), ofNode));
-        byName.merge(service.name(), status, ClusterSummaryEndpoint::worst);
+        CheckStatus status = ofNode.worst(byServiceId.getOrDefault(service.id(), ofNode));
+        byName.merge(service.name(), status, CheckStatus::worst);
       }
     }
     SortedMap<String, String> health = new TreeMap<>();
     byName.forEach((name, status) -> health.put(name, status.wireName()));
     return health;
-  }
-
-  private static CheckStatus worst(CheckStatus one, CheckStatus other) {
-    return one.compareTo(other) < 0 ? other : one;
   }
 
   private static long count(List<MemberJson> members, int status) {

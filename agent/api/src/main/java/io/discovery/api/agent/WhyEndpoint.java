@@ -29,6 +29,7 @@ import io.discovery.localstate.explanation.ExplanationRequest;
 import io.discovery.localstate.explanation.ExplanationStep;
 import io.discovery.localstate.explanation.RemoteAgentReports;
 import io.discovery.localstate.explanation.RemoteAgentReports.Report;
+import io.discovery.runtime.Stages;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -195,12 +196,8 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
           "grant the missing permissions (see this agent's log), then set"
               + " access.mode to enforcing");
     }
-    CompletableFuture<?>[] asked =
-        features.stream()
-            .map(each -> each.explainFromServers(exchange, service, note).toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new);
     exchange.after(
-        CompletableFuture.allOf(asked),
+        Stages.all(features.stream().map(each -> each.explainFromServers(exchange, service, note))),
         _ ->
             exchange.json(
                 ExplanationJson.of(new Explanation(found.question(), steps, found.chains()))));
@@ -210,7 +207,7 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
   private CompletableFuture<Explanation> withRemoteReports(Explanation known) {
     SortedSet<String> nodes = RemoteAgentReports.wanted(known);
     Map<String, Report> accounts = new ConcurrentSkipListMap<>();
-    return CompletableFuture.allOf(
+    return Stages.all(
             nodes.stream()
                 .map(
                     node ->
@@ -218,23 +215,23 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
                             .remoteAgents()
                             .ask(node, target(known.question(), node))
                             .handle(WhyEndpoint::remoteReport)
-                            .thenAccept(remoteReport -> accounts.put(node, remoteReport)))
-                .toArray(CompletableFuture<?>[]::new))
+                            .thenAccept(remoteReport -> accounts.put(node, remoteReport))))
         .thenApply(_ -> RemoteAgentReports.with(known, accounts));
   }
 
   private static String target(ExplanationRequest question, String node) {
-    StringBuilder target = new StringBuilder(PATH + PercentEncoding.encode(question.service()));
-    target.append("?node=").append(PercentEncoding.encode(node));
-    target.append("&tag=").append(PercentEncoding.encode(question.tag()));
+    String target =
+        PercentEncoding.target(
+            PATH + "{}?node={}&tag={}", question.service(), node, question.tag());
     QuerySelection selection = question.selection();
-    if (selection != null) {
-      target.append("&" + PASSING + "=").append(selection.onlyPassing());
-      selection
-          .ignoredChecks()
-          .forEach(id -> target.append("&" + IGNORE + "=").append(PercentEncoding.encode(id)));
-    }
-    return target.toString();
+    return selection == null
+        ? target
+        : target
+            + "&"
+            + PASSING
+            + "="
+            + selection.onlyPassing()
+            + PercentEncoding.repeated(IGNORE, selection.ignoredChecks());
   }
 
   private static Report remoteReport(byte @Nullable [] answer, @Nullable Throwable failure) {

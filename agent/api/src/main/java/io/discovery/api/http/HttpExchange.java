@@ -107,7 +107,7 @@ public final class HttpExchange {
 
   /** Runs the task on this event loop after the delay; returns the timer for {@link #cancel}. */
   public long later(Duration delay, Runnable task) {
-    return loop.owner().setTimer(delay.toMillis(), ignored -> task.run());
+    return loop.owner().setTimer(Math.max(1, delay.toMillis()), ignored -> task.run());
   }
 
   public void cancel(long timer) {

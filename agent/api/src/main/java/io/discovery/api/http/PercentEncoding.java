@@ -4,6 +4,8 @@ import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Percent-encoding of RFC 3986. In queries, {@code +} is a space, as in HTML forms. */
 public final class PercentEncoding {
@@ -27,6 +29,23 @@ public final class PercentEncoding {
   /** Encodes a path, except its slashes. */
   public static String encodePath(String path) {
     return encode(path).replace("%2F", "/");
+  }
+
+  /** Replaces each {@code {}} of a path and its query by the next value, encoded. */
+  public static String target(String template, String... values) {
+    String target = template;
+    for (String value : values) {
+      int at = target.indexOf("{}");
+      target = target.substring(0, at) + encode(value) + target.substring(at + 2);
+    }
+    return target;
+  }
+
+  /** A parameter with each of the values, each after an ampersand. */
+  public static String repeated(String name, List<String> values) {
+    return values.stream()
+        .map(each -> "&" + name + "=" + encode(each))
+        .collect(Collectors.joining());
   }
 
   private static String decode(String text, boolean plusIsSpace) {

@@ -2,7 +2,6 @@ package io.discovery.api.parts;
 
 import io.discovery.api.http.PercentEncoding;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** The service by which a turn finds the machines whose templates may list its instance. */
 public final class TemplateService {
@@ -27,10 +26,7 @@ public final class TemplateService {
 
   /** The query of both routes, for some instances of a node. */
   public static String query(String datacenter, String node, List<String> ids) {
-    return "?in="
-        + PercentEncoding.encode(datacenter)
-        + "&of="
-        + PercentEncoding.encode(node)
-        + ids.stream().map(id -> "&id=" + PercentEncoding.encode(id)).collect(Collectors.joining());
+    return PercentEncoding.target("?in={}&of={}", datacenter, node)
+        + PercentEncoding.repeated("id", ids);
   }
 }

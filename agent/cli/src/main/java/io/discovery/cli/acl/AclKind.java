@@ -1,5 +1,6 @@
 package io.discovery.cli.acl;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.AclJson.Link;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclToken;
@@ -41,7 +42,7 @@ enum AclKind {
   }
 
   String path(String id) {
-    return path() + "/" + ApiClient.encode(id);
+    return path() + "/" + PercentEncoding.encode(id);
   }
 
   Response list(ApiClient client) {
@@ -86,7 +87,7 @@ enum AclKind {
   String id(ApiClient client, String prefix, @Nullable String name) {
     return !prefix.isEmpty() || name == null
         ? id(client, prefix)
-        : get(client, path("name") + "/" + ApiClient.encode(name), "name \"" + name + "\"")
+        : get(client, path("name") + "/" + PercentEncoding.encode(name), "name \"" + name + "\"")
             .as(Identified.class)
             .id();
   }

@@ -1,8 +1,8 @@
 package io.discovery.cli.acl;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.AclJson.TemplatedPolicy;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
     })
 final class AclTemplateCommand {
   private static String path(String action, String template) {
-    return "/v1/acl/templated-policy/" + action + "/" + ApiClient.encodePath(template);
+    return "/v1/acl/templated-policy/" + action + "/" + PercentEncoding.encodePath(template);
   }
 
   @Command(name = "list", description = "Lists the templates.")

@@ -1,5 +1,6 @@
 package io.discovery.cli.kv;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.Response;
@@ -16,7 +17,7 @@ final class ExclusiveLock extends Lock {
    */
   ExclusiveLock(ApiClient client, String prefix, String name) {
     super(client, name, "release", FLAGS);
-    path = "/v1/kv/" + ApiClient.encodePath(prefix + KEY);
+    path = "/v1/kv/" + PercentEncoding.encodePath(prefix + KEY);
   }
 
   @Override

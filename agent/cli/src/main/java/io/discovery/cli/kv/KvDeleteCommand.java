@@ -1,6 +1,6 @@
 package io.discovery.cli.kv;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
@@ -37,7 +37,7 @@ final class KvDeleteCommand extends ApiVerb {
       throw usageError("-cas needs a -modify-index above 0, and cannot be combined with -recurse.");
     }
     String query = recurse ? "?recurse=" : cas ? "?cas=" + modifyIndex : "";
-    Response answer = client().delete("/v1/kv/" + ApiClient.encodePath(name) + query);
+    Response answer = client().delete("/v1/kv/" + PercentEncoding.encodePath(name) + query);
     if (!answer.isTrue()) {
       throw new ApiException("Error! Did not delete key " + name + ": CAS failed");
     }

@@ -1,8 +1,8 @@
 package io.discovery.cli.kv;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.KvJson.KeyJson;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.FormatOption;
@@ -31,7 +31,7 @@ final class KvExportCommand extends ApiVerb {
   protected void run() {
     format.requireKnown();
     JsonList list = new JsonList(out());
-    String path = "/v1/kv/" + ApiClient.encodePath(Arguments.key(prefix)) + "?recurse=";
+    String path = "/v1/kv/" + PercentEncoding.encodePath(Arguments.key(prefix)) + "?recurse=";
     try (Progress progress = Progress.besideOutput(err())) {
       var _ =
           client()

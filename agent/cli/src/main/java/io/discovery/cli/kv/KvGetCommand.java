@@ -1,7 +1,7 @@
 package io.discovery.cli.kv;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.KvJson.KeyJson;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
@@ -58,13 +58,13 @@ final class KvGetCommand extends ApiVerb {
     String name = Arguments.key(key);
     String query = "";
     if (keys) {
-      query = "?keys=&separator=" + ApiClient.encode(separator);
+      query = "?keys=&separator=" + PercentEncoding.encode(separator);
     } else if (recurse) {
       query = "?recurse=";
     } else if (name.isEmpty()) {
       throw new ApiException("Error! Missing KEY argument");
     }
-    String path = "/v1/kv/" + ApiClient.encodePath(name) + query;
+    String path = "/v1/kv/" + PercentEncoding.encodePath(name) + query;
     JsonList list = new JsonList(out());
     Consumer<String> eachKey = json ? list::add : this::println;
     Consumer<KeyJson> eachEntry = !json ? this::print : recurse ? list::add : format::printJson;

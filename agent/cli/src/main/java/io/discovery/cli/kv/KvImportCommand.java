@@ -1,7 +1,7 @@
 package io.discovery.cli.kv;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
@@ -71,7 +71,10 @@ final class KvImportCommand extends ApiVerb {
 
   private void store(Entry entry, long total) {
     String path =
-        "/v1/kv/" + ApiClient.encodePath(entry.key()) + "?flags=" + ApiClient.encode(entry.flags());
+        "/v1/kv/"
+            + PercentEncoding.encodePath(entry.key())
+            + "?flags="
+            + PercentEncoding.encode(entry.flags());
     try {
       client().put(path, entry.value());
     } catch (ApiException e) {

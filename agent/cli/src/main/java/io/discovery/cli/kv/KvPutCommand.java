@@ -1,6 +1,6 @@
 package io.discovery.cli.kv;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
@@ -74,12 +74,12 @@ final class KvPutCommand extends ApiVerb {
     }
     String path =
         "/v1/kv/"
-            + ApiClient.encodePath(name)
+            + PercentEncoding.encodePath(name)
             + "?flags="
-            + ApiClient.encode(flags)
+            + PercentEncoding.encode(flags)
             + (cas ? "&cas=" + modifyIndex : "")
-            + (acquire ? "&acquire=" + ApiClient.encode(session) : "")
-            + (release ? "&release=" + ApiClient.encode(session) : "");
+            + (acquire ? "&acquire=" + PercentEncoding.encode(session) : "")
+            + (release ? "&release=" + PercentEncoding.encode(session) : "");
     String stored = client().put(path, content()).text().strip();
     if (!stored.equals("true")) {
       throw new ApiException(refused(name, stored));

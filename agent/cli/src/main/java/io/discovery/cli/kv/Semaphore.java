@@ -1,5 +1,6 @@
 package io.discovery.cli.kv;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.command.ApiClient;
@@ -32,7 +33,7 @@ final class Semaphore extends Lock {
    */
   Semaphore(ApiClient client, String prefix, String name, int limit) {
     super(client, name, "delete", FLAGS);
-    this.directory = "/v1/kv/" + ApiClient.encodePath(prefix);
+    this.directory = "/v1/kv/" + PercentEncoding.encodePath(prefix);
     this.limit = limit;
     client.put(contenderKey() + "?" + flags() + "&acquire=" + session);
   }

@@ -1,7 +1,7 @@
 package io.discovery.cli.members;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.AgentJson.EventJson;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,8 @@ public final class EventCommand extends ApiVerb {
       throw usageError("Only one payload is allowed; quote it if it contains spaces.");
     }
     String path =
-        ApiClient.path("/v1/event/fire/{}?node={}&service={}&tag={}", name, node, service, tag);
+        PercentEncoding.target(
+            "/v1/event/fire/{}?node={}&service={}&tag={}", name, node, service, tag);
     println("Event ID: " + client().put(path, String.join("", payload)).as(EventJson.class).id());
   }
 }

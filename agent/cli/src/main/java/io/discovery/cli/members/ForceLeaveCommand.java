@@ -1,6 +1,6 @@
 package io.discovery.cli.members;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiVerb;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class ForceLeaveCommand extends ApiVerb {
     if (nodes.size() != 1) {
       throw usageError("A single node name must be specified.");
     }
-    String path = "/v1/agent/force-leave/" + ApiClient.encode(nodes.getFirst());
+    String path = "/v1/agent/force-leave/" + PercentEncoding.encode(nodes.getFirst());
     client().put(path + (prune ? "?prune=1" : ""));
   }
 }

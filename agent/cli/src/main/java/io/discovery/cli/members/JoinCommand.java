@@ -1,6 +1,6 @@
 package io.discovery.cli.members;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public final class JoinCommand extends ApiVerb {
     int joined = 0;
     for (String address : addresses) {
       try {
-        client().put("/v1/agent/join/" + ApiClient.encode(address) + (wan ? "?wan=1" : ""));
+        client().put("/v1/agent/join/" + PercentEncoding.encode(address) + (wan ? "?wan=1" : ""));
         joined++;
       } catch (ApiException e) {
         err().println("Error joining address '" + address + "': " + e.getMessage());

@@ -1,6 +1,6 @@
 package io.discovery.cli.members;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
@@ -33,7 +33,7 @@ public final class MonitorCommand extends ApiVerb {
     client()
         .follow(
             "/v1/agent/monitor?loglevel="
-                + ApiClient.encode(level)
+                + PercentEncoding.encode(level)
                 + (format.isJson() || json ? "&logjson=true" : ""),
             line -> {
               show(line);

@@ -1,9 +1,9 @@
 package io.discovery.cli.operator;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.OperatorJson.DatacenterJson;
 import io.discovery.api.model.OperatorJson.DatacenterServer;
 import io.discovery.api.model.OperatorJson.RemovalJson;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
@@ -89,7 +89,7 @@ final class OperatorDatacentersCommand extends ApiVerb {
 
   private void remove() {
     RemovalJson result =
-        client().delete(PATH + "/" + ApiClient.encode(remove)).as(RemovalJson.class);
+        client().delete(PATH + "/" + PercentEncoding.encode(remove)).as(RemovalJson.class);
     List<String> unconfirmed = result.unconfirmed();
     println(
         result.known()

@@ -1,8 +1,8 @@
 package io.discovery.cli.operator;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.OperatorJson.RaftJson;
 import io.discovery.api.model.OperatorJson.RaftServer;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
 import io.discovery.command.FormatOption;
@@ -61,7 +61,9 @@ final class OperatorRaftCommand extends VerbGroup {
                 + " list-peers\" shows both.");
       }
       String query =
-          id.isEmpty() ? "address=" + ApiClient.encode(address) : "id=" + ApiClient.encode(id);
+          id.isEmpty()
+              ? "address=" + PercentEncoding.encode(address)
+              : "id=" + PercentEncoding.encode(id);
       client().delete("/v1/operator/raft/peer?" + query);
       println(
           id.isEmpty()
@@ -81,7 +83,7 @@ final class OperatorRaftCommand extends VerbGroup {
 
     @Override
     protected void run() {
-      String query = id.isEmpty() ? "" : "?id=" + ApiClient.encode(id);
+      String query = id.isEmpty() ? "" : "?id=" + PercentEncoding.encode(id);
       client().put("/v1/operator/raft/transfer-leader" + query);
       println("Success");
     }

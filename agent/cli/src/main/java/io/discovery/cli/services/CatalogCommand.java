@@ -1,10 +1,10 @@
 package io.discovery.cli.services;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.CatalogJson.InstanceJson;
 import io.discovery.api.model.CatalogJson.NodeJson;
 import io.discovery.api.model.CatalogJson.NodeServicesJson;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
 import io.discovery.command.FormatOption;
@@ -38,7 +38,7 @@ public final class CatalogCommand extends VerbGroup {
   /** The parameters for the values of {@code -node-meta}, each with a leading ampersand. */
   private static String metaQuery(List<String> pairs) {
     return pairs.stream()
-        .map(pair -> "&node-meta=" + ApiClient.encode(pair.replaceFirst("=", ":")))
+        .map(pair -> "&node-meta=" + PercentEncoding.encode(pair.replaceFirst("=", ":")))
         .collect(Collectors.joining());
   }
 
@@ -109,13 +109,13 @@ public final class CatalogCommand extends VerbGroup {
     private void read(Consumer<NodeJson> each) {
       String query =
           "?near="
-              + ApiClient.encode(near)
-              + (filter.isEmpty() ? "" : "&filter=" + ApiClient.encode(filter))
+              + PercentEncoding.encode(near)
+              + (filter.isEmpty() ? "" : "&filter=" + PercentEncoding.encode(filter))
               + metaQuery(meta);
       if (service.isEmpty()) {
         client().forEach("/v1/catalog/nodes" + query, NodeJson.class, each);
       } else {
-        String path = "/v1/catalog/service/" + ApiClient.encode(service) + query;
+        String path = "/v1/catalog/service/" + PercentEncoding.encode(service) + query;
         client().forEach(path, InstanceJson.class, instance -> each.accept(nodeOf(instance)));
       }
     }
@@ -198,7 +198,7 @@ public final class CatalogCommand extends VerbGroup {
     private Map<String, List<String>> onNode() {
       Map<String, List<String>> found = new HashMap<>();
       client()
-          .get("/v1/catalog/node/" + ApiClient.encode(node))
+          .get("/v1/catalog/node/" + PercentEncoding.encode(node))
           .as(new TypeReference<Optional<NodeServicesJson>>() {})
           .ifPresent(of -> of.services().values().forEach(s -> found.put(s.service(), s.tags())));
       return found;

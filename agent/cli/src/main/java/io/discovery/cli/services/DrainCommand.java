@@ -1,6 +1,6 @@
 package io.discovery.cli.services;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.InstanceIds;
@@ -51,7 +51,7 @@ public final class DrainCommand extends ApiVerb {
   @Override
   protected void run() {
     service = InstanceIds.one(client(), node, service);
-    String path = "/v1/agent/service/weight/" + ApiClient.encode(service);
+    String path = "/v1/agent/service/weight/" + PercentEncoding.encode(service);
     String wanted =
         disable ? "enable=false" : "enable=true&weight=" + weight + intervention.query();
     if (!disable && weight == 0) {
@@ -59,7 +59,9 @@ public final class DrainCommand extends ApiVerb {
     }
     String now = disable ? "back to the value in its definition" : Integer.toString(weight);
     if (!node.isEmpty()) {
-      client().put(ApiClient.path("/v1/operator/weight/{}?service={}&", node, service) + wanted);
+      client()
+          .put(
+              PercentEncoding.target("/v1/operator/weight/{}?service={}&", node, service) + wanted);
       println("The weight of \"" + service + "\" on " + node + " is now " + now);
       return;
     }

@@ -1,7 +1,7 @@
 package io.discovery.cli.services;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.AgentJson.CheckResultJson;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
 import io.discovery.command.FormatOption;
@@ -53,9 +53,9 @@ public final class HistoryCommand extends ApiVerb {
     }
     String path =
         "/v1/agent/check/"
-            + ApiClient.encodePath(checks.getFirst())
+            + PercentEncoding.encodePath(checks.getFirst())
             + "/history?changes"
-            + (node.isEmpty() ? "" : "&node=" + ApiClient.encode(node));
+            + (node.isEmpty() ? "" : "&node=" + PercentEncoding.encode(node));
     Response answer = client().get(path);
     format.print(answer, () -> print(answer.list(CheckResultJson.class)));
   }

@@ -1,6 +1,7 @@
 package io.discovery.cli.services;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.AgentJson.SelfJson;
 import io.discovery.api.model.CatalogJson.CheckJson;
 import io.discovery.api.model.CatalogJson.HealthJson;
@@ -71,7 +72,7 @@ final class InterventionEffect {
   }
 
   private boolean isInCatalog() {
-    Response answer = client.send("GET", "/v1/health/node/" + ApiClient.encode(node));
+    Response answer = client.send("GET", "/v1/health/node/" + PercentEncoding.encode(node));
     if (answer.status() != 200) {
       return answer.status() < SERVER_ERROR;
     }
@@ -142,7 +143,7 @@ final class InterventionEffect {
     if (check == null || node.isEmpty()) {
       return 0;
     }
-    String path = ApiClient.path("/v1/health/service/{}?passing", check.serviceName());
+    String path = PercentEncoding.target("/v1/health/service/{}?passing", check.serviceName());
     List<HealthJson> healthy = readable(() -> client.get(path).list(HealthJson.class));
     int highest = 0;
     for (HealthJson each : healthy == null ? List.<HealthJson>of() : healthy) {

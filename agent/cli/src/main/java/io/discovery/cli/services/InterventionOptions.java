@@ -1,6 +1,6 @@
 package io.discovery.cli.services;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.Arguments;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -38,9 +38,9 @@ final class InterventionOptions {
   /** Returns the options as query parameters, each with a leading ampersand. */
   String query() {
     return "&reason="
-        + ApiClient.encode(reason)
-        + (time.isEmpty() ? "" : "&for=" + ApiClient.encode(Arguments.duration("-for", time)))
+        + PercentEncoding.encode(reason)
+        + (time.isEmpty() ? "" : "&for=" + PercentEncoding.encode(Arguments.duration("-for", time)))
         + "&author="
-        + ApiClient.encode(author == null ? Arguments.user() : author);
+        + PercentEncoding.encode(author == null ? Arguments.user() : author);
   }
 }

@@ -1,7 +1,7 @@
 package io.discovery.cli.services;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.AgentJson.InterventionJson;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
 import io.discovery.command.InstanceIds;
@@ -73,14 +73,16 @@ public final class MaintCommand extends ApiVerb {
     }
     if (!node.isEmpty()) {
       client()
-          .put(ApiClient.path("/v1/operator/maintenance/{}?service={}&", node, service) + wanted);
+          .put(
+              PercentEncoding.target("/v1/operator/maintenance/{}?service={}&", node, service)
+                  + wanted);
       println(done + " on " + node);
       return;
     }
     String path =
         service.isEmpty()
             ? "/v1/agent/maintenance"
-            : "/v1/agent/service/maintenance/" + ApiClient.encode(service);
+            : "/v1/agent/service/maintenance/" + PercentEncoding.encode(service);
     client().put(path + "?" + wanted);
     println(done);
     report(

@@ -1,5 +1,6 @@
 package io.discovery.cli.services;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.OmitEmpty;
 import io.discovery.catalog.registry.ServiceAddress;
@@ -87,7 +88,7 @@ public final class ServicesCommand extends VerbGroup {
 
     private void deregister(String service) {
       ApiClient agent = client();
-      String id = ApiClient.encode(service);
+      String id = PercentEncoding.encode(service);
       // Deregistering an unknown service succeeds, so a mistyped id is reported here.
       boolean known = agent.send("GET", "/v1/agent/service/" + id).status() != 404;
       agent.put("/v1/agent/service/deregister/" + id);

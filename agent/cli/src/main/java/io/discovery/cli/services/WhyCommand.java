@@ -1,12 +1,12 @@
 package io.discovery.cli.services;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.ExplanationJson;
 import io.discovery.api.model.ExplanationJson.Instance;
 import io.discovery.api.model.ExplanationJson.Step;
 import io.discovery.api.model.InstanceHealthJson;
 import io.discovery.api.model.LastChangeJson;
 import io.discovery.catalog.alerts.Risk;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
@@ -83,7 +83,7 @@ public final class WhyCommand extends ApiVerb {
       explainNode();
       return;
     }
-    String path = ApiClient.path("/v1/agent/why/{}?node={}&tag={}", service, node, tag);
+    String path = PercentEncoding.target("/v1/agent/why/{}?node={}&tag={}", service, node, tag);
     Response answer = client().get(path);
     ExplanationJson explanation = answer.as(ExplanationJson.class);
     List<Instance> instances = explanation.instances();
@@ -136,7 +136,7 @@ public final class WhyCommand extends ApiVerb {
   private void printFailures(String name, String machine) {
     ExplanationJson found =
         client()
-            .get(ApiClient.path("/v1/agent/why/{}?node={}", name, machine))
+            .get(PercentEncoding.target("/v1/agent/why/{}?node={}", name, machine))
             .as(ExplanationJson.class);
     List<Instance> failing = found.instances().stream().filter(each -> !each.answered()).toList();
     Map<Instance, String> changes = changes(failing, found.datacenter());
@@ -205,7 +205,7 @@ public final class WhyCommand extends ApiVerb {
             && System.nanoTime() - begun < CHANGES_TIMEOUT.toNanos()) {
           String dc = each.datacenter().isEmpty() ? datacenter : each.datacenter();
           String path =
-              ApiClient.path(
+              PercentEncoding.target(
                   LastChangeJson.PATH + "?node={}&id={}&dc={}", each.node(), each.id(), dc);
           Response answer = client().withReadTimeout(CHANGES_TIMEOUT).get(path);
           found.put(each, answer.as(LastChangeJson.class).text());
@@ -221,8 +221,8 @@ public final class WhyCommand extends ApiVerb {
   private void incidents(String name, String datacenter) {
     String path =
         "/v1/notify/status?name="
-            + ApiClient.encode(name)
-            + (datacenter.isEmpty() ? "" : "&dc=" + ApiClient.encode(datacenter));
+            + PercentEncoding.encode(name)
+            + (datacenter.isEmpty() ? "" : "&dc=" + PercentEncoding.encode(datacenter));
     try {
       NotifyCommand.print(
           client().withReadTimeout(INCIDENTS_TIMEOUT).get(path).as(StatusJson.class), out());

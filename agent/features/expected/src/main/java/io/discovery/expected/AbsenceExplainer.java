@@ -1,11 +1,8 @@
 package io.discovery.expected;
 
 import io.discovery.api.http.PercentEncoding;
-import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.backend.forwarding.ForwardedRequest;
-import io.discovery.backend.forwarding.ForwardedResponse;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.expected.Expectations;
 import io.discovery.document.shell.ShellWords;
@@ -13,19 +10,18 @@ import io.discovery.localstate.explanation.Explanation;
 import io.discovery.localstate.explanation.ExplanationRequest;
 import io.discovery.localstate.explanation.ExplanationStep;
 import io.discovery.localstate.explanation.InstanceExplanation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Adds the absent instances to an explanation of {@code why}. */
-record AbsenceExplainer(AgentParts agent, RequestForwarder api) {
-  private static final int MAX_BYTES = 8 << 20;
+record AbsenceExplainer(AgentParts agent, OwnApi api) {
 
   /** An explanation must also come while no server answers. */
-  private static final long TIMEOUT_SECONDS = 2;
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   CompletionStage<Explanation> extend(Explanation found) {
     ExplanationRequest question = found.question();
@@ -45,27 +41,8 @@ record AbsenceExplainer(AgentParts agent, RequestForwarder api) {
               .instances());
     }
     String target = "/v1/expected/absent?stale&service=" + PercentEncoding.encode(service);
-    CompletableFuture<ForwardedResponse> asked =
-        api.ask(new ForwardedRequest("GET", target, List.of(), new byte[0], agent.node()));
-    return asked
-        .thenCompose(AbsenceExplainer::read)
-        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .exceptionally(
-            _ -> {
-              asked.cancel(false);
-              return List.of();
-            });
-  }
-
-  private static CompletionStage<List<AbsenceJson>> read(ForwardedResponse answer) {
-    return answer
-        .body()
-        .whole(MAX_BYTES)
-        .thenApply(
-            body ->
-                answer.status() == 200
-                    ? Json.read(body, AbsenceJson.Listing.class).instances()
-                    : List.of());
+    return api.find(target, AbsenceJson.Listing.class, TIMEOUT)
+        .thenApply(found -> found.map(AbsenceJson.Listing::instances).orElse(List.of()));
   }
 
   private static Explanation with(Explanation found, List<AbsenceJson> absent) {

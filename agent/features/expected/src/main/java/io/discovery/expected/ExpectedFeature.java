@@ -3,7 +3,7 @@ package io.discovery.expected;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.expected.Expectations;
@@ -62,7 +62,7 @@ public final class ExpectedFeature implements Feature {
   private static final class OnAgent implements Running {
     private final AgentParts agent;
     private final Declarer declarer;
-    private volatile @Nullable RequestForwarder api;
+    private volatile @Nullable OwnApi api;
 
     OnAgent(Host host) {
       agent = host.parts();
@@ -81,13 +81,13 @@ public final class ExpectedFeature implements Feature {
 
     @Override
     public void start(Serving serving) {
-      api = serving.api();
+      api = new OwnApi(serving.api(), agent.node());
       declarer.start();
     }
 
     @Override
     public CompletionStage<Explanation> addInstances(Explanation found) {
-      RequestForwarder serving = api;
+      OwnApi serving = api;
       return serving == null
           ? CompletableFuture.completedFuture(found)
           : new AbsenceExplainer(agent, serving).extend(found);

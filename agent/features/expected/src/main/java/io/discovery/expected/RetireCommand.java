@@ -1,6 +1,6 @@
 package io.discovery.expected;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.Columns;
@@ -50,7 +50,8 @@ public final class RetireCommand extends ApiVerb {
       format.requireText();
     }
     for (String node : nodes) {
-      client().put(ApiClient.path("/v1/expected/retire/{}?author={}", node, Arguments.user()));
+      client()
+          .put(PercentEncoding.target("/v1/expected/retire/{}?author={}", node, Arguments.user()));
       println("Retired " + node + ".");
     }
   }

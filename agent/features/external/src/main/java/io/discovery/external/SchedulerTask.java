@@ -14,6 +14,7 @@ import io.discovery.external.ExternalJson.RunnerJson;
 import io.discovery.external.core.ExternalScheduler;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Stages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -74,11 +75,7 @@ final class SchedulerTask implements LeaderTask.Work {
           agent.servers().servers().stream().map(ServerView.Server::node).toList();
       List<Command> commands = scheduler.step(now, clock.millis(), state, servers);
       // What fails is found again by the next step.
-      writing =
-          CompletableFuture.allOf(
-              commands.stream()
-                  .map(each -> agent.catalog().submit(each).toCompletableFuture())
-                  .toArray(CompletableFuture<?>[]::new));
+      writing = Stages.all(commands.stream().map(agent.catalog()::submit));
     }
     scheduler.candidates().forEach(this::probe);
     return state.external().entries().isEmpty() ? Loop.UNTIL_WOKEN : ExternalScheduler.INTERVAL;

@@ -1,6 +1,6 @@
 package io.discovery.fleet;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
 import io.discovery.command.FormatOption;
@@ -32,7 +32,7 @@ public final class ConsumersCommand extends ApiVerb {
   protected void run() {
     Response answer =
         client()
-            .send("GET", ApiClient.path("/v1/fleet/consumers/{}?stale", service))
+            .send("GET", PercentEncoding.target("/v1/fleet/consumers/{}?stale", service))
             .okSince("0.5.0");
     ServiceConsumers found = answer.as(ServiceConsumers.class);
     format.print(answer, () -> print(found));

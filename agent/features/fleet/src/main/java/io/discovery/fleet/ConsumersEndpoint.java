@@ -2,7 +2,6 @@ package io.discovery.fleet;
 
 import io.discovery.acl.Caller;
 import io.discovery.acl.Requirement;
-import io.discovery.api.http.Authentication;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.PercentEncoding;
@@ -15,15 +14,14 @@ import io.discovery.api.http.UnknownNames;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.LookupsJson;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.backend.forwarding.ForwardedRequest;
-import io.discovery.backend.forwarding.ForwardedResponse;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.fleet.FleetJson.ServiceConsumer;
 import io.discovery.fleet.FleetJson.ServiceConsumers;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,16 +36,12 @@ import java.util.function.Predicate;
  *
  * @param api completes when the agent answers requests
  */
-record ConsumersEndpoint(
-    AgentParts agent, CompletableFuture<RequestForwarder> api, Scheduler scheduler)
+record ConsumersEndpoint(AgentParts agent, CompletableFuture<OwnApi> api, Scheduler scheduler)
     implements Endpoints {
   private static final String PATH = "/v1/fleet/consumers/";
 
   /** A silent datacenter delays the list by this time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
-
-  /** Of another datacenter's answer: several times a list of 5,000 machines. */
-  private static final int MAX_BYTES = 8 << 20;
 
   @Override
   public void addTo(Routes routes) {
@@ -118,7 +112,7 @@ record ConsumersEndpoint(
       }
     }
     exchange.after(
-        CompletableFuture.allOf(others.values().toArray(CompletableFuture<?>[]::new)),
+        Stages.all(others.values().stream()),
         _ -> {
           List<ServiceConsumer> all = new ArrayList<>(own.consumers());
           others.forEach(
@@ -150,36 +144,9 @@ record ConsumersEndpoint(
     String target =
         "%s%s?stale&dc=%s&service-dc=%s"
             .formatted(PATH, PercentEncoding.encode(service), datacenter, agent.datacenter());
-    var token =
-        new ForwardedRequest.Header(
-            Authentication.TOKEN.toString(), Authentication.clientSecret(exchange));
-    var request =
-        new ForwardedRequest(
-            "GET",
-            target,
-            List.of(token),
-            new byte[0],
-            agent.node(),
-            "",
-            client.caller(),
-            client.via());
-    return api.thenCompose(
-        own -> {
-          CompletableFuture<ForwardedResponse> asked = own.ask(request);
-          CompletableFuture<ServiceConsumers> read =
-              asked.thenCompose(
-                  it ->
-                      it.body()
-                          .whole(MAX_BYTES)
-                          .thenApply(body -> parse(service, it.status(), body)));
-          return scheduler
-              .orTimeout(read, TIMEOUT)
-              .exceptionally(
-                  _ -> {
-                    asked.cancel(false);
-                    return unseen(service, "it does not answer");
-                  });
-        });
+    return api.thenCompose(own -> own.getFor(exchange, target, TIMEOUT))
+        .thenApply(answer -> parse(service, answer.status(), answer.body()))
+        .exceptionally(_ -> unseen(service, "it does not answer"));
   }
 
   private static ServiceConsumers parse(String service, int status, byte[] body) {

@@ -1,6 +1,6 @@
 package io.discovery.fleet;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
 import io.discovery.command.FormatOption;
@@ -45,7 +45,9 @@ public final class FleetCommand extends ApiVerb {
   protected void run() {
     Response answer =
         client()
-            .send("GET", ApiClient.path("/v1/fleet/puppet?stale&node={}&service={}", node, service))
+            .send(
+                "GET",
+                PercentEncoding.target("/v1/fleet/puppet?stale&node={}&service={}", node, service))
             .okSince("0.5.0");
     Versions found = answer.as(Versions.class);
     format.print(answer, () -> print(found));

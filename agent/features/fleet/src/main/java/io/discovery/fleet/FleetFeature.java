@@ -3,7 +3,7 @@ package io.discovery.fleet;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class FleetFeature implements Feature {
   private static final class OnAgent implements Running {
     private final AgentParts agent;
     private final Scheduler scheduler;
-    private final CompletableFuture<RequestForwarder> api = new CompletableFuture<>();
+    private final CompletableFuture<OwnApi> api = new CompletableFuture<>();
     private final Reporter reporter;
     private final Loop loop;
 
@@ -44,7 +44,7 @@ public final class FleetFeature implements Feature {
 
     @Override
     public void start(Serving serving) {
-      api.complete(serving.api());
+      api.complete(new OwnApi(serving.api(), agent.node()));
       loop.wakeWithin(Reporter.INTERVAL);
     }
 

@@ -1,5 +1,6 @@
 package io.discovery.git;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
@@ -165,7 +166,7 @@ public final class GitCommand extends VerbGroup {
     protected void run() {
       boolean all = true;
       for (String name : namesOrAll(names)) {
-        all &= fetch("/v1/git/sync/" + ApiClient.encodePath(name));
+        all &= fetch("/v1/git/sync/" + PercentEncoding.encodePath(name));
       }
       failIf(!all);
     }
@@ -198,10 +199,10 @@ public final class GitCommand extends VerbGroup {
                 + commit
                 + ". \"discovery git status\" shows the commits that await approval.");
       }
-      String query = "?commit=" + ApiClient.encode(commit);
+      String query = "?commit=" + PercentEncoding.encode(commit);
       boolean all = true;
       for (String name : chosen) {
-        all &= fetch("/v1/git/accept/" + ApiClient.encodePath(name) + query);
+        all &= fetch("/v1/git/accept/" + PercentEncoding.encodePath(name) + query);
       }
       failIf(!all);
     }
@@ -230,7 +231,7 @@ public final class GitCommand extends VerbGroup {
       Map<String, PlanJson> plans = new LinkedHashMap<>();
       for (String name : namesOrAll(names)) {
         PlanJson plan =
-            client().get("/v1/git/diff/" + ApiClient.encodePath(name)).as(PlanJson.class);
+            client().get("/v1/git/diff/" + PercentEncoding.encodePath(name)).as(PlanJson.class);
         if (json) {
           plans.put(name, plan);
         } else {
@@ -264,7 +265,7 @@ public final class GitCommand extends VerbGroup {
 
     @Override
     protected void run() {
-      client().put("/v1/git/reset/" + ApiClient.encodePath(name));
+      client().put("/v1/git/reset/" + PercentEncoding.encodePath(name));
       println("The keys of " + name + " now match Git.");
     }
   }
@@ -279,7 +280,7 @@ public final class GitCommand extends VerbGroup {
 
     @Override
     protected void run() {
-      client().delete("/v1/git/source/" + ApiClient.encodePath(name));
+      client().delete("/v1/git/source/" + PercentEncoding.encodePath(name));
       println("The source " + name + " is removed; its keys stay.");
     }
   }

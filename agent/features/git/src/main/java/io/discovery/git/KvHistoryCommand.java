@@ -1,6 +1,6 @@
 package io.discovery.git;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
@@ -41,7 +41,7 @@ public final class KvHistoryCommand extends ApiVerb {
   @Override
   protected void run() {
     String name = Arguments.key(key);
-    String path = "/v1/git/history/" + ApiClient.encodePath(name) + "?limit=" + limit;
+    String path = "/v1/git/history/" + PercentEncoding.encodePath(name) + "?limit=" + limit;
     HistoryJson history =
         client().withReadTimeout(GitCommand.TIMEOUT).get(path).as(HistoryJson.class);
     String source = history.source();

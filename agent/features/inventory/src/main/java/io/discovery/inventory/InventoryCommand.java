@@ -1,7 +1,7 @@
 package io.discovery.inventory;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
 import io.discovery.command.Progress;
@@ -63,11 +63,12 @@ public final class InventoryCommand extends ApiVerb {
   @Override
   protected void run() throws IOException {
     format.requireKnown();
-    StringBuilder target = new StringBuilder(ApiClient.path("/v1/sd/instances?filter={}", filter));
-    services.forEach(each -> target.append("&service=").append(ApiClient.encode(each)));
-    tags.forEach(each -> target.append("&tag=").append(ApiClient.encode(each)));
+    String target =
+        PercentEncoding.target("/v1/sd/instances?filter={}", filter)
+            + PercentEncoding.repeated("service", services)
+            + PercentEncoding.repeated("tag", tags);
     List<Member> members = new ArrayList<>();
-    for (Member each : read(target.toString())) {
+    for (Member each : read(target)) {
       if (host != null && !each.node().equals(host)) {
         continue;
       }

@@ -1,11 +1,11 @@
 package io.discovery.migration;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.mirror.ConsulNode;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
-import io.discovery.command.ApiClient;
 import io.discovery.command.Response;
 import io.discovery.migration.consul.ConsulClient;
 import io.discovery.migration.consul.ConsulFailure;
@@ -135,7 +135,7 @@ final class ConsulCatalog {
 
   private List<InstanceEntry> instancesOf(String name) throws ConsulFailure {
     try {
-      return consul.list("/v1/health/service/" + ApiClient.encode(name), InstanceEntry.class);
+      return consul.list("/v1/health/service/" + PercentEncoding.encode(name), InstanceEntry.class);
     } catch (ConsulFailure e) {
       if (!e.isOfName()) {
         throw e;

@@ -1,6 +1,6 @@
 package io.discovery.notify;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import picocli.CommandLine.Command;
@@ -50,7 +50,7 @@ public final class AckCommand extends ApiVerb {
       if (!reason.isEmpty() || !time.isEmpty()) {
         throw usageError("-reason and -for cannot be combined with -disable.");
       }
-      client().delete(ApiClient.path("/v1/notify/ack/{}", name));
+      client().delete(PercentEncoding.target("/v1/notify/ack/{}", name));
       println(name + " is no longer acknowledged.");
       return;
     }
@@ -59,7 +59,7 @@ public final class AckCommand extends ApiVerb {
     }
     client()
         .put(
-            ApiClient.path(
+            PercentEncoding.target(
                 "/v1/notify/ack/{}?reason={}&author={}&for={}",
                 name,
                 reason,

@@ -1,19 +1,17 @@
 package io.discovery.notify;
 
 import io.discovery.api.http.PercentEncoding;
-import io.discovery.api.json.Json;
 import io.discovery.api.model.AgentJson.ChangedResource;
 import io.discovery.api.model.AgentJson.PuppetRunJson;
 import io.discovery.api.model.ExplanationJson;
 import io.discovery.api.model.LastChangeJson;
-import io.discovery.backend.forwarding.ForwardedRequest;
-import io.discovery.backend.forwarding.ForwardedResponse;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.registry.Check;
 import io.discovery.notify.core.MessageText;
 import io.discovery.notify.core.Notification;
 import io.discovery.notify.core.Notification.Item;
 import io.discovery.notify.core.Phrases;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,11 +30,11 @@ import java.util.stream.Stream;
  * timeline for the last change before each failure. What does not arrive in time is left out: the
  * message must not wait for a machine that is in trouble.
  */
-final class Findings {
-  private static final long TIMEOUT_SECONDS = 3;
+record Findings(OwnApi api) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   /** All that the timeline can add to the delay of messages, however many there are. */
-  private static final long TIMELINE_TIMEOUT_SECONDS = 1;
+  private static final Duration TIMELINE_TIMEOUT = Duration.ofSeconds(1);
 
   /** Questions to the timeline at a time; it could not answer more within that time. */
   private static final int MAX_CHANGES = 50;
@@ -46,26 +44,13 @@ final class Findings {
   /** These steps keep an instance out of DNS, but are not why a check fails. */
   private static final List<String> NOT_OF_HEALTH = List.of("access", "name", "address");
 
-  private final RequestForwarder api;
-  private final String self;
-
-  /**
-   * @param api this agent's own API
-   * @param self name of this agent's node
-   */
-  Findings(RequestForwarder api, String self) {
-    this.api = api;
-    this.self = self;
-  }
-
   /** Returns lines for the items that the messages describe. Blocks. */
   Map<Item, List<String>> of(List<Notification> notifications) {
     Map<Item, CompletableFuture<Optional<LastChangeJson>>> changes = new HashMap<>();
     notifications.stream()
         .flatMap(Findings::described)
         .limit(MAX_CHANGES)
-        .forEach(
-            item -> changes.computeIfAbsent(item, it -> lastChange(it, TIMELINE_TIMEOUT_SECONDS)));
+        .forEach(item -> changes.computeIfAbsent(item, it -> lastChange(it, TIMELINE_TIMEOUT)));
     Map<Item, List<String>> found = new HashMap<>();
     notifications.forEach(each -> found.putAll(ofAgents(each)));
     found.forEach(
@@ -83,7 +68,7 @@ final class Findings {
     notifications.stream()
         .flatMap(each -> each.items().stream().limit(MessageText.MAX_ITEMS))
         .filter(wanted)
-        .forEach(item -> asked.computeIfAbsent(item, it -> lastChange(it, TIMEOUT_SECONDS)));
+        .forEach(item -> asked.computeIfAbsent(item, it -> lastChange(it, TIMEOUT)));
     Map<Item, Long> starts = new HashMap<>();
     asked.forEach(
         (item, answer) ->
@@ -101,10 +86,9 @@ final class Findings {
         .filter(item -> !item.isAbsentMachine());
   }
 
-  private CompletableFuture<Optional<LastChangeJson>> lastChange(Item item, long seconds) {
-    String query =
-        "?node=" + PercentEncoding.encode(item.node()) + "&id=" + PercentEncoding.encode(item.id());
-    return ask(LastChangeJson.PATH + query, LastChangeJson.class, seconds);
+  private CompletableFuture<Optional<LastChangeJson>> lastChange(Item item, Duration timeout) {
+    String query = PercentEncoding.target("?node={}&id={}", item.node(), item.id());
+    return api.find(LastChangeJson.PATH + query, LastChangeJson.class, timeout);
   }
 
   private Map<Item, List<String>> ofAgents(Notification notification) {
@@ -127,12 +111,12 @@ final class Findings {
     CompletableFuture<Optional<ExplanationJson>> why =
         item.service().isEmpty()
             ? CompletableFuture.completedFuture(Optional.empty())
-            : ask(
+            : api.find(
                 "/v1/agent/why/" + PercentEncoding.encode(item.service()) + node,
                 ExplanationJson.class,
-                TIMEOUT_SECONDS);
+                TIMEOUT);
     return why.thenCombine(
-        ask("/v1/agent/puppet" + node, PuppetRunJson.class, TIMEOUT_SECONDS),
+        api.find("/v1/agent/puppet" + node, PuppetRunJson.class, TIMEOUT),
         (explanation, run) -> {
           List<String> lines = new ArrayList<>();
           explanation.ifPresent(it -> addCause(it, item, lines));
@@ -186,30 +170,5 @@ final class Findings {
         ? "; the run changed no resource with the service's name, but it changed "
             + Phrases.list(all, RESOURCES_NAMED)
         : "; it changed the service's " + Phrases.list(own, RESOURCES_NAMED);
-  }
-
-  /** Completes with nothing unless there is an answer. */
-  private <T> CompletableFuture<Optional<T>> ask(String target, Class<T> type, long seconds) {
-    CompletableFuture<ForwardedResponse> asked =
-        api.ask(new ForwardedRequest("GET", target, List.of(), new byte[0], self));
-    return asked
-        .copy()
-        .orTimeout(seconds, TimeUnit.SECONDS)
-        .handle(
-            (answer, _) -> {
-              asked.cancel(false);
-              return answer == null ? Optional.empty() : parse(answer, type);
-            });
-  }
-
-  private static <T> Optional<T> parse(ForwardedResponse answer, Class<T> type) {
-    answer.body().drop();
-    try {
-      return answer.status() == 200
-          ? Optional.of(Json.read(answer.body().content(), type))
-          : Optional.empty();
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
   }
 }

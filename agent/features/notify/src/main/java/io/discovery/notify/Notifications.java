@@ -1,13 +1,15 @@
 package io.discovery.notify;
 
-import io.discovery.backend.CatalogAccess;
+import io.discovery.api.http.Routes;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Feature;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.backend.CommandFailure;
-import io.discovery.backend.Leadership;
-import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.alerts.Contacts;
 import io.discovery.checks.CheckRunners;
+import io.discovery.config.schema.FollowedValues;
 import io.discovery.notify.core.PresentState;
 import io.discovery.runtime.Threads;
 import io.discovery.telemetry.metrics.Metric;
@@ -20,36 +22,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The notifications of a server. Without the key {@code notify} it has no thread and loads no
  * channel. Any thread; all methods return at once.
  */
-public final class Notifications implements MetricValues.Source, AutoCloseable {
+public final class Notifications implements Feature.Running {
   private static final System.Logger LOG = System.getLogger("io.discovery.notify");
 
   private static final Executor TEST_THREADS = Threads.virtual("notify-test");
-
-  /**
-   * The server.
-   *
-   * @param node name of its node
-   * @param hasJoined whether it is a member of a cluster
-   * @param speaks whether it is the first of the servers that it can reach
-   * @param isStalled whether it leads, but commits nothing
-   * @param onlyPassing whether its DNS leaves out instances with a warning
-   */
-  public record Server(
-      String node,
-      String datacenter,
-      CatalogAccess catalog,
-      Leadership leadership,
-      BooleanSupplier hasJoined,
-      BooleanSupplier speaks,
-      BooleanSupplier isStalled,
-      boolean onlyPassing) {}
 
   /**
    * The result of a test message.
@@ -59,44 +41,52 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
    */
   public record TestResult(String contact, String failure, List<String> dialogue) {}
 
-  private record Running(NotifyLoop loop, Channels channels) {}
+  private record Active(NotifyLoop loop, Channels channels) {}
 
-  private record Parts(CheckRunners runners, RequestForwarder api) {}
-
-  private final Server server;
+  private final AgentParts agent;
+  private final Feature.Server server;
+  private final CheckRunners runners;
   private final AtomicBoolean testing = new AtomicBoolean();
-  private @Nullable Parts parts;
+  private @Nullable OwnApi api;
   private volatile @Nullable NotifySettings settings;
-  private volatile @Nullable Running running;
+  private volatile @Nullable Active running;
 
-  public Notifications(Server server) {
+  Notifications(Feature.Host host, Feature.Server server) {
+    agent = host.parts();
+    runners = host.runners();
     this.server = server;
   }
 
-  /**
-   * Starts to notify, as soon as there are settings.
-   *
-   * @param api this agent's own API, for the causes of failures
-   */
-  public synchronized void start(CheckRunners runners, RequestForwarder api) {
-    parts = new Parts(runners, api);
-    use(settings);
+  @Override
+  public void addTo(Routes routes) {
+    new NotifyEndpoints(agent, this).addTo(routes);
+  }
+
+  /** Starts to notify, as soon as there are settings. */
+  @Override
+  public synchronized void start(Feature.Serving serving) {
+    api = new OwnApi(serving.api(), agent.node());
+    adopt(settings);
+  }
+
+  @Override
+  public void use(FollowedValues values) {
+    adopt(values.get(NotifyKeys.SETTINGS).only());
   }
 
   /** Adopts the settings in effect; null: there are none. */
-  public synchronized void use(@Nullable NotifySettings changed) {
+  private synchronized void adopt(@Nullable NotifySettings changed) {
     settings = changed;
-    Running before = running;
+    Active before = running;
     if (changed == null && before != null) {
       before.loop().stop();
       running = null;
     } else if (changed != null && before != null) {
       before.loop().use(changed);
-    } else if (changed != null && parts != null) {
-      Channels channels = new Channels(parts.runners(), server.node(), server.datacenter());
-      NotifyLoop loop =
-          new NotifyLoop(server, channels, new Findings(parts.api(), server.node()), changed);
-      running = new Running(loop, channels);
+    } else if (changed != null && api != null) {
+      Channels channels = new Channels(runners, agent.node(), agent.datacenter());
+      NotifyLoop loop = new NotifyLoop(agent, server, channels, new Findings(api), changed);
+      running = new Active(loop, channels);
       loop.start();
       LOG.log(
           System.Logger.Level.INFO,
@@ -111,7 +101,7 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
 
   /** The present state of open incidents by their ids, as far as this server knows it. */
   Map<String, PresentState> presentStates() {
-    Running now = running;
+    Active now = running;
     return now == null ? Map.of() : now.loop().presentStates();
   }
 
@@ -122,14 +112,14 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
    */
   public CompletionStage<List<TestResult>> test(List<String> contacts) {
     NotifySettings present = settings;
-    Running now = running;
+    Active now = running;
     List<String> chosen = present != null && contacts.isEmpty() ? present.contacts() : contacts;
     if (present == null || now == null || chosen.isEmpty()) {
       return CompletableFuture.failedStage(
           new CommandFailure(
               CommandFailure.Kind.REFUSED,
               "no test message was sent, because the server "
-                  + server.node()
+                  + agent.node()
                   + " has no contacts; set notify.contacts on all servers"));
     }
     if (!testing.compareAndSet(false, true)) {
@@ -151,7 +141,7 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
     long now = System.currentTimeMillis();
     String id = now + ".test";
     String subject =
-        "[TEST] %s in %s can send notifications".formatted(server.node(), server.datacenter());
+        "[TEST] %s in %s can send notifications".formatted(agent.node(), agent.datacenter());
     AlertMessage message =
         new AlertMessage(
             id,
@@ -199,11 +189,11 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
 
   @Override
   public void collect(MetricValues values) {
-    Running now = running;
+    Active now = running;
     if (now == null) {
       return;
     }
-    AlertState alerts = server.catalog().published().snapshot().alerts();
+    AlertState alerts = agent.state().alerts();
     values.add(Metric.NOTIFY_INCIDENTS, alerts.incidents().size());
     values.add(Metric.NOTIFY_WAITING, alerts.outbox().size());
     alerts.failures().keySet().forEach(contact -> values.add(Metric.NOTIFY_FAILING, true, contact));
@@ -214,7 +204,7 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
 
   @Override
   public synchronized void close() {
-    parts = null;
-    use(null);
+    api = null;
+    adopt(null);
   }
 }

@@ -1,6 +1,6 @@
 package io.discovery.notify;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
 import io.discovery.command.StatusText;
@@ -132,7 +132,7 @@ public final class NotifyCommand extends ApiVerb {
   private void test() {
     String query =
         contacts.stream()
-            .map(each -> "contact=" + ApiClient.encode(each))
+            .map(each -> "contact=" + PercentEncoding.encode(each))
             .collect(Collectors.joining("&"));
     TestJson answer =
         client().withReadTimeout(TEST_TIMEOUT).put("/v1/notify/test?" + query).as(TestJson.class);

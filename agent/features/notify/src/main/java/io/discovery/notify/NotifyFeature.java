@@ -1,11 +1,8 @@
 package io.discovery.notify;
 
-import io.discovery.api.http.Routes;
-import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
-import io.discovery.telemetry.metrics.MetricValues;
 import java.util.List;
 import java.util.Map;
 
@@ -29,49 +26,9 @@ public final class NotifyFeature implements Feature {
 
   @Override
   public Running open(Host host) {
-    AgentParts agent = host.parts();
     Server server = host.server();
-    if (server == null) {
-      return new NotifyEndpoints(agent, null)::addTo;
-    }
-    return new OnServer(
-        host,
-        new Notifications(
-            new Notifications.Server(
-                agent.node(),
-                agent.datacenter(),
-                agent.catalog(),
-                server.leadership(),
-                () -> !agent.servers().cluster().isEmpty(),
-                server.isFirstReachable(),
-                server.isStalled(),
-                agent.settings().page().onlyPassing())));
-  }
-
-  private record OnServer(Host host, Notifications notifications) implements Running {
-    @Override
-    public void addTo(Routes routes) {
-      new NotifyEndpoints(host.parts(), notifications).addTo(routes);
-    }
-
-    @Override
-    public void use(FollowedValues values) {
-      notifications.use(values.get(NotifyKeys.SETTINGS).only());
-    }
-
-    @Override
-    public void start(Serving serving) {
-      notifications.start(host.runners(), serving.api());
-    }
-
-    @Override
-    public void collect(MetricValues values) {
-      notifications.collect(values);
-    }
-
-    @Override
-    public void close() {
-      notifications.close();
-    }
+    return server == null
+        ? new NotifyEndpoints(host.parts(), null)::addTo
+        : new Notifications(host, server);
   }
 }

@@ -1,5 +1,7 @@
 package io.discovery.notify;
 
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Feature;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.AlertCommands;
@@ -59,7 +61,8 @@ final class NotifyLoop {
   /** A wall clock that differs by more from the loop's time, ms, was set, and is followed. */
   private static final long CLOCK_STEP_MILLIS = 5_000;
 
-  private final Notifications.Server server;
+  private final AgentParts agent;
+  private final Feature.Server server;
   private final Channels channels;
   private final Findings findings;
   private final Loop loop = Scheduler.SYSTEM.loop("notify", this::run);
@@ -92,17 +95,22 @@ final class NotifyLoop {
   private final WarnOnChange problem = new WarnOnChange(LOG);
 
   NotifyLoop(
-      Notifications.Server server, Channels channels, Findings findings, NotifySettings settings) {
+      AgentParts agent,
+      Feature.Server server,
+      Channels channels,
+      Findings findings,
+      NotifySettings settings) {
+    this.agent = agent;
     this.server = server;
     this.channels = channels;
     this.findings = findings;
     this.settings = settings;
     used = settings;
-    notifier = new Notifier(server.onlyPassing());
+    notifier = new Notifier(agent.settings().page().onlyPassing());
     deliveries = new Deliveries(channels, loop::wake);
-    leaderWatch = new LeaderWatch(server.node());
-    commitWatch = LeaderWatch.ofCommits(server.node());
-    unreportedWatch = new UnreportedWatch(server.node());
+    leaderWatch = new LeaderWatch(agent.node());
+    commitWatch = LeaderWatch.ofCommits(agent.node());
+    unreportedWatch = new UnreportedWatch(agent.node());
   }
 
   void start() {
@@ -152,7 +160,7 @@ final class NotifyLoop {
     long offset = System.currentTimeMillis() - monotonicMillis();
     if (Math.abs(offset - clockOffset) > CLOCK_STEP_MILLIS) {
       clockOffset = offset;
-      notifier = new Notifier(server.onlyPassing());
+      notifier = new Notifier(agent.settings().page().onlyPassing());
       // After a step back, these would otherwise wait for as long as the step was.
       heartbeatAt = 0;
       repetitionAt = 0;
@@ -178,13 +186,13 @@ final class NotifyLoop {
   }
 
   private void step(long now, NotifySettings present) {
-    PublishedState published = server.catalog().published();
+    PublishedState published = agent.catalog().published();
     boolean leads = server.leadership().leads(published);
     Decisions decisions =
         notifier.step(
             now,
             published.snapshot(),
-            server.catalog().wallTimes(),
+            agent.catalog().wallTimes(),
             leads,
             present.timing(),
             present.contacts());
@@ -209,7 +217,7 @@ final class NotifyLoop {
    * @param confirmed whether this server is the leader, and so sends the messages of the log
    */
   private void deliver(long now, NotifySettings present, boolean confirmed, boolean repeats) {
-    AlertState alerts = server.catalog().published().snapshot().alerts();
+    AlertState alerts = agent.state().alerts();
     List<AlertMessage> waiting = new ArrayList<>(own);
     if (confirmed) {
       waiting.addAll(alerts.outbox());
@@ -227,14 +235,14 @@ final class NotifyLoop {
     if (repeats) {
       repetitionAt = now + present.timing().repetition();
       deliveries.repeat(
-          now, present, latest.of(confirmed ? open : ownOpen, present.text(), server.datacenter()));
+          now, present, latest.of(confirmed ? open : ownOpen, present.text(), agent.datacenter()));
     }
   }
 
   private void watchLeader(long now, NotifySettings present, PublishedState published) {
     Timing timing = present.timing();
-    boolean hasLeader = published.knownLeader() || !server.hasJoined().getAsBoolean();
-    boolean speaks = server.speaks().getAsBoolean();
+    boolean hasLeader = published.knownLeader() || agent.servers().cluster().isEmpty();
+    boolean speaks = server.isFirstReachable().getAsBoolean();
     addOwn(present, leaderWatch.step(now, hasLeader, speaks, timing, present.contacts()));
     addOwn(
         present,
@@ -254,7 +262,7 @@ final class NotifyLoop {
     if (found == null) {
       return;
     }
-    AlertMessage message = present.text().render(found, server.datacenter(), Map.of());
+    AlertMessage message = present.text().render(found, agent.datacenter(), Map.of());
     logWritten(message);
     own.add(message);
     if (own.size() > MAX_OWN) {
@@ -263,7 +271,7 @@ final class NotifyLoop {
   }
 
   private void collectResults(long now) {
-    PublishedState published = server.catalog().published();
+    PublishedState published = agent.catalog().published();
     for (AlertCommands.Delivery each : deliveries.results(now)) {
       AlertState.Failure failure = each.failure();
       AlertState.Failure known = published.snapshot().alerts().failures().get(each.contact());
@@ -315,7 +323,7 @@ final class NotifyLoop {
     if (!decisions.isEmpty() && !backdate(decisions, present.timing())) {
       decide(present, published.snapshot().alerts().version(), decisions);
     }
-    Snapshot state = server.catalog().published().snapshot();
+    Snapshot state = agent.state();
     if (now >= sweepAt) {
       sweepAt = now + present.timing().hold();
       Set<String> unconfigured = RemovedContacts.unconfigured(state, present.contacts());
@@ -350,9 +358,9 @@ final class NotifyLoop {
     var found = findings.of(decisions.notifications());
     List<AlertMessage> messages =
         decisions.notifications().stream()
-            .map(each -> present.text().render(each, server.datacenter(), found))
+            .map(each -> present.text().render(each, agent.datacenter(), found))
             .toList();
-    List<AlertMessage> before = server.catalog().published().snapshot().alerts().outbox();
+    List<AlertMessage> before = agent.state().alerts().outbox();
     if (submit(
             new AlertCommands.Decide(
                 version, decisions.open(), decisions.closed(), messages, decisions.settled()))
@@ -375,7 +383,7 @@ final class NotifyLoop {
   }
 
   private Command.Result submit(Command command) {
-    return await(server.catalog().submit(command)).result();
+    return await(agent.catalog().submit(command)).result();
   }
 
   /** A leader waits for a majority without a limit, and this loop must go on to report that. */

@@ -1,6 +1,6 @@
 package io.discovery.notify;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
@@ -71,7 +71,7 @@ public final class SilenceCommand extends ApiVerb {
     }
     String kind = node.isEmpty() ? "service" : "node";
     String name = service + node;
-    String path = ApiClient.path("/v1/notify/silence/{}/{}", kind, name);
+    String path = PercentEncoding.target("/v1/notify/silence/{}/{}", kind, name);
     if (end) {
       client().delete(path);
       println("The %s %s is no longer silenced.".formatted(kind, name));
@@ -84,7 +84,7 @@ public final class SilenceCommand extends ApiVerb {
     client()
         .put(
             path
-                + ApiClient.path(
+                + PercentEncoding.target(
                     "?reason={}&author={}&for={}&from={}",
                     reason,
                     author,
@@ -107,7 +107,8 @@ public final class SilenceCommand extends ApiVerb {
   /** A mistyped name silences nothing, but the name may also be of something that comes later. */
   private void warnIfUnknown(String kind, String name) {
     try {
-      String found = client().get(ApiClient.path("/v1/catalog/{}/{}?stale", kind, name)).text();
+      String found =
+          client().get(PercentEncoding.target("/v1/catalog/{}/{}?stale", kind, name)).text();
       if (List.of("null", "[]").contains(found.strip())) {
         warn("no %s \"%s\" is registered now; check the name".formatted(kind, name));
       }

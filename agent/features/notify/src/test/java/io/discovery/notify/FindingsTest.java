@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.json.Json;
 import io.discovery.api.model.LastChangeJson;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
@@ -48,7 +49,7 @@ class FindingsTest {
     Notification b = failureOn("b");
     assertEquals(
         Map.of(a.items().getFirst(), List.of("change  a commit"), b.items().getFirst(), List.of()),
-        new Findings(api, "server").of(List.of(a, b)));
+        new Findings(new OwnApi(api, "server")).of(List.of(a, b)));
     assertTrue(second.isCancelled());
   }
 }

@@ -6,7 +6,6 @@ import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.CertificateSelector;
 import io.discovery.catalog.acl.Reservation;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** A reservation that no policy has yet. */
 record PlannedReservation(Reservation names, CertificateSelector machines) {
@@ -17,16 +16,10 @@ record PlannedReservation(Reservation names, CertificateSelector machines) {
 
   /** The parameters of {@link ReservationsEndpoint}, each after an ampersand. */
   String query() {
-    return parameters("service", names.services())
-        + parameters("certname", machines.certnames())
-        + parameters("pp-role", machines.roles())
-        + parameters("pp-auth-role", machines.authRoles())
+    return PercentEncoding.repeated("service", names.services())
+        + PercentEncoding.repeated("certname", machines.certnames())
+        + PercentEncoding.repeated("pp-role", machines.roles())
+        + PercentEncoding.repeated("pp-auth-role", machines.authRoles())
         + (names.ownAddress() ? "&own-address" : "");
-  }
-
-  private static String parameters(String name, List<String> values) {
-    return values.stream()
-        .map(each -> "&" + name + "=" + PercentEncoding.encode(each))
-        .collect(Collectors.joining());
   }
 }

@@ -11,6 +11,7 @@ import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.runtime.Stages;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -75,15 +77,8 @@ record Survey(AgentParts agent) {
     Map<InstanceKey, Finding> found = Collections.synchronizedMap(new LinkedHashMap<>());
     findings(rules).forEach(each -> found.put(each.key(), each));
     BinaryOperator<Finding> better = BinaryOperator.minBy(Comparator.comparing(Finding::verdict));
-    CompletableFuture<?>[] answers =
-        agent.servers().others().stream()
-            .map(
-                server ->
-                    ask(server, query)
-                        .thenAccept(
-                            all -> all.forEach(each -> found.merge(each.key(), each, better))))
-            .toArray(CompletableFuture<?>[]::new);
-    return CompletableFuture.allOf(answers)
+    Consumer<List<Finding>> add = all -> all.forEach(each -> found.merge(each.key(), each, better));
+    return Stages.all(agent.servers().others().stream().map(it -> ask(it, query).thenAccept(add)))
         .thenApply(_ -> new Result(List.copyOf(found.values()), problem()));
   }
 

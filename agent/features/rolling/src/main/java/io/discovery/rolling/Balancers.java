@@ -5,9 +5,8 @@ import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.CatalogJson.HealthJson;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.api.parts.TemplateService;
-import io.discovery.backend.forwarding.ForwardedRequest;
-import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.os.Failures;
@@ -26,8 +25,7 @@ import java.util.stream.Stream;
 /**
  * Asks the machines with templates whether they still send requests to this machine. Any thread.
  */
-record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait.Questions {
-  private static final int MAX_BYTES = 32 << 20;
+record Balancers(AgentParts agent, OwnApi api) implements TemplateWait.Questions {
   private static final long REMOTE_SECONDS = 3;
   private static final System.Logger LOG = System.getLogger("io.discovery.rolling");
 
@@ -77,10 +75,7 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
   private CompletableFuture<List<Balancer>> nodesIn(
       String datacenter, String mode, String key, Set<String> services) {
     return get(
-        "/v1/health/service/"
-            + TemplateService.NAME
-            + "?dc="
-            + PercentEncoding.encode(datacenter)
+        PercentEncoding.target("/v1/health/service/{}?dc={}", TemplateService.NAME, datacenter)
             + mode,
         body ->
             Json.readList(body, HealthJson.class).stream()
@@ -93,11 +88,7 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
   public CompletableFuture<List<String>> files(Balancer of, List<String> ids) {
     String query = TemplateService.query(agent.datacenter(), agent.node(), ids);
     if (!of.datacenter().equals(agent.datacenter())) {
-      String where =
-          "&dc="
-              + PercentEncoding.encode(of.datacenter())
-              + "&node="
-              + PercentEncoding.encode(of.node());
+      String where = PercentEncoding.target("&dc={}&node={}", of.datacenter(), of.node());
       return get(
           TemplateService.IN_USE + query + where,
           body ->
@@ -125,21 +116,9 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
    * change.
    */
   private <T> CompletableFuture<List<T>> get(String target, Function<byte[], List<T>> parser) {
-    return api.ask(new ForwardedRequest("GET", target, List.of(), new byte[0], agent.node()))
-        .thenCompose(
-            answer ->
-                answer
-                    .body()
-                    .whole(MAX_BYTES)
-                    .thenApply(
-                        body ->
-                            switch (answer.status()) {
-                              case 200 -> parser.apply(body);
-                              case 403, 404 -> List.of();
-                              default ->
-                                  throw new HttpProblem(
-                                      answer.status(), new String(body, StandardCharsets.UTF_8));
-                            }));
+    return api.send("GET", target, TemplateWait.LONGEST)
+        .thenApply(
+            it -> it.status() == 403 || it.status() == 404 ? List.of() : parser.apply(it.ok()));
   }
 
   private static boolean isAlive(HealthJson of) {

@@ -3,11 +3,10 @@ package io.discovery.rolling;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.QueryFollower;
-import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.rolling.Turn;
@@ -51,7 +50,7 @@ final class CatalogSync {
   }
 
   private final AgentParts agent;
-  private final RequestForwarder api;
+  private final OwnApi api;
   private final Scheduler scheduler;
   private final Loop loop;
 
@@ -67,7 +66,7 @@ final class CatalogSync {
   /** The version that an applied declaration has replaced; the query will show the next one. */
   private long outdated = -1;
 
-  CatalogSync(AgentParts agent, RequestForwarder api, Scheduler scheduler, Loop loop) {
+  CatalogSync(AgentParts agent, OwnApi api, Scheduler scheduler, Loop loop) {
     this.agent = agent;
     this.api = api;
     this.scheduler = scheduler;
@@ -184,20 +183,15 @@ final class CatalogSync {
               .toCompletableFuture();
       var _ = writing.whenComplete((_, _) -> loop.wake());
     }
-    query.follow(now, new QueryFollower.Owner(api, agent.node(), loop), path(agent.node()), "1m");
+    query.follow(
+        now,
+        new QueryFollower.Owner(api.forwarder(), agent.node(), loop),
+        path(agent.node()),
+        "1m");
   }
 
-  /** The request for the turns of a node, in its own name. */
-  static ForwardedRequest request(String node, String query) {
-    return request(node, node, query);
-  }
-
-  static ForwardedRequest request(String asker, String node, String query) {
-    String target = path(node) + "?" + query;
-    return new ForwardedRequest("GET", target, List.of(), new byte[0], asker);
-  }
-
-  private static String path(String node) {
+  /** The route with the turns of a node. */
+  static String path(String node) {
     return "/v1/rolling/node/" + PercentEncoding.encode(node);
   }
 

@@ -6,7 +6,7 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.os.HostConnections;
 import io.discovery.rolling.RollingJson.ConnectionJson;
 import io.discovery.rolling.RollingJson.TargetJson;
@@ -55,12 +55,12 @@ final class ConnectEndpoint {
     if (node.isEmpty() || id.isEmpty()) {
       throw HttpProblem.bad("Missing instance: write ?of=NODE&id=ID");
     }
-    RequestForwarder api = turns.api();
+    OwnApi api = turns.api();
     if (api == null) {
       throw new HttpProblem(503, "the agent is starting; retry");
     }
     exchange.after(
-        Targets.fetch(api, agent.node(), node, id),
+        Targets.fetch(api, node, id),
         found ->
             exchange.after(
                 attempt(

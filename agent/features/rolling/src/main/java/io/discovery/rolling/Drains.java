@@ -4,6 +4,7 @@ import io.discovery.catalog.rolling.Turn;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.intervention.Intervention;
 import io.discovery.rolling.core.Order;
+import io.discovery.runtime.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,10 +66,7 @@ final class Drains {
           }
         });
     replaced.keySet().retainAll(wanted.keySet());
-    return CompletableFuture.allOf(
-        changes.stream()
-            .map(CompletionStage::toCompletableFuture)
-            .toArray(CompletableFuture<?>[]::new));
+    return Stages.all(changes.stream());
   }
 
   private CompletionStage<?> undrain(Intervention.Key key, long now) {

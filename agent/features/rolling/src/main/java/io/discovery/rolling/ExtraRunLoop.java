@@ -1,8 +1,7 @@
 package io.discovery.rolling;
 
 import io.discovery.api.json.Json;
-import io.discovery.backend.forwarding.ForwardedRequest;
-import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.os.FileFailure;
 import io.discovery.os.PrivateFile;
 import io.discovery.rolling.core.ExtraRuns;
@@ -12,7 +11,6 @@ import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.WarnOnChange;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -105,19 +103,13 @@ final class ExtraRunLoop {
   }
 
   private byte[] ask(String method, String target) throws IOException {
+    OwnApi api = Objects.requireNonNull(turns.api(), "turns take steps once the API answers");
     try {
-      ForwardedResponse answer =
-          Objects.requireNonNull(turns.api(), "turns take steps once the API answers")
-              .ask(new ForwardedRequest(method, target, List.of(), new byte[0], node))
-              .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-              .join();
-      answer.body().drop();
+      OwnApi.Answer answer = api.send(method, target, TIMEOUT).join();
       return switch (answer.status()) {
-        case 200 -> answer.body().content();
+        case 200 -> answer.body();
         case 404 -> throw new IOException("a server is older than version 0.5.0");
-        default ->
-            throw new IOException(
-                new String(answer.body().content(), StandardCharsets.UTF_8).strip());
+        default -> throw new IOException(answer.text().strip());
       };
     } catch (CompletionException e) {
       throw new IOException(e.getMessage(), e);

@@ -4,7 +4,7 @@ import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.registry.Service;
 import io.discovery.rolling.RollingJson.ConnectionJson;
 import io.discovery.rolling.RollingJson.TargetJson;
@@ -12,6 +12,7 @@ import io.discovery.rolling.core.Connections;
 import io.discovery.rolling.core.InstanceHealth;
 import io.discovery.rolling.core.Observations;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +31,7 @@ final class MachineObserver implements Observations {
   private static final long TIMEOUT_SECONDS = 5;
 
   private final AgentParts agent;
-  private final RequestForwarder api;
+  private final OwnApi api;
   private final LocalHealth health;
   private final Scheduler scheduler;
   private final Runnable wake;
@@ -50,11 +51,7 @@ final class MachineObserver implements Observations {
   }
 
   MachineObserver(
-      AgentParts agent,
-      RequestForwarder api,
-      LocalHealth health,
-      Scheduler scheduler,
-      Runnable wake) {
+      AgentParts agent, OwnApi api, LocalHealth health, Scheduler scheduler, Runnable wake) {
     this.agent = agent;
     this.api = api;
     this.health = health;
@@ -101,7 +98,7 @@ final class MachineObserver implements Observations {
     if (own == null || own.port() == 0) {
       return CompletableFuture.completedFuture(Connections.NONE);
     }
-    return Targets.fetch(api, agent.node(), agent.node(), id)
+    return Targets.fetch(api, agent.node(), id)
         .thenCompose(
             found ->
                 found
@@ -121,15 +118,10 @@ final class MachineObserver implements Observations {
 
   private CompletableFuture<Connections> askPeers(TargetJson target) {
     String path =
-        ConnectEndpoint.PATH
-            + "?of="
-            + PercentEncoding.encode(agent.node())
-            + "&id="
-            + PercentEncoding.encode(target.id());
+        PercentEncoding.target(ConnectEndpoint.PATH + "?of={}&id={}", agent.node(), target.id());
     Map<String, CompletableFuture<byte[]>> answers = new TreeMap<>();
     target.peers().forEach(peer -> answers.put(peer, agent.remoteAgents().ask(peer, path)));
-    return CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
-        .handle((_, _) -> read(answers));
+    return Stages.all(answers.values().stream()).handle((_, _) -> read(answers));
   }
 
   /** An agent that is too old, or may not read the catalog, has nothing to say. */

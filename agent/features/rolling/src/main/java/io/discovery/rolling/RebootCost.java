@@ -1,5 +1,6 @@
 package io.discovery.rolling;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.InstanceHealthJson;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.command.ApiClient;
@@ -25,7 +26,7 @@ record RebootCost(String node, List<InstanceHealthJson> services, String obstacl
     // This request is refused if the client would see only some of the instances.
     String obstacle =
         RollingControl.supported(
-                client.send("GET", ApiClient.path("/v1/rolling/node/{}?" + REBOOT, node)))
+                client.send("GET", PercentEncoding.target("/v1/rolling/node/{}?" + REBOOT, node)))
             .as(RollingJson.NodeJson.class)
             .obstacles()
             .getOrDefault(REBOOT, "");

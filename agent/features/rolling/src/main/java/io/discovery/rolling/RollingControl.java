@@ -1,9 +1,9 @@
 package io.discovery.rolling;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.rolling.Turn;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
@@ -47,7 +47,7 @@ final class RollingControl {
     private String author = Arguments.user();
 
     String query() {
-      return ApiClient.path("author={}&reason={}", author, reason);
+      return PercentEncoding.target("author={}&reason={}", author, reason);
     }
   }
 
@@ -164,7 +164,8 @@ final class RollingControl {
 
     /** The same with further parameters, each followed by {@code &}. */
     String send(String route, String parameters) {
-      String query = "?" + parameters + ApiClient.path("service={}&", service) + why.query();
+      String query =
+          "?" + parameters + PercentEncoding.target("service={}&", service) + why.query();
       supported(client().send("PUT", "/v1/rolling/" + route + query));
       return service.isEmpty() ? "all services" : service;
     }
@@ -294,7 +295,7 @@ final class RollingControl {
     protected void run() {
       show(
           "Released the turns of %s for %s."
-              .formatted(node, send(ApiClient.path("release/{}", node))));
+              .formatted(node, send(PercentEncoding.target("release/{}", node))));
       println(
           "An instance that is down still counts against max_unavailable, until it is repaired or"
               + " removed.");

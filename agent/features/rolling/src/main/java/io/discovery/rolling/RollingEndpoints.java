@@ -40,15 +40,6 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
         .put("release/", Permission.NODE_WRITE, this::release, "Ends a node's turns.");
   }
 
-  /** Whether the client may learn about the turns of all nodes. */
-  static boolean readsAll(HttpExchange exchange) {
-    return exchange
-        .grant()
-        .effective()
-        .allowsAll(
-            List.of(Requirement.readAll(Resource.NODE), Requirement.readAll(Resource.SERVICE)));
-  }
-
   private void status(HttpExchange exchange) {
     exchange.requireWholeRegistry();
     ReadOptions.of(exchange.query())
@@ -76,7 +67,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
     Rollouts rollouts = new Rollouts(state, agent);
     Map<String, String> obstacles = new TreeMap<>();
     Map<String, List<String>> names = new TreeMap<>();
-    if (exchange.query().has("explain") && readsAll(exchange)) {
+    if (exchange.query().has("explain") && exchange.grant().effective().readsRegistry()) {
       state.rolling().of(node).turns().stream()
           .filter(turn -> turn.state() == Turn.State.WAITING)
           .forEach(turn -> obstacles.put(turn.request().id(), rollouts.obstacle(node, turn)));

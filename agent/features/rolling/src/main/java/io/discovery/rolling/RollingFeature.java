@@ -4,7 +4,7 @@ import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.RunPermits;
@@ -59,7 +59,7 @@ public final class RollingFeature implements Feature {
 
     @Override
     public void start(Serving serving) {
-      turns.start(serving.api());
+      turns.start(new OwnApi(serving.api(), agent.node()));
     }
 
     @Override
@@ -91,7 +91,7 @@ public final class RollingFeature implements Feature {
     public void explain(HttpExchange exchange, String service, BiConsumer<String, String> note) {
       TurnNotes notes = new TurnNotes(agent, note);
       notes.addOwn(turns.current(), service);
-      if (agent.info().identity().server() && RollingEndpoints.readsAll(exchange)) {
+      if (agent.info().identity().server() && exchange.grant().effective().readsRegistry()) {
         notes.addOthers(new Rollouts(agent).status(Scheduler.SYSTEM.millis()), service);
       }
     }
@@ -99,12 +99,12 @@ public final class RollingFeature implements Feature {
     @Override
     public CompletionStage<?> explainFromServers(
         HttpExchange exchange, String service, BiConsumer<String, String> note) {
-      RequestForwarder api = turns.api();
+      OwnApi api = turns.api();
       // Another agent that asks about this node gets these notes by itself.
       if (api == null
           || agent.info().identity().server()
           || exchange.request().isFromRemoteAgent()
-          || !RollingEndpoints.readsAll(exchange)) {
+          || !exchange.grant().effective().readsRegistry()) {
         return CompletableFuture.completedFuture(null);
       }
       return new TurnNotes(agent, note).fetchOthers(api, service);

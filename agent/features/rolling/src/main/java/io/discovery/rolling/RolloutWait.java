@@ -1,5 +1,6 @@
 package io.discovery.rolling;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
@@ -67,7 +68,7 @@ final class RolloutWait {
     if (service.isEmpty() || !status.rollouts().isEmpty()) {
       return;
     }
-    Response instances = client.get(ApiClient.path("/v1/catalog/service/{}", service)).ok();
+    Response instances = client.get(PercentEncoding.target("/v1/catalog/service/{}", service)).ok();
     if (instances.text().strip().equals("[]")) {
       throw new ApiException(
           "There is no service \"%s\"; specify an existing service, or omit -service."

@@ -2,7 +2,7 @@ package io.discovery.rolling;
 
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.json.Json;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
@@ -13,6 +13,7 @@ import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.RollingJson.NodeJson;
 import io.discovery.rolling.RollingJson.TargetJson;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class Targets {
   /** Enough that one machine with an old agent or a fault of its own does not decide. */
   private static final int PEERS = 3;
 
-  private static final int MAX_BYTES = 4 << 20;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private Targets() {}
 
@@ -72,12 +73,9 @@ final class Targets {
   }
 
   /** Asks the servers for one of them. */
-  static CompletableFuture<Optional<TargetJson>> fetch(
-      RequestForwarder api, String asker, String node, String id) {
-    return api.ask(CatalogSync.request(asker, node, "targets"))
-        .thenCompose(
-            answer ->
-                answer.body().whole(MAX_BYTES).thenApply(body -> find(answer.status(), body, id)));
+  static CompletableFuture<Optional<TargetJson>> fetch(OwnApi api, String node, String id) {
+    return api.send("GET", CatalogSync.path(node) + "?targets", TIMEOUT)
+        .thenApply(answer -> find(answer.status(), answer.body(), id));
   }
 
   private static Optional<TargetJson> find(int status, byte[] body, String id) {

@@ -1,6 +1,7 @@
 package io.discovery.rolling;
 
 import io.discovery.document.LogText;
+import io.discovery.runtime.Stages;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -86,14 +87,7 @@ final class TemplateWait {
     }
     if (!over && round.isDone() && now >= nextRound) {
       nextRound = now + POLL.toNanos();
-      round =
-          listed
-              ? CompletableFuture.allOf(
-                  open.keySet().stream()
-                      .limit(BATCH)
-                      .map(this::ask)
-                      .toArray(CompletableFuture<?>[]::new))
-              : list();
+      round = listed ? Stages.all(open.keySet().stream().limit(BATCH).map(this::ask)) : list();
       var _ = round.whenComplete((_, _) -> wake.run());
     }
     return over;

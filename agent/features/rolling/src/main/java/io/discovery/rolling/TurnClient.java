@@ -1,5 +1,6 @@
 package io.discovery.rolling;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.ApiClient;
@@ -104,14 +105,14 @@ final class TurnClient {
 
   /** Reports the end of a Puppet run. */
   void report(RollingJson.ReportJson report) {
-    String path = ApiClient.path("/v1/agent/rolling/turn/{}?step=report", turn().id());
+    String path = PercentEncoding.target("/v1/agent/rolling/turn/{}?step=report", turn().id());
     turn =
         send("PUT", path, Json.write(report), it -> it != UNAVAILABLE).ok().as(LocalTurnJson.class);
   }
 
   /** Takes a step of the route {@code /v1/agent/rolling/turn}. */
   void step(String name) {
-    String path = ApiClient.path("/v1/agent/rolling/turn/{}?step={}", turn().id(), name);
+    String path = PercentEncoding.target("/v1/agent/rolling/turn/{}?step={}", turn().id(), name);
     turn = send("PUT", path, it -> it != UNAVAILABLE).ok().as(LocalTurnJson.class);
   }
 
@@ -121,7 +122,7 @@ final class TurnClient {
     while (phase() == phase && end - System.nanoTime() > 0) {
       long millis = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()) + 1;
       String path =
-          ApiClient.path(
+          PercentEncoding.target(
               "/v1/agent/rolling/turn/{}?step=await&phase={}&wait={}ms",
               turn().id(),
               phase.name(),
@@ -132,7 +133,7 @@ final class TurnClient {
 
   /** What holds the turn up, according to the servers; empty if they name nothing. */
   String obstacle() {
-    String path = ApiClient.path("/v1/rolling/node/{}?explain", node());
+    String path = PercentEncoding.target("/v1/rolling/node/{}?explain", node());
     Response answer = send("GET", path, status -> status < 500);
     if (answer.status() == NOT_FOUND || !answer.ok().as(NodeJson.class).catalog().supported()) {
       throw new Undecided(RollingControl.UNSUPPORTED);
@@ -173,7 +174,7 @@ final class TurnClient {
   private Stream<NodeJson> fromServer(String query) {
     try {
       Response answer =
-          send("GET", ApiClient.path("/v1/rolling/node/{}", node()) + query, _ -> true);
+          send("GET", PercentEncoding.target("/v1/rolling/node/{}", node()) + query, _ -> true);
       return answer.status() == 200 ? Stream.of(answer.as(NodeJson.class)) : Stream.empty();
     } catch (Undecided | ApiException e) {
       return Stream.empty();

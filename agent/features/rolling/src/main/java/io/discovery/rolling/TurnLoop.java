@@ -2,8 +2,10 @@ package io.discovery.rolling;
 
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
+import io.discovery.catalog.RollingCommands;
 import io.discovery.os.Boot;
+import io.discovery.rolling.RollingJson.NodeJson;
 import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.Order;
 import io.discovery.rolling.core.RunResult;
@@ -37,6 +39,9 @@ final class TurnLoop {
   /** How often the checks of a restarted instance run, whatever their interval. */
   private static final Duration RECHECK = Duration.ofSeconds(1);
 
+  /** Longer than a stopping agent waits. */
+  private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
+
   private final AgentParts agent;
   private final TurnFile file;
   private final Scheduler scheduler;
@@ -45,7 +50,7 @@ final class TurnLoop {
   private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
   private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
   private volatile List<LocalTurn> current = List.of();
-  private volatile @Nullable RequestForwarder api;
+  private volatile @Nullable OwnApi api;
   private volatile @Nullable Runnable listener;
 
   private @Nullable Parts parts;
@@ -73,7 +78,7 @@ final class TurnLoop {
   }
 
   /** Continues the stored turns, once the agent answers requests. */
-  void start(RequestForwarder own) {
+  void start(OwnApi own) {
     api = own;
     if (file.exists() || !calls.isEmpty()) {
       loop.wake();
@@ -86,16 +91,24 @@ final class TurnLoop {
   }
 
   /** The agent's own API; null until the agent answers requests. */
-  @Nullable RequestForwarder api() {
+  @Nullable OwnApi api() {
     return api;
   }
 
-  /** Completes when the servers know that a signal stops this agent. */
+  /**
+   * Tells the servers that a signal stops this agent, so that budgets go on counting its instances.
+   */
   CompletionStage<?> stopping() {
-    RequestForwarder own = api;
-    return own == null
-        ? CompletableFuture.completedFuture(null)
-        : new StopNotice(agent, own).send();
+    OwnApi own = api;
+    if (own == null || agent.local().view().services().isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return own.find(CatalogSync.path(agent.node()) + "?stale", NodeJson.class, STOP_TIMEOUT)
+        .thenCompose(
+            found ->
+                found.filter(it -> it.catalog().guarded()).isPresent()
+                    ? agent.catalog().submit(new RollingCommands.Stop(agent.node()))
+                    : CompletableFuture.completedFuture(null));
   }
 
   /** The health of the instances, for an input that runs on the loop. */
@@ -171,7 +184,7 @@ final class TurnLoop {
   }
 
   private Duration step() {
-    RequestForwarder own = api;
+    OwnApi own = api;
     if (own == null) {
       return Loop.UNTIL_WOKEN;
     }
@@ -199,7 +212,7 @@ final class TurnLoop {
     return scheduler.until(of.turns().nextStep(scheduler.nanos()));
   }
 
-  private Parts open(RequestForwarder own) {
+  private Parts open(OwnApi own) {
     TurnFile.Content content = file.read();
     String boot = Boot.id();
     boolean rebooted = !boot.equals(content.boot());

@@ -1,26 +1,19 @@
 package io.discovery.rolling;
 
-import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.backend.forwarding.ForwardedRequest;
-import io.discovery.backend.forwarding.ForwardedResponse;
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.core.LocalTurn;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** The notes of {@code why} about restarts that are pending or have failed. */
 record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
   private static final int MAX_NOTES = 5;
-  private static final int MAX_BYTES = 8 << 20;
-  private static final long TIMEOUT_SECONDS = 1;
-  private static final StatusJson UNKNOWN =
-      new StatusJson(List.of(), List.of(), List.of(), List.of());
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /** Adds this machine's turns. */
   void addOwn(List<LocalTurn> own, String service) {
@@ -60,27 +53,9 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
   }
 
   /** Asks a server for the turns of other machines. Without its answer, no note is added. */
-  CompletionStage<?> fetchOthers(RequestForwarder api, String service) {
-    CompletableFuture<ForwardedResponse> asked =
-        api.ask(
-            new ForwardedRequest(
-                "GET", "/v1/rolling/status?stale", List.of(), new byte[0], agent.node()));
-    return asked
-        .thenCompose(TurnNotes::status)
-        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .exceptionally(
-            _ -> {
-              asked.cancel(false);
-              return UNKNOWN;
-            })
-        .thenAccept(status -> addOthers(status, service));
-  }
-
-  private static CompletionStage<StatusJson> status(ForwardedResponse answer) {
-    return answer
-        .body()
-        .whole(MAX_BYTES)
-        .thenApply(body -> answer.status() == 200 ? Json.read(body, StatusJson.class) : UNKNOWN);
+  CompletionStage<?> fetchOthers(OwnApi api, String service) {
+    return api.find("/v1/rolling/status?stale", StatusJson.class, TIMEOUT)
+        .thenAccept(found -> found.ifPresent(status -> addOthers(status, service)));
   }
 
   private void pending(String node, boolean reboot, boolean change, String since) {

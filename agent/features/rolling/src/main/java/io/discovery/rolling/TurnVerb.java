@@ -1,7 +1,7 @@
 package io.discovery.rolling;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.catalog.acl.AclToken;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.InstanceIds;
@@ -114,7 +114,7 @@ abstract class TurnVerb extends ApiVerb {
   /** The options as the parameters of a request. */
   final String query() {
     return services.stream()
-            .map(id -> ApiClient.path("service={}&", id))
+            .map(id -> PercentEncoding.target("service={}&", id))
             .collect(Collectors.joining())
         + "grace=%sms&timeout=%sms&first-min-healthy=%sms&min-healthy=%sms&"
             .formatted(

@@ -1,5 +1,6 @@
 package io.discovery.snapshots;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
@@ -14,7 +15,7 @@ record RemoteRestoreTarget(ApiClient client) implements RestoreTarget {
 
   /** Asks with a step that has no effect. */
   boolean isSupported() {
-    Response answer = client.send("PUT", ApiClient.path(PATH + "cancel", ""));
+    Response answer = client.send("PUT", PercentEncoding.target(PATH + "cancel", ""));
     boolean isOlder =
         answer.refusalLabel() == null && ReleasedTexts.lacksRestoreSteps(answer.text());
     return answer.okOr(isOlder ? 500 : 200).status() == 200;
@@ -22,24 +23,24 @@ record RemoteRestoreTarget(ApiClient client) implements RestoreTarget {
 
   @Override
   public void begin(String id) {
-    client.put(ApiClient.path(PATH + "begin", id));
+    client.put(PercentEncoding.target(PATH + "begin", id));
   }
 
   @Override
   public void part(String id, long number, byte[] content) {
-    client.put(ApiClient.path(PATH + "part&part=" + number, id), content);
+    client.put(PercentEncoding.target(PATH + "part&part=" + number, id), content);
   }
 
   @Override
   public long end(String id, long parts, String digest, String from) {
     String path = PATH + "end&part=" + parts + "&digest={}&cluster={}";
-    return client.put(ApiClient.path(path, id, digest, from)).index();
+    return client.put(PercentEncoding.target(path, id, digest, from)).index();
   }
 
   @Override
   public void cancel(String id) {
     try {
-      client.put(ApiClient.path(PATH + "cancel", id));
+      client.put(PercentEncoding.target(PATH + "cancel", id));
     } catch (ApiException e) {
       // The caller reports the failure that has led here.
     }

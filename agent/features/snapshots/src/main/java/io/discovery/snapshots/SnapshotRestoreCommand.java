@@ -1,6 +1,7 @@
 package io.discovery.snapshots;
 
 import io.discovery.api.http.HttpLimits;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
@@ -56,7 +57,7 @@ final class SnapshotRestoreCommand extends ApiVerb {
 
   /** Restores an automatic snapshot of a server. */
   private static void restore(ApiClient client, String name) {
-    Response answer = client.send("PUT", "/v1/snapshot/restore/" + ApiClient.encode(name));
+    Response answer = client.send("PUT", "/v1/snapshot/restore/" + PercentEncoding.encode(name));
     if (answer.status() == 404) {
       throw new ApiException(
           "Error restoring snapshot: there is no file %s here, and %s"

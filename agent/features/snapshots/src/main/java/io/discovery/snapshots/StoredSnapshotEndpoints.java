@@ -13,6 +13,7 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.ServerView;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.os.Failures;
+import io.discovery.runtime.Stages;
 import io.discovery.runtime.Threads;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ record StoredSnapshotEndpoints(
     List<CompletableFuture<ServerSnapshotsJson>> answers = new ArrayList<>(List.of(own));
     otherServers(exchange).forEach(each -> answers.add(listOf(each).toCompletableFuture()));
     exchange.after(
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)),
+        Stages.all(answers.stream()),
         _ -> exchange.json(answers.stream().map(CompletableFuture::join)));
   }
 

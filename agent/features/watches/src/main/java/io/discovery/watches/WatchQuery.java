@@ -1,7 +1,7 @@
 package io.discovery.watches;
 
-import static io.discovery.command.ApiClient.encode;
-import static io.discovery.command.ApiClient.encodePath;
+import static io.discovery.api.http.PercentEncoding.encode;
+import static io.discovery.api.http.PercentEncoding.encodePath;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;

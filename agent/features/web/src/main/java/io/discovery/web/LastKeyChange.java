@@ -11,11 +11,14 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.access.AuditEvent;
+import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.runtime.Stages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * {@code /v1/audit/key/KEY}: the write that gave a key its value. It is in the audit log of the
@@ -77,21 +80,17 @@ record LastKeyChange(AgentParts agent) implements Endpoints {
     String target = PATH + PercentEncoding.encodePath(key) + "?" + LOCAL + "=" + index;
 
     CompletableFuture<Optional<byte[]>> first = new CompletableFuture<>();
-    CompletableFuture<?>[] all =
-        agent.servers().others().stream()
-            .map(
-                each ->
-                    agent
-                        .ask(each, "GET", target, TIMEOUT)
-                        .thenAccept(
-                            answer -> {
-                              if (answer.status() == 200) {
-                                first.complete(Optional.of(answer.body().content()));
-                              }
-                            })
-                        .toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new);
-    var _ = CompletableFuture.allOf(all).whenComplete((_, _) -> first.complete(Optional.empty()));
+    Consumer<ForwardedResponse> take =
+        answer -> {
+          if (answer.status() == 200) {
+            first.complete(Optional.of(answer.body().content()));
+          }
+        };
+    var _ =
+        Stages.all(
+                agent.servers().others().stream()
+                    .map(each -> agent.ask(each, "GET", target, TIMEOUT).thenAccept(take)))
+            .whenComplete((_, _) -> first.complete(Optional.empty()));
     return first;
   }
 

@@ -1,6 +1,5 @@
 package io.discovery.web;
 
-import io.discovery.acl.Requirement;
 import io.discovery.api.http.CatalogRead;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
@@ -14,7 +13,6 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
-import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
@@ -152,12 +150,7 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
   /** The answer depends on the time and on the leader, which the API's cache does not know. */
   private CatalogRead.Private problems(
       Snapshot visible, HttpExchange exchange, OverviewCache cache) {
-    boolean whole =
-        exchange
-            .grant()
-            .effective()
-            .allowsAll(
-                List.of(Requirement.readAll(Resource.NODE), Requirement.readAll(Resource.SERVICE)));
+    boolean whole = exchange.grant().effective().readsRegistry();
     boolean hasLeader = agent.catalog().published().knownLeader();
     ProblemList.View view =
         new ProblemList.View(visible, hasLeader, whole, System.currentTimeMillis());

@@ -87,13 +87,8 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
     }
     StringBuilder target =
         new StringBuilder("/v1/agent/" + path + PercentEncoding.encode(id) + "?");
-    for (String each : PARAMETERS) {
-      target
-          .append(each)
-          .append('=')
-          .append(PercentEncoding.encode(exchange.query().text(each)))
-          .append('&');
-    }
+    PARAMETERS.forEach(
+        each -> target.append(PercentEncoding.target(each + "={}&", exchange.query().text(each))));
     exchange.answerAfter(agent.remoteAgents().put(node.node().value().name(), target.toString()));
   }
 

@@ -1,7 +1,7 @@
 package io.discovery.migration.consul;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.AgentUrl;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Connection;
 import io.discovery.command.Response;
@@ -117,7 +117,7 @@ public final class ConsulClient {
   private <T> T ask(String path, byte @Nullable [] question, Function<Response, T> reader)
       throws ConsulFailure {
     String scope = datacenter.isEmpty() ? "" : (path.contains("?") ? "&" : "?") + "dc=";
-    Response raw = send(path + scope + ApiClient.encode(datacenter), question);
+    Response raw = send(path + scope + PercentEncoding.encode(datacenter), question);
     String what =
         "Consul at %s answers %s with ".formatted(address(), path.replaceFirst("\\?.*", ""));
     if (raw.status() != 200) {

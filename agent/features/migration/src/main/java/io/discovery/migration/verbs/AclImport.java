@@ -1,10 +1,10 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.AclJson.Link;
 import io.discovery.api.model.AclJson.TemplatedPolicy;
 import io.discovery.catalog.acl.AclPolicy;
-import io.discovery.command.ApiClient;
 import io.discovery.migration.verbs.ConsulState.Grantee;
 import io.discovery.migration.verbs.ConsulState.Policy;
 import io.discovery.migration.verbs.ImportRun.Outcome;
@@ -139,7 +139,8 @@ final class AclImport {
     } else if (!isComplete(theirs)) {
       run.count("tokens", name, outcome, INCOMPLETE);
     } else if (ours != null || accessor.startsWith(BUILT_IN)) {
-      run.write("tokens", name, outcome, "/v1/acl/token/" + ApiClient.encode(accessor), wanted);
+      run.write(
+          "tokens", name, outcome, "/v1/acl/token/" + PercentEncoding.encode(accessor), wanted);
     } else {
       create(theirs, wanted);
     }

@@ -1,8 +1,8 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Mirrored;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Response;
 import io.discovery.migration.consul.ConsulJson;
@@ -175,7 +175,9 @@ final class Comparison {
   private static SortedMap<String, Map<String, String>> instances(Side side, String name) {
     SortedMap<String, Map<String, String>> instances = new TreeMap<>();
     for (InstanceEntry entry :
-        side.api().get("/v1/health/service/" + ApiClient.encode(name)).list(InstanceEntry.class)) {
+        side.api()
+            .get("/v1/health/service/" + PercentEncoding.encode(name))
+            .list(InstanceEntry.class)) {
       ServiceEntry service = entry.service();
       if (!service.kind().isEmpty()) {
         // Proxies and gateways of the service mesh have no health list here.

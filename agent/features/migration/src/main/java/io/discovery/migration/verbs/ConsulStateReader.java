@@ -1,7 +1,7 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.AclJson.Link;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Response;
 import io.discovery.migration.consul.ConsulClient;
@@ -144,7 +144,7 @@ final class ConsulStateReader {
 
   private void services(ConsulState.Machine machine) throws ConsulFailure {
     try {
-      get("/v1/catalog/node/" + ApiClient.encode(machine.node().node()), NodeServices::of)
+      get("/v1/catalog/node/" + PercentEncoding.encode(machine.node().node()), NodeServices::of)
           .ifPresent(entry -> machine.services().addAll(entry.services().values()));
     } catch (ConsulFailure e) {
       if (!e.isOfName()) {
@@ -175,7 +175,7 @@ final class ConsulStateReader {
   }
 
   private <T> T one(String path, String id, Class<T> type) throws ConsulFailure {
-    return consul.get(path + ApiClient.encode(id), response -> response.as(type));
+    return consul.get(path + PercentEncoding.encode(id), response -> response.as(type));
   }
 
   private <T> List<T> list(String path, Class<T> element) throws ConsulFailure {

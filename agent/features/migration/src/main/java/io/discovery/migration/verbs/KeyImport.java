@@ -1,9 +1,9 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.OmitEmpty;
 import io.discovery.catalog.Command;
-import io.discovery.command.ApiClient;
 import io.discovery.migration.verbs.ConsulState.KeyEntry;
 import io.discovery.migration.verbs.ConsulState.Session;
 import io.discovery.migration.verbs.ImportRun.Outcome;
@@ -79,7 +79,7 @@ final class KeyImport {
     if (bytes > MAX_BATCH_BYTES) {
       // In Base64, a value of the largest size does not fit into a transaction.
       Operation set = write.set();
-      String path = "/v1/kv/" + ApiClient.encodePath(set.key()) + "?flags=" + set.flags();
+      String path = "/v1/kv/" + PercentEncoding.encodePath(set.key()) + "?flags=" + set.flags();
       byte[] value = Base64.getDecoder().decode(set.value());
       run.count(KIND, set.key(), write.outcome(), run.put(path, value));
       return;

@@ -1,9 +1,9 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Mirrored;
-import io.discovery.command.ApiClient;
 import io.discovery.localstate.CheckOutput;
 import io.discovery.migration.consul.ConsulJson.CheckEntry;
 import io.discovery.migration.consul.ConsulJson.NodeEntry;
@@ -69,9 +69,10 @@ final class NodeImport {
 
   private void copy(String name, ConsulState.Machine theirs) {
     NodeServices found =
-        NodeServices.of(run.ours.get("/v1/catalog/node/" + ApiClient.encode(name))).orElse(null);
+        NodeServices.of(run.ours.get("/v1/catalog/node/" + PercentEncoding.encode(name)))
+            .orElse(null);
     List<CheckEntry> checks =
-        run.ours.get("/v1/health/node/" + ApiClient.encode(name)).list(CheckEntry.class);
+        run.ours.get("/v1/health/node/" + PercentEncoding.encode(name)).list(CheckEntry.class);
     if (hasAgent(checks)) {
       run.omitted(
           "nodes that already run a discovery agent; define their services on those nodes", name);

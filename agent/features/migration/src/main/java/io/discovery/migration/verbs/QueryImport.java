@@ -1,8 +1,8 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.OmitEmpty;
-import io.discovery.command.ApiClient;
 import io.discovery.migration.verbs.ConsulState.Query;
 import io.discovery.migration.verbs.ImportRun.Outcome;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class QueryImport {
             "Consul hides the query's token; give a management token with -consul-token-file";
         run.count(KIND, name, outcome, why);
       } else {
-        String path = "/v1/query/" + ApiClient.encode(id) + "?create";
+        String path = "/v1/query/" + PercentEncoding.encode(id) + "?create";
         run.write(KIND, name, outcome, path, content(each, each.token()));
       }
     }

@@ -1,6 +1,6 @@
 package io.discovery.timeline.query;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
@@ -105,7 +105,8 @@ public final class TimelineCommand extends ApiVerb {
     service += name;
     ZoneId zone = ZoneId.systemDefault();
     String times =
-        ApiClient.path("since={}&until={}&around={}&zone={}", since, until, around, zone.getId());
+        PercentEncoding.target(
+            "since={}&until={}&around={}&zone={}", since, until, around, zone.getId());
     TimelinePrinter printer = new TimelinePrinter(this::show, zone, all);
     if (availability) {
       AvailabilityJson found = availability(times);
@@ -145,7 +146,7 @@ public final class TimelineCommand extends ApiVerb {
     if (service.isEmpty() || !node.isEmpty() || !(key + by).isEmpty() || !kinds.isEmpty()) {
       throw usageError("-availability needs a SERVICE, and takes no -node, -key, -by or -kind.");
     }
-    String path = TimelineJson.AVAILABILITY + ApiClient.encodePath(service);
+    String path = TimelineJson.AVAILABILITY + PercentEncoding.encodePath(service);
     return get(path + "?steps=" + TimelinePrinter.STEPS + "&" + times).as(AvailabilityJson.class);
   }
 
@@ -158,7 +159,8 @@ public final class TimelineCommand extends ApiVerb {
     List<String> notes = page.notes();
     while (!page.next().isEmpty() && events.size() < limit) {
       String older =
-          ApiClient.path("since={}&until={}&cursor={}", page.since(), page.until(), page.next());
+          PercentEncoding.target(
+              "since={}&until={}&cursor={}", page.since(), page.until(), page.next());
       page = page(older, limit - events.size());
       events.addAll(page.events());
     }
@@ -168,7 +170,7 @@ public final class TimelineCommand extends ApiVerb {
 
   private PageJson page(String times, int wanted) {
     String path =
-        ApiClient.path(
+        PercentEncoding.target(
             TimelineJson.EVENTS + "?service={}&node={}&key={}&by={}&kind={}&repeats={}&limit={}&",
             service,
             node,
