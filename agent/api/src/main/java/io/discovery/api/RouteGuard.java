@@ -10,13 +10,7 @@ import io.discovery.api.http.Route;
 import java.util.List;
 
 /** Checks the permission of a route before it runs. Belongs to one event loop. */
-final class RouteGuard {
-
-  private final Authentication authentication;
-
-  RouteGuard(Authentication authentication) {
-    this.authentication = authentication;
-  }
+record RouteGuard(Authentication authentication) {
 
   /** Runs the step if the client may use the route. */
   void admit(Route row, HttpExchange exchange, Runnable then) {

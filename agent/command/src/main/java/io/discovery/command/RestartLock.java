@@ -7,7 +7,6 @@ import io.discovery.api.model.OperatorJson.RaftServer;
 import io.discovery.api.model.OperatorJson.ServerHealth;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -48,10 +47,7 @@ public final class RestartLock {
 
   /** Waits until this server may restart; returns false when the time is over. */
   public boolean await() {
-    if (needsNoLock()) {
-      return true;
-    }
-    return deadline.until(this::mayRestart);
+    return needsNoLock() || deadline.until(this::mayRestart);
   }
 
   /** Why the quorum forbids a restart of this server now; empty if it does not. Takes no lock. */
@@ -146,26 +142,13 @@ public final class RestartLock {
   }
 
   private boolean othersHaveQuorum() {
-    int voters = 0;
-    int healthy = 0;
-    List<String> unhealthy = new ArrayList<>();
     List<ServerHealth> servers = health();
-    Predicate<ServerHealth> self = isSelf(servers);
-    for (ServerHealth each : servers) {
-      if (each.voter()) {
-        voters++;
-        String name = each.name();
-        if (self.test(each)) {
-          continue;
-        }
-        if (each.healthy()) {
-          healthy++;
-        } else {
-          unhealthy.add(name);
-        }
-      }
-    }
-    return (voters > 0 && healthy > voters / 2)
+    long voters = servers.stream().filter(ServerHealth::voter).count();
+    List<ServerHealth> others =
+        servers.stream().filter(ServerHealth::voter).filter(isSelf(servers).negate()).toList();
+    List<String> unhealthy =
+        others.stream().filter(each -> !each.healthy()).map(ServerHealth::name).toList();
+    return others.size() - unhealthy.size() > voters / 2
         || waiting(
             voters == 2
                 ? "a restart now would break the quorum, because only two servers vote; add a third"

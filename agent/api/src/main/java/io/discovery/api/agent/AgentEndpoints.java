@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -89,15 +90,15 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
 
   private void self(HttpExchange exchange) {
     AgentInfo info = agent.info();
-    exchange.after(
+    CompletableFuture<Optional<CoordinateJson>> coordinate =
         agent
             .gossip()
             .coordinate()
-            .thenApply(CoordinateJson::of)
-            .thenApply(Optional::of)
-            .exceptionally(_ -> Optional.empty())
+            .handle((found, _) -> Optional.ofNullable(found).map(CoordinateJson::of))
             .toCompletableFuture()
-            .completeOnTimeout(Optional.empty(), COORDINATE_MILLIS, TimeUnit.MILLISECONDS),
+            .completeOnTimeout(Optional.empty(), COORDINATE_MILLIS, TimeUnit.MILLISECONDS);
+    exchange.after(
+        coordinate,
         found ->
             exchange.json(
                 new SelfJson(
@@ -115,18 +116,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
     Identity identity = agent.info().identity();
     Map<String, String> tags = new TreeMap<>(self.tags());
     tags.put("build", identity.version() + ":" + identity.revision());
-    return new MemberJson(
-        self.name(),
-        self.addr(),
-        self.port(),
-        tags,
-        self.status(),
-        self.protocolMin(),
-        self.protocolMax(),
-        self.protocolCur(),
-        self.delegateMin(),
-        self.delegateMax(),
-        self.delegateCur());
+    return self.with(self.name(), tags);
   }
 
   /** A build records neither its commit nor its date. */
@@ -185,7 +175,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
         agent.info().members().stream()
             .filter(each -> SERVER.equals(each.tags().get("role")))
             .filter(shown)
-            .map(each -> each.named(each.name() + "." + agent.datacenter()));
+            .map(each -> each.with(each.name() + "." + agent.datacenter(), each.tags()));
     return Stream.concat(own, new DatacenterEndpoints(agent).servers().stream().filter(shown));
   }
 

@@ -131,12 +131,8 @@ public record AgentMetricsEndpoint(MetricsCollector collector) implements Endpoi
         gauge(out, "alloc_bytes", each.value());
       }
     }
-    for (MetricValues.Value each : metrics.of(Metric.THREADS)) {
-      gauge(out, "num_goroutines", each.value());
-    }
-    for (MetricValues.Value each : metrics.of(Metric.RESIDENT)) {
-      gauge(out, "sys_bytes", each.value());
-    }
+    metrics.of(Metric.THREADS).forEach(each -> gauge(out, "num_goroutines", each.value()));
+    metrics.of(Metric.RESIDENT).forEach(each -> gauge(out, "sys_bytes", each.value()));
     double seconds = 0;
     double runs = 0;
     for (MetricValues.Value each : metrics.of(Metric.GC)) {

@@ -27,10 +27,12 @@ import io.discovery.localstate.LocalView;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.intervention.Intervention;
 import io.discovery.localstate.parser.DefinitionParser;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,22 +48,20 @@ public record AgentServiceEndpoints(AgentParts agent) implements Endpoints {
    * expect.
    */
   private enum HealthLevel {
-    PASSING("passing", 200),
-    WARNING("warning", 429),
-    CRITICAL("critical", 503),
+    PASSING(200),
+    WARNING(429),
+    CRITICAL(503),
     /** An operator has put the service into maintenance or drained it: no reason for an alert. */
-    MAINTENANCE("maintenance", 503);
+    MAINTENANCE(503);
 
-    private final String word;
     private final int code;
 
-    HealthLevel(String word, int code) {
-      this.word = word;
+    HealthLevel(int code) {
       this.code = code;
     }
 
-    static HealthLevel of(List<Check> checks) {
-      return checks.stream().map(HealthLevel::of).reduce(PASSING, HealthLevel::worst);
+    String word() {
+      return name().toLowerCase(Locale.ROOT);
     }
 
     private static HealthLevel of(Check check) {
@@ -75,14 +75,10 @@ public record AgentServiceEndpoints(AgentParts agent) implements Endpoints {
         case CRITICAL -> CRITICAL;
       };
     }
-
-    private HealthLevel worst(HealthLevel other) {
-      return compareTo(other) < 0 ? other : this;
-    }
   }
 
   private record Health(
-      String aggregatedStatus,
+      HealthLevel aggregatedStatus,
       @Nullable LocalServiceJson service,
       @Nullable List<CheckJson> checks) {}
 
@@ -213,11 +209,14 @@ public record AgentServiceEndpoints(AgentParts agent) implements Endpoints {
     @Nullable Service service = view.services().get(id);
     if (service != null) {
       exchange.require(Requirement.read(Resource.SERVICE, service.name()));
-      List<Check> checks = checksOf(view, service);
-      HealthLevel level = HealthLevel.of(checks);
-      answer(exchange, level.code, level.word, health(service, checks, level));
+      Health health = health(view, service);
+      answer(exchange, health.aggregatedStatus().code, health.aggregatedStatus().word(), health);
     } else {
-      answer(exchange, 404, "ServiceId " + id + " not found", new Health("critical", null, null));
+      answer(
+          exchange,
+          404,
+          "ServiceId " + id + " not found",
+          new Health(HealthLevel.CRITICAL, null, null));
     }
   }
 
@@ -226,38 +225,35 @@ public record AgentServiceEndpoints(AgentParts agent) implements Endpoints {
     String name = exchange.tail("Missing service Name");
     exchange.require(Requirement.read(Resource.SERVICE, name));
     LocalView view = agent.local().view();
-    List<Health> out = new ArrayList<>();
-    @Nullable HealthLevel worst = null;
-    for (Service service : view.services().values()) {
-      if (service.name().equals(name)) {
-        List<Check> checks = checksOf(view, service);
-        HealthLevel level = HealthLevel.of(checks);
-        out.add(health(service, checks, level));
-        worst = worst == null ? level : worst.worst(level);
-      }
-    }
-    if (worst == null) {
-      answer(exchange, 404, "ServiceName " + name + " Not Found", out);
+    List<Health> all =
+        view.services().values().stream()
+            .filter(each -> each.name().equals(name))
+            .map(each -> health(view, each))
+            .toList();
+    if (all.isEmpty()) {
+      answer(exchange, 404, "ServiceName " + name + " Not Found", all);
     } else {
-      answer(exchange, worst.code, worst.word, out);
+      HealthLevel worst = Collections.max(all.stream().map(Health::aggregatedStatus).toList());
+      answer(exchange, worst.code, worst.word(), all);
     }
   }
 
-  private Health health(Service service, List<Check> checks, HealthLevel level) {
-    LocalView view = agent.local().view();
+  private Health health(LocalView view, Service service) {
+    List<Check> checks = checksOf(view, service);
     return new Health(
-        level.word,
+        checks.stream()
+            .map(HealthLevel::of)
+            .max(Comparator.naturalOrder())
+            .orElse(HealthLevel.PASSING),
         LocalServiceJson.of(service, ""),
         checks.stream().map(each -> CheckJson.ofLocal(agent.node(), each, view)).toList());
   }
 
   private static List<Check> checksOf(LocalView view, Service service) {
-    List<Check> checks = new ArrayList<>();
-    for (Check check : view.checks().values()) {
-      if (check.serviceId().isEmpty() || check.serviceId().equals(service.id())) {
-        checks.add(check);
-      }
-    }
+    List<Check> checks =
+        view.checks().values().stream()
+            .filter(each -> each.serviceId().isEmpty() || each.serviceId().equals(service.id()))
+            .toList();
     return DrainCheck.addedToLocal(service, checks);
   }
 

@@ -10,11 +10,10 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.model.AgentJson.InterventionJson;
 import io.discovery.catalog.registry.Service;
 import io.discovery.document.Durations;
+import io.discovery.document.Phrases;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.intervention.Intervention;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -136,14 +135,10 @@ public record InterventionEndpoints(LocalAgent local) implements Endpoints {
                 each.weight(),
                 each.reason(),
                 each.author(),
-                time(each.since()),
-                each.until() == Intervention.NO_EXPIRY ? "" : time(each.until())));
+                Phrases.time(each.since()),
+                each.until() == Intervention.NO_EXPIRY ? "" : Phrases.time(each.until())));
       }
     }
     exchange.json(found);
-  }
-
-  private static String time(long millis) {
-    return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
   }
 }

@@ -17,6 +17,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.document.LogText;
 import io.discovery.gossip.Member;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,9 @@ public record MembershipEndpoints(AgentParts agent) implements Endpoints {
         .exceptionally(failure -> notRetired(node, failure))
         .thenCompose(
             retired ->
-                retired && !isMember(node) ? prune(node).exceptionally(_ -> null) : prune(node));
+                retired && member(node).isEmpty()
+                    ? prune(node).exceptionally(_ -> null)
+                    : prune(node));
   }
 
   private static boolean notRetired(String node, Throwable failure) {
@@ -85,60 +88,40 @@ public record MembershipEndpoints(AgentParts agent) implements Endpoints {
     return false;
   }
 
-  private boolean isMember(String node) {
-    return agent.gossip().members().stream().anyMatch(each -> each.name().equals(node));
-  }
-
   /**
    * Removes a member, and its node from the catalog. The leader would also remove the node, but
    * only after the client has its answer.
    */
   private CompletionStage<@Nullable Void> prune(String node) {
-    boolean known = false;
-    boolean failed = false;
-    for (Member each : agent.gossip().members()) {
-      if (each.name().equals(node)) {
-        known = true;
-        failed = each.status() == Member.Status.FAILED || each.status() == Member.Status.LEFT;
-      }
-    }
+    Optional<Member.Status> known = member(node).map(Member::status);
     CompletionStage<@Nullable Void> requested = agent.gossip().forceLeave(node, true);
-    if (failed) {
+    if (known.filter(it -> it == Member.Status.FAILED || it == Member.Status.LEFT).isPresent()) {
       return requested.thenCompose(_ -> deregister(node));
     }
     // This agent may still consider a member alive that the leader knows to have failed, and if it
     // started after the failure, it does not know the member at all. So the catalog counts, too.
-    boolean isMember = known;
-    return health(node)
-        .thenCompose(
-            health -> {
-              boolean isStale = isMember ? health == CheckStatus.CRITICAL : health != null;
-              return isStale ? deregister(node) : requested;
-            });
+    List<Topic> topics = List.of(new Topic.OfNode(node));
+    return agent
+        .catalog()
+        .fetch(topics)
+        .handle((_, _) -> health(agent.catalog().published(topics), node))
+        .thenApply(health -> health.filter(it -> known.isEmpty() || it == CheckStatus.CRITICAL))
+        .thenCompose(stale -> stale.isPresent() ? deregister(node) : requested);
+  }
+
+  private Optional<Member> member(String node) {
+    return agent.gossip().members().stream().filter(each -> each.name().equals(node)).findAny();
   }
 
   private CompletionStage<@Nullable Void> deregister(String node) {
     return agent.catalog().submit(new Command.DeregisterNode(node)).handle((_, _) -> null);
   }
 
-  /** The health of a node's agent in the catalog; null if it has none, or if no server answers. */
-  private CompletionStage<@Nullable CheckStatus> health(String node) {
-    List<Topic> topics = List.of(new Topic.OfNode(node));
-    return agent
-        .catalog()
-        .fetch(topics)
-        .handle(
-            (_, _) -> {
-              PublishedState known = agent.catalog().published(topics);
-              return known == null
-                  ? null
-                  : known
-                      .snapshot()
-                      .registry()
-                      .node(node)
-                      .map(each -> each.checks().get(Check.SERF_HEALTH))
-                      .map(check -> check.value().status())
-                      .orElse(null);
-            });
+  /** The health of a node's agent in the catalog; empty if it has none, or if no server answers. */
+  private static Optional<CheckStatus> health(@Nullable PublishedState known, String node) {
+    return Optional.ofNullable(known)
+        .flatMap(it -> it.snapshot().registry().node(node))
+        .map(each -> each.checks().get(Check.SERF_HEALTH))
+        .map(check -> check.value().status());
   }
 }

@@ -13,6 +13,7 @@ import io.discovery.api.model.OperatorJson.RotationJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.GossipKeys;
+import io.discovery.document.Phrases;
 import io.discovery.document.SecretFields;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.KeyRequest;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/operator/keyring}: the keys with which members encrypt gossip. */
@@ -185,10 +187,8 @@ public record KeyringEndpoint(AgentParts agent) implements Endpoints {
     errors.add(agent.datacenter() + " (LAN) error: " + report.error());
     report.messages().forEach((node, message) -> errors.add(node + ": " + message));
     report.unresponsive().forEach(node -> errors.add(node + ": no answer"));
-    StringBuilder text = new StringBuilder();
-    text.append(errors.size()).append(errors.size() == 1 ? " error" : " errors");
-    text.append(" occurred:\n");
-    errors.forEach(error -> text.append("\t* ").append(error).append('\n'));
-    throw new HttpProblem(500, text.append('\n').toString());
+    String list = errors.stream().map(each -> "\t* " + each + "\n").collect(Collectors.joining());
+    throw new HttpProblem(
+        500, Phrases.count(errors.size(), "error") + " occurred:\n" + list + "\n");
   }
 }

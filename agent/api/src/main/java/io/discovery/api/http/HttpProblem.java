@@ -4,9 +4,10 @@ import io.discovery.backend.CommandFailure;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.local.LocalAgent;
+import io.discovery.os.Failures;
 import io.discovery.runtime.StorageFull;
 import io.discovery.serf.GossipFailure;
-import java.util.concurrent.CompletionException;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 
 /** A request that is answered with an error: a status and a sentence for the user. */
@@ -60,10 +61,7 @@ public final class HttpProblem extends RuntimeException {
    * of the agent.
    */
   public static RuntimeException of(Throwable failure) {
-    Throwable cause = failure;
-    if (failure instanceof CompletionException && failure.getCause() != null) {
-      cause = failure.getCause();
-    }
+    Throwable cause = Objects.requireNonNull(Failures.cause(failure));
     String message = String.valueOf(cause.getMessage());
     return switch (cause) {
       case HttpProblem problem -> problem;

@@ -59,13 +59,13 @@ public interface AgentJson {
           name, addr, port, new TreeMap<>(tags), alive ? ALIVE : FAILED, 1, 5, 2, 2, 5, 4);
     }
 
-    /** The same member with another name. */
-    public MemberJson named(String other) {
+    /** The same member with another name and other tags. */
+    public MemberJson with(String otherName, Map<String, String> otherTags) {
       return new MemberJson(
-          other,
+          otherName,
           addr,
           port,
-          tags,
+          otherTags,
           status,
           protocolMin,
           protocolMax,

@@ -8,10 +8,10 @@ import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.refusal.RefusalCode;
+import io.discovery.os.Failures;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +19,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Requests data from agents of other nodes that only they have: the routes of {@link
  * Route.Scope#ANY_AGENT}. Any thread.
+ *
+ * @param forwarder forwards a request to the agent of a node
+ * @param localNode name of this agent's node
  */
-public final class RemoteAgentRequests {
+public record RemoteAgentRequests(RequestForwarder forwarder, String localNode) {
   /**
    * Timeout, s. Short, because clients send these requests to find a fault, and the requested agent
    * may be the faulty one.
@@ -30,20 +33,7 @@ public final class RemoteAgentRequests {
   /** Timeout of a change, which the agent first writes to its disk, s. */
   private static final long WRITE_TIMEOUT_SECONDS = 10;
 
-  private static final int OK = 200;
   private static final int GATEWAY_TIMEOUT = 504;
-
-  private final RequestForwarder forwarder;
-  private final String localNode;
-
-  /**
-   * @param forwarder forwards a request to the agent of a node
-   * @param localNode name of this agent's node
-   */
-  RemoteAgentRequests(RequestForwarder forwarder, String localNode) {
-    this.forwarder = forwarder;
-    this.localNode = localNode;
-  }
 
   /** If the request names another node, answers with the response of its agent and returns true. */
   public boolean answers(HttpExchange exchange) {
@@ -107,7 +97,7 @@ public final class RemoteAgentRequests {
               RefusalCode.OTHER,
               "no server has a connection to that agent, or a server runs an older version of"
                   + " discovery"));
-    } else if (response.status() == OK) {
+    } else if (response.status() == 200) {
       answer.complete(body);
     } else {
       answer.completeExceptionally(
@@ -122,12 +112,8 @@ public final class RemoteAgentRequests {
   }
 
   private static String reason(@Nullable Throwable failure, long seconds) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    return cause instanceof TimeoutException
+    return Failures.cause(failure) instanceof TimeoutException
         ? "timeout after " + seconds + "s"
-        : String.valueOf(cause == null ? "" : cause.getMessage());
+        : Failures.reason(failure);
   }
 }

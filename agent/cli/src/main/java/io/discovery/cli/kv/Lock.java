@@ -10,7 +10,6 @@ import io.discovery.command.Response;
 import io.discovery.document.shell.ShellWords;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +49,9 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
   /** When the last renewal was sent after which the holders could be read. */
   private long renewedAt = System.nanoTime();
 
+  private record SessionRequest(
+      String name, String ttl, String lockDelay, String behavior, List<String> checks) {}
+
   /**
    * @param behavior of the session when it ends, see the API
    * @param flags that mark the keys of this type of lock
@@ -57,18 +59,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
   Lock(ApiClient client, String name, String behavior, long flags) {
     this.client = client.withReadTimeout(QUERY_WAIT.plus(RESPONSE_TIMEOUT));
     this.flags = flags;
-    Map<String, Object> request =
-        Map.of(
-            "Name",
-            name,
-            "TTL",
-            TTL.toSeconds() + "s",
-            "LockDelay",
-            "0s",
-            "Behavior",
-            behavior,
-            "Checks",
-            List.of());
+    var request = new SessionRequest(name, TTL.toSeconds() + "s", "0s", behavior, List.of());
     this.session = client.put("/v1/session/create", Json.write(request)).as(Created.class).id();
   }
 

@@ -2,9 +2,7 @@ package io.discovery.cli.services;
 
 import io.discovery.document.Keys;
 import io.discovery.document.Problem;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Removes values that may be secret from problems, because configuration management copies the
@@ -35,20 +33,13 @@ final class RedactedProblems {
           "timeout",
           "ttl");
 
-  private static final Set<String> FOLDED = folded();
-
   private RedactedProblems() {}
-
-  private static Set<String> folded() {
-    Set<String> folded = new HashSet<>();
-    PUBLIC_KEYS.forEach(key -> folded.add(Keys.fold(key)));
-    return folded;
-  }
 
   static Problem of(Problem problem) {
     String key = problem.key();
     String last = key.substring(key.lastIndexOf('.') + 1);
-    if (FOLDED.contains(Keys.fold(last)) || problem.value().isEmpty()) {
+    if (PUBLIC_KEYS.stream().map(Keys::fold).anyMatch(Keys.fold(last)::equals)
+        || problem.value().isEmpty()) {
       return problem;
     }
     return new Problem(problem.source(), problem.at(), key, "", problem.reason(), problem.remedy());

@@ -13,6 +13,7 @@ import io.discovery.config.files.Validator;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.document.Diagnosis;
+import io.discovery.document.Phrases;
 import io.discovery.document.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -178,9 +179,9 @@ public final class ValidateCommand extends Verb {
       if (errors.isEmpty()) {
         println(
             "Valid: "
-                + count(services, "service")
+                + Phrases.count(services, "service")
                 + ", "
-                + count(checks, "check")
+                + Phrases.count(checks, "check")
                 + Validator.describe(entries));
       }
     }
@@ -188,9 +189,5 @@ public final class ValidateCommand extends Verb {
 
   private Problem shown(Problem problem) {
     return asDefinition || asConfiguration ? RedactedProblems.of(problem) : problem;
-  }
-
-  private static String count(int n, String what) {
-    return n + " " + what + (n == 1 ? "" : "s");
   }
 }

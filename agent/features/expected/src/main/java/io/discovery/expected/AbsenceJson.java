@@ -3,8 +3,7 @@ package io.discovery.expected;
 import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.Service;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import io.discovery.document.Phrases;
 import java.util.List;
 
 /**
@@ -42,11 +41,7 @@ record AbsenceJson(
         service.port(),
         service.tags(),
         of.cause().text(),
-        time(times.of(of.sinceMillis())),
-        time(times.of(of.untilMillis())));
-  }
-
-  private static String time(long millis) {
-    return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
+        Phrases.time(times.of(of.sinceMillis())),
+        Phrases.time(times.of(of.untilMillis())));
   }
 }

@@ -12,6 +12,7 @@ import io.discovery.catalog.fleet.LookupHistory;
 import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.document.Phrases;
 import io.discovery.fleet.FleetJson.ServiceConsumer;
 import io.discovery.fleet.FleetJson.ServiceConsumers;
 import java.time.Duration;
@@ -24,23 +25,14 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Lists the machines that have asked the agents of this datacenter for a service. */
-final class Consumers {
+/**
+ * Lists the machines that have asked the agents of this datacenter for a service.
+ *
+ * @param shows whether the reader may see the node of that name
+ */
+record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
   /** Machines that a note names. */
   private static final int NAMED = 3;
-
-  private final Snapshot state;
-  private final String datacenter;
-  private final Predicate<String> shows;
-
-  /**
-   * @param shows whether the reader may see the node of that name
-   */
-  Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
-    this.state = state;
-    this.datacenter = datacenter;
-    this.shows = shows;
-  }
 
   /**
    * Lists the consumers of a service.
@@ -175,8 +167,6 @@ final class Consumers {
             .map(each -> each.node().value().name())
             .filter(name -> applies.test(state.fleet().of(name).lookups()) && shows.test(name))
             .toList();
-    String named = String.join(", ", nodes.subList(0, Math.min(NAMED, nodes.size())));
-    String more = nodes.size() > NAMED ? " and " + (nodes.size() - NAMED) + " more" : "";
-    return nodes.isEmpty() ? "" : text.replace("%s", named + more);
+    return nodes.isEmpty() ? "" : text.replace("%s", Phrases.list(nodes, NAMED));
   }
 }

@@ -7,6 +7,7 @@ import io.discovery.catalog.mirror.Mirror;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.document.LogText;
 import io.discovery.migration.consul.ConsulFailure;
+import io.discovery.os.Failures;
 import io.discovery.runtime.WarnOnChange;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -176,7 +177,7 @@ final class MirrorTerm {
           failure = refused.why();
         }
       } catch (CompletionException e) {
-        failure = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage());
+        failure = Failures.reason(e);
       }
     }
     return failure;

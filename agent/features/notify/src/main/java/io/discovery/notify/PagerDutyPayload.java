@@ -2,9 +2,9 @@ package io.discovery.notify;
 
 import io.discovery.api.json.Json;
 import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.document.Phrases;
 import io.discovery.document.secret.Secret;
 import io.discovery.notify.core.MessageText;
-import io.discovery.notify.core.Phrases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

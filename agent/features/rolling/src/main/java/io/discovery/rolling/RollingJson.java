@@ -3,12 +3,11 @@ package io.discovery.rolling;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
+import io.discovery.document.Phrases;
 import io.discovery.rolling.core.CatalogTurns;
 import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.Order;
 import io.discovery.rolling.core.RunResult;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -176,14 +175,9 @@ public interface RollingJson {
           order.reboot(),
           turn.phase(),
           turn.alone(),
-          time(order.requestedAt()),
+          Phrases.time(order.requestedAt()),
           turn.problem(),
           turn.evidence().doubts());
     }
-  }
-
-  /** A time in ms since the epoch, to the second. */
-  static String time(long millis) {
-    return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
   }
 }

@@ -15,6 +15,7 @@ import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.rolling.Standby;
 import io.discovery.catalog.rolling.Turn;
+import io.discovery.document.Phrases;
 import io.discovery.rolling.RollingJson.PauseJson;
 import io.discovery.rolling.RollingJson.RolloutJson;
 import io.discovery.rolling.RollingJson.StatusJson;
@@ -143,7 +144,7 @@ final class Rollouts {
     long queued = open.stream().filter(it -> !it.turn().state().holds()).count();
     String summary =
         "%d of %d restarted".formatted(restarted.size(), budget.instances())
-            + (holders.isEmpty() ? "" : ", waiting for " + names(holders))
+            + (holders.isEmpty() ? "" : ", waiting for " + Phrases.list(holders, NAMED))
             + (queued == 0 ? "" : ", " + queued + " pending")
             + (state.rolling().pauseOf(service) == null ? "" : ", paused");
     Set<String> notBegun = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -179,12 +180,6 @@ final class Rollouts {
         List.copyOf(failing));
   }
 
-  private static String names(List<String> all) {
-    return all.size() <= NAMED
-        ? String.join(", ", all)
-        : String.join(", ", all.subList(0, NAMED)) + " and " + (all.size() - NAMED) + " more";
-  }
-
   private TurnJson json(OnNode of, List<OnNode> open) {
     Turn.Request request = of.turn().request();
     return new TurnJson(
@@ -194,7 +189,7 @@ final class Rollouts {
         of.turn().admission().compiledMillis() > 0,
         request.author(),
         request.reason(),
-        RollingJson.time(times.of(of.since())),
+        time(of.since()),
         request.state().holds() ? problem(of.turn()) : obstacle(of.node(), of.turn()),
         request.run().resources(),
         of.turn().isRemoval() && open.stream().noneMatch(it -> it.turn().isHeldBy(of.turn())),
@@ -204,10 +199,7 @@ final class Rollouts {
   private RollingJson.AllowanceJson json(BudgetState.Allowance of) {
     RollingCommands.Decision decision = of.decision();
     return new RollingJson.AllowanceJson(
-        decision.service(),
-        decision.author(),
-        decision.reason(),
-        RollingJson.time(times.of(of.untilMillis())));
+        decision.service(), decision.author(), decision.reason(), time(of.untilMillis()));
   }
 
   private RollingJson.AcceptanceJson json(Acceptance of) {
@@ -217,16 +209,17 @@ final class Rollouts {
         decision.author(),
         decision.reason(),
         of.doubts(),
-        RollingJson.time(times.of(of.untilMillis())));
+        time(of.untilMillis()));
   }
 
   private PauseJson json(RollingState.Pause of) {
     RollingCommands.Decision decision = of.decision();
     return new PauseJson(
-        decision.service(),
-        decision.author(),
-        decision.reason(),
-        RollingJson.time(times.of(of.sinceMillis())));
+        decision.service(), decision.author(), decision.reason(), time(of.sinceMillis()));
+  }
+
+  private String time(long clusterMillis) {
+    return Phrases.time(times.of(clusterMillis));
   }
 
   /** Why the turn would not be granted now; empty if it would. */

@@ -67,7 +67,7 @@ final class TurnClient {
 
   /** Asks the agent for a turn, by a route below {@code /v1/agent/rolling}. */
   void begin(String route) {
-    Response answer = send("PUT", "/v1/agent/rolling/" + route, it -> it != UNAVAILABLE);
+    Response answer = put(route, null);
     if (answer.status() == NOT_FOUND && route.startsWith("change")) {
       throw new TooOld();
     }
@@ -105,15 +105,23 @@ final class TurnClient {
 
   /** Reports the end of a Puppet run. */
   void report(RollingJson.ReportJson report) {
-    String path = PercentEncoding.target("/v1/agent/rolling/turn/{}?step=report", turn().id());
-    turn =
-        send("PUT", path, Json.write(report), it -> it != UNAVAILABLE).ok().as(LocalTurnJson.class);
+    step("report", Json.write(report));
   }
 
   /** Takes a step of the route {@code /v1/agent/rolling/turn}. */
   void step(String name) {
-    String path = PercentEncoding.target("/v1/agent/rolling/turn/{}?step={}", turn().id(), name);
-    turn = send("PUT", path, it -> it != UNAVAILABLE).ok().as(LocalTurnJson.class);
+    step(name, null);
+  }
+
+  private void step(String step, byte @Nullable [] body) {
+    turn =
+        put(PercentEncoding.target("turn/{}?step=", turn().id()) + step, body)
+            .ok()
+            .as(LocalTurnJson.class);
+  }
+
+  private Response put(String route, byte @Nullable [] body) {
+    return send("PUT", "/v1/agent/rolling/" + route, body, it -> it != UNAVAILABLE);
   }
 
   /** Waits while the turn is in that phase, at most until about the time. */
@@ -121,20 +129,14 @@ final class TurnClient {
     long end = System.nanoTime() + longest.toNanos();
     while (phase() == phase && end - System.nanoTime() > 0) {
       long millis = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()) + 1;
-      String path =
-          PercentEncoding.target(
-              "/v1/agent/rolling/turn/{}?step=await&phase={}&wait={}ms",
-              turn().id(),
-              phase.name(),
-              Long.toString(millis));
-      turn = send("PUT", path, it -> it != UNAVAILABLE).ok().as(LocalTurnJson.class);
+      step("await&phase=" + phase.name() + "&wait=" + millis + "ms");
     }
   }
 
   /** What holds the turn up, according to the servers; empty if they name nothing. */
   String obstacle() {
     String path = PercentEncoding.target("/v1/rolling/node/{}?explain", node());
-    Response answer = send("GET", path, status -> status < 500);
+    Response answer = send("GET", path, null, status -> status < 500);
     if (answer.status() == NOT_FOUND || !answer.ok().as(NodeJson.class).catalog().supported()) {
       throw new Undecided(RollingControl.UNSUPPORTED);
     }
@@ -174,7 +176,11 @@ final class TurnClient {
   private Stream<NodeJson> fromServer(String query) {
     try {
       Response answer =
-          send("GET", PercentEncoding.target("/v1/rolling/node/{}", node()) + query, _ -> true);
+          send(
+              "GET",
+              PercentEncoding.target("/v1/rolling/node/{}", node()) + query,
+              null,
+              _ -> true);
       return answer.status() == 200 ? Stream.of(answer.as(NodeJson.class)) : Stream.empty();
     } catch (Undecided | ApiException e) {
       return Stream.empty();
@@ -183,10 +189,6 @@ final class TurnClient {
 
   private String node() {
     return client.self().config().nodeName();
-  }
-
-  private Response send(String method, String path, IntPredicate isFinal) {
-    return send(method, path, null, isFinal);
   }
 
   private Response send(String method, String path, byte @Nullable [] body, IntPredicate isFinal) {

@@ -3,6 +3,7 @@ package io.discovery.rolling;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.rolling.Turn;
+import io.discovery.document.Phrases;
 import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.core.LocalTurn;
 import java.time.Duration;
@@ -27,7 +28,7 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
             agent.node(),
             turn.order().reboot(),
             turn.order().isChange(),
-            RollingJson.time(turn.order().requestedAt()));
+            Phrases.time(turn.order().requestedAt()));
       } else if (concerned && turn.phase() == LocalTurn.Phase.FAILED) {
         failed(agent.node(), turn.order().isChange(), turn.problem());
       }

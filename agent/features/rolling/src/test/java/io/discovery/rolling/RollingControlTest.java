@@ -13,6 +13,7 @@ import io.discovery.api.FeatureAgent;
 import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.VerbRun;
+import io.discovery.document.Phrases;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -127,7 +128,7 @@ class RollingControlTest {
         "0 of 4 restarted, waiting for web1, web2, web3 and 1 more",
         status.rollouts().getFirst().summary());
     long end = now + Duration.ofHours(1).toMillis();
-    assertEquals(RollingJson.time(end), status.allowances().getFirst().until());
+    assertEquals(Phrases.time(end), status.allowances().getFirst().until());
     assertEquals(List.of(), new Rollouts(agent.parts()).status(end).allowances());
   }
 

@@ -5,6 +5,7 @@ import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Progress;
 import io.discovery.os.FileFailure;
+import io.discovery.os.PrivateFile;
 import io.discovery.snapshots.archive.Archive;
 import io.discovery.snapshots.archive.ArchiveCorruption;
 import io.discovery.snapshots.archive.ArchiveReader;
@@ -94,7 +95,7 @@ final class SnapshotSaveCommand extends ApiVerb {
       long index = fetch(client, unverified);
       verify(unverified, file);
       Files.move(unverified, file, StandardCopyOption.ATOMIC_MOVE);
-      sync(parent);
+      PrivateFile.syncDirectory(parent);
       return index;
     } finally {
       Files.deleteIfExists(unverified);
@@ -127,13 +128,6 @@ final class SnapshotSaveCommand extends ApiVerb {
               + "; "
               + target
               + " was not written; save the snapshot again");
-    }
-  }
-
-  /** Syncs the directory, so that the rename survives a power failure. */
-  private static void sync(Path directory) throws IOException {
-    try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-      names.force(true);
     }
   }
 }

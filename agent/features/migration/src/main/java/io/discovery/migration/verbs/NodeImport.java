@@ -19,16 +19,10 @@ import java.util.TreeMap;
  * Imports the nodes that have no agent, with their services and checks. A node that is mirrored is
  * taken over: it loses its markers, and so stays when the mirror ends.
  */
-final class NodeImport {
+record NodeImport(ImportRun run) {
   private static final String NODES = "nodes";
   private static final String SERVICES = "services";
   private static final String REGISTER = "/v1/catalog/register";
-
-  private final ImportRun run;
-
-  NodeImport(ImportRun run) {
-    this.run = run;
-  }
 
   static boolean hasAgent(List<CheckEntry> checks) {
     return checks.stream().anyMatch(each -> each.checkId().equals(Check.SERF_HEALTH));

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Imports prepared queries with their ids, which clients and DNS names may contain. */
-final class QueryImport {
+record QueryImport(ImportRun run) {
   private static final String KIND = "queries";
   private static final String HIDDEN = "<hidden>";
 
@@ -19,12 +19,6 @@ final class QueryImport {
       @OmitEmpty Json.@Nullable Raw service,
       @OmitEmpty Json.@Nullable Raw dns,
       @OmitEmpty Json.@Nullable Raw template) {}
-
-  private final ImportRun run;
-
-  QueryImport(ImportRun run) {
-    this.run = run;
-  }
 
   void copy(ConsulState state) {
     run.kinds(KIND);

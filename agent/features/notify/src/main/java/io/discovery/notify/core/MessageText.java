@@ -3,6 +3,7 @@ package io.discovery.notify.core;
 import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.registry.Check;
+import io.discovery.document.Phrases;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;

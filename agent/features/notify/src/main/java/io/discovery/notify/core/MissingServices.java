@@ -4,6 +4,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.expected.PuppetDeclarations;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.document.Phrases;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;

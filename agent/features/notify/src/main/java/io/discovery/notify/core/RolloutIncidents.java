@@ -9,6 +9,7 @@ import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.rolling.Turn;
+import io.discovery.document.Phrases;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
 import java.util.ArrayList;

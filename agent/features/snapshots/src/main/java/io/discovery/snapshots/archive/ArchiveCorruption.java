@@ -28,6 +28,11 @@ public final class ArchiveCorruption extends IOException {
     return new ArchiveCorruption(inFile(why), REMEDY);
   }
 
+  /** The structure of the tar archive is damaged. */
+  static ArchiveCorruption unreadable(String why) {
+    return damaged("failed reading snapshot: " + why);
+  }
+
   /** The archive is intact, but cannot be restored. */
   static ArchiveCorruption unsupported(ArchiveOrigin origin) {
     return new ArchiveCorruption(inFile(origin.refusal()), "");

@@ -1,13 +1,12 @@
 package io.discovery.snapshots.archive;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.api.json.Json;
 import io.discovery.document.DocumentException;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Value;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,35 +38,22 @@ public record ArchiveMeta(
    * @param servers {@code ip:port} of every voter; also written as the server's id, as Consul did
    *     before servers had ids
    */
-  byte[] encode(List<String> servers) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonGenerator json = new JsonFactory().createGenerator(bytes)) {
-      json.writeStartObject();
-      json.writeNumberField("Version", version);
-      json.writeStringField("ID", id);
-      json.writeNumberField("Index", index);
-      json.writeNumberField("Term", term);
-      json.writeNullField("Peers");
-      json.writeObjectFieldStart("Configuration");
-      json.writeArrayFieldStart("Servers");
-      for (String server : servers) {
-        json.writeStartObject();
-        json.writeNumberField("Suffrage", VOTER);
-        json.writeStringField("ID", server);
-        json.writeStringField("Address", server);
-        json.writeEndObject();
-      }
-      json.writeEndArray();
-      json.writeEndObject();
-      json.writeNumberField("ConfigurationIndex", 0);
-      json.writeNumberField("Size", size);
-      if (!cluster.isEmpty()) {
-        json.writeStringField("Cluster", cluster);
-      }
-      json.writeEndObject();
-      json.writeRaw('\n');
-    }
-    return bytes.toByteArray();
+  byte[] encode(List<String> servers) {
+    record Server(int suffrage, String id, String address) {}
+    record Content(
+        long version,
+        String id,
+        long index,
+        long term,
+        @Nullable Object peers,
+        Map<String, List<Server>> configuration,
+        long configurationIndex,
+        long size,
+        @Json.OmitEmpty String cluster) {}
+    List<Server> voters = servers.stream().map(each -> new Server(VOTER, each, each)).toList();
+    Content content =
+        new Content(version, id, index, term, null, Map.of("Servers", voters), 0, size, cluster);
+    return (Json.text(content) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   static ArchiveMeta decode(byte[] text) throws ArchiveCorruption {

@@ -1,5 +1,8 @@
 package io.discovery.snapshots.archive;
 
+import static io.discovery.snapshots.archive.ArchiveCorruption.unreadable;
+
+import io.discovery.catalog.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,11 +73,11 @@ public final class ArchiveReader {
       requireZeros(in.readNBytes(Tar.padding(header.size())), Tar.padding(header.size()));
     }
     if (!Tar.isEnd(block())) {
-      throw damaged("the end marker of the tar archive is damaged");
+      throw unreadable("the end marker of the tar archive is damaged");
     }
     byte[] padding = in.readNBytes(MAX_PADDING + 1);
     if (padding.length > MAX_PADDING) {
-      throw damaged("more than " + MAX_PADDING + " bytes follow the end of the tar archive");
+      throw unreadable("more than " + MAX_PADDING + " bytes follow the end of the tar archive");
     }
     requireZeros(padding, padding.length);
     return verified();
@@ -83,13 +86,13 @@ public final class ArchiveReader {
   private Archive verified() throws ArchiveCorruption {
     for (ArchiveEntry entry : ArchiveEntry.values()) {
       if (!files.containsKey(entry)) {
-        throw damaged("file \"" + entry.file() + "\" is missing");
+        throw unreadable("file \"" + entry.file() + "\" is missing");
       }
     }
     sums.check(file(ArchiveEntry.SUMS));
     ArchiveMeta meta = ArchiveMeta.decode(file(ArchiveEntry.META));
     if (meta.size() != stateBytes) {
-      throw damaged(
+      throw unreadable(
           "\"%s\" has %d bytes, but \"%s\" states %d"
               .formatted(
                   ArchiveEntry.STATE.file(), stateBytes, ArchiveEntry.META.file(), meta.size()));
@@ -107,10 +110,10 @@ public final class ArchiveReader {
       throw ArchiveCorruption.damaged("unexpected file \"" + header.name() + "\" in snapshot");
     }
     if (files.containsKey(entry)) {
-      throw damaged("file \"" + entry.file() + "\" occurs twice");
+      throw unreadable("file \"" + entry.file() + "\" occurs twice");
     }
     if (header.size() < 0 || header.size() > entry.maxBytes()) {
-      throw damaged(
+      throw unreadable(
           "file \"%s\" has %d bytes, but at most %d are allowed"
               .formatted(entry.file(), header.size(), entry.maxBytes()));
     }
@@ -118,7 +121,7 @@ public final class ArchiveReader {
   }
 
   private void readEntry(ArchiveEntry entry, long size) throws IOException {
-    MessageDigest digest = Checksums.digest();
+    MessageDigest digest = Sha256.newDigest();
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     long left = size;
     if (entry == ArchiveEntry.STATE) {
@@ -135,7 +138,7 @@ public final class ArchiveReader {
     while (left > 0) {
       int length = in.read(piece, 0, (int) Math.min(left, piece.length));
       if (length < 0) {
-        throw damaged("file \"" + entry.file() + "\" is truncated");
+        throw unreadable("file \"" + entry.file() + "\" is truncated");
       }
       digest.update(piece, 0, length);
       left -= length;
@@ -154,18 +157,14 @@ public final class ArchiveReader {
   private byte[] block() throws IOException {
     byte[] block = in.readNBytes(Tar.BLOCK);
     if (block.length < Tar.BLOCK) {
-      throw damaged("unexpected end of the tar archive");
+      throw unreadable("unexpected end of the tar archive");
     }
     return block;
   }
 
   private static void requireZeros(byte[] bytes, int expected) throws ArchiveCorruption {
     if (!Arrays.equals(bytes, new byte[expected])) {
-      throw damaged("the tar archive has damaged padding");
+      throw unreadable("the tar archive has damaged padding");
     }
-  }
-
-  private static ArchiveCorruption damaged(String why) {
-    return ArchiveCorruption.damaged("failed reading snapshot: " + why);
   }
 }

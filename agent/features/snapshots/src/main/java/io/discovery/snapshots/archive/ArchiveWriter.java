@@ -1,5 +1,6 @@
 package io.discovery.snapshots.archive;
 
+import io.discovery.catalog.Sha256;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateStream;
 import java.io.IOException;
@@ -31,7 +32,7 @@ public final class ArchiveWriter {
   public static void write(
       Snapshot snapshot, long term, List<String> servers, String cluster, OutputStream out)
       throws IOException {
-    MessageDigest digest = Checksums.digest();
+    MessageDigest digest = Sha256.newDigest();
     digest.update(ArchiveOrigin.HEADER);
     long size = ArchiveOrigin.HEADER.length;
     for (Iterator<byte[]> i = StateStream.encode(snapshot); i.hasNext(); ) {
@@ -43,26 +44,19 @@ public final class ArchiveWriter {
         ArchiveMeta.of(snapshot.index(), term, snapshot.clusterTime(), size, cluster)
             .encode(servers);
     Checksums sums = new Checksums();
-    sums.put(ArchiveEntry.META, Checksums.digest().digest(meta));
+    sums.put(ArchiveEntry.META, Sha256.of(meta));
     sums.put(ArchiveEntry.STATE, digest.digest());
     long time = snapshot.clusterTime() / MILLIS;
     GZIPOutputStream tar = new GZIPOutputStream(out, PIECE_BYTES);
-    file(tar, ArchiveEntry.META, meta, time);
+    Tar.writeFile(tar, ArchiveEntry.META.file(), meta, time);
     tar.write(Tar.encode(ArchiveEntry.STATE.file(), size, time));
     tar.write(ArchiveOrigin.HEADER);
     for (Iterator<byte[]> i = StateStream.encode(snapshot); i.hasNext(); ) {
       tar.write(i.next());
     }
     tar.write(new byte[Tar.padding(size)]);
-    file(tar, ArchiveEntry.SUMS, sums.encode(), time);
+    Tar.writeFile(tar, ArchiveEntry.SUMS.file(), sums.encode(), time);
     tar.write(new byte[2 * Tar.BLOCK]);
     tar.finish();
-  }
-
-  private static void file(OutputStream tar, ArchiveEntry entry, byte[] content, long time)
-      throws IOException {
-    tar.write(Tar.encode(entry.file(), content.length, time));
-    tar.write(content);
-    tar.write(new byte[Tar.padding(content.length)]);
   }
 }

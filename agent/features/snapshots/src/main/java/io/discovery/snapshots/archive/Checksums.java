@@ -1,8 +1,6 @@
 package io.discovery.snapshots.archive;
 
-import io.discovery.catalog.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -17,10 +15,6 @@ final class Checksums {
   private static final String SEPARATOR = "  ";
 
   private final Map<ArchiveEntry, String> sums = new EnumMap<>(ArchiveEntry.class);
-
-  static MessageDigest digest() {
-    return Sha256.newDigest();
-  }
 
   void put(ArchiveEntry entry, byte[] sum) {
     sums.put(entry, HexFormat.of().formatHex(sum));

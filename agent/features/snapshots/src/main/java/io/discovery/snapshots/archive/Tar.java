@@ -46,11 +46,16 @@ public final class Tar {
   public static void write(OutputStream out, Map<String, byte[]> files, long timeSeconds)
       throws IOException {
     for (Map.Entry<String, byte[]> each : files.entrySet()) {
-      out.write(encode(each.getKey(), each.getValue().length, timeSeconds));
-      out.write(each.getValue());
-      out.write(new byte[padding(each.getValue().length)]);
+      writeFile(out, each.getKey(), each.getValue(), timeSeconds);
     }
     out.write(new byte[2 * BLOCK]);
+  }
+
+  static void writeFile(OutputStream out, String name, byte[] content, long timeSeconds)
+      throws IOException {
+    out.write(encode(name, content.length, timeSeconds));
+    out.write(content);
+    out.write(new byte[padding(content.length)]);
   }
 
   /** Encodes the header of a regular file. */
@@ -82,12 +87,12 @@ public final class Tar {
   /** Decodes a header. The caller checks whether name and size are acceptable. */
   static Header decode(byte[] block) throws ArchiveCorruption {
     if (number(block, CHECKSUM_AT, SHORT_FIELD) != checksum(block)) {
-      throw damaged("invalid tar header");
+      throw ArchiveCorruption.unreadable("invalid tar header");
     }
     String prefix = text(block, PREFIX_AT, PREFIX);
     String name = (prefix.isEmpty() ? "" : prefix + "/") + text(block, 0, NAME);
     if (block[KIND_AT] != FILE && block[KIND_AT] != 0) {
-      throw damaged("\"" + name + "\" is not a regular file");
+      throw ArchiveCorruption.unreadable("\"" + name + "\" is not a regular file");
     }
     return new Header(name, number(block, SIZE_AT, LONG_FIELD));
   }
@@ -112,7 +117,7 @@ public final class Tar {
     try {
       return Long.parseLong(text(block, at, length).strip(), 8);
     } catch (NumberFormatException e) {
-      throw damaged("invalid tar header");
+      throw ArchiveCorruption.unreadable("invalid tar header");
     }
   }
 
@@ -125,9 +130,5 @@ public final class Tar {
       text.append(block[i] < ' ' || block[i] > '~' ? '?' : (char) block[i]);
     }
     return text.toString();
-  }
-
-  private static ArchiveCorruption damaged(String why) {
-    return ArchiveCorruption.damaged("failed reading snapshot: " + why);
   }
 }

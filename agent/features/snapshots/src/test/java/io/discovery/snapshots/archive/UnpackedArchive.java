@@ -1,5 +1,6 @@
 package io.discovery.snapshots.archive;
 
+import io.discovery.catalog.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -66,9 +67,6 @@ final class UnpackedArchive {
   }
 
   static String line(File file) {
-    return HexFormat.of().formatHex(Checksums.digest().digest(file.content()))
-        + "  "
-        + file.name()
-        + "\n";
+    return HexFormat.of().formatHex(Sha256.of(file.content())) + "  " + file.name() + "\n";
   }
 }

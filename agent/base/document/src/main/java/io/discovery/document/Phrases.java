@@ -1,4 +1,4 @@
-package io.discovery.notify.core;
+package io.discovery.document;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,7 +24,7 @@ public final class Phrases {
   }
 
   /** {@code 1 still answers}, {@code 2 still answer}. */
-  static String stillAnswer(int number) {
+  public static String stillAnswer(int number) {
     return number + " still answer" + (number == 1 ? "s" : "");
   }
 
