@@ -14,6 +14,7 @@ import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.config.schema.FollowedFiles;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.document.FileFormat;
 import io.discovery.document.Keys;
 import io.discovery.git.GitKeys;
 import io.discovery.localstate.definition.DefinitionPermissions;
@@ -228,7 +229,8 @@ class RefusalCanaryTest {
   }
 
   private String validate(Object configuration) throws IOException {
-    ConfigFindings all = ConfigReader.inspectFile(AgentSchema.ALL, write(configuration));
+    ConfigFindings all =
+        ConfigReader.inspectFile(AgentSchema.ALL, write(configuration), FileFormat.BY_NAME);
     found.addAll(
         Canary.find(
             Mistakes.json(configuration), all.errors(Kind.CONDITIONAL) + " " + all.notices()));

@@ -10,6 +10,7 @@ import io.discovery.config.ConfigReader;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.datacenters.DatacenterKeys;
+import io.discovery.document.FileFormat;
 import io.discovery.document.Problem;
 import io.discovery.snapshots.SnapshotKeys;
 import java.io.IOException;
@@ -52,7 +53,8 @@ class AgentSchemaTest {
     String watches = ", \"watches\": [{\"type\": \"nodes\"}]";
     assertEquals("dc1", read(watches).datacenter());
     assertTrue(
-        ConfigReader.inspectFile(AgentSchema.ALL, directory.resolve("agent.json"))
+        ConfigReader.inspectFile(
+                AgentSchema.ALL, directory.resolve("agent.json"), FileFormat.BY_NAME)
             .problems()
             .toString()
             .contains(

@@ -9,7 +9,7 @@ import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.config.schema.ConfigSchema.Row;
 import io.discovery.config.schema.ConfigSchema.Use;
 import io.discovery.config.schema.IgnoredKeys;
-import io.discovery.document.Documents;
+import io.discovery.document.FileFormat;
 import io.discovery.document.Value;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,7 +162,7 @@ class ConfigurationPagesTest {
         .forEach(names::add);
     for (String name : names) {
       byte[] twice = "%1$s { a = 1 }\n%1$s { b = 2 }\n".formatted(name).getBytes(UTF_8);
-      Value.Obj read = Documents.readHcl("twice.hcl", twice);
+      Value.Obj read = FileFormat.HCL.readObject("twice.hcl", twice);
       if (read.members().values().stream().anyMatch(each -> each.value() instanceof Value.Arr)) {
         repeatable.add(name);
       }
@@ -213,7 +213,7 @@ class ConfigurationPagesTest {
       Path file = Files.writeString(directory.resolve(++examples + ".json"), example.group(1));
       assertEquals(
           List.of(),
-          ConfigReader.inspectFile(AgentSchema.ALL, file).errors(Kind.INVALID),
+          ConfigReader.inspectFile(AgentSchema.ALL, file, FileFormat.BY_NAME).errors(Kind.INVALID),
           example.group(1));
     }
     assertTrue(examples > 0, page + " has no example");

@@ -14,7 +14,7 @@ import io.discovery.doctor.firewall.NftRules;
 import io.discovery.doctor.firewall.Packet;
 import io.discovery.doctor.firewall.Ruleset;
 import io.discovery.document.DocumentException;
-import io.discovery.document.Documents;
+import io.discovery.document.FileFormat;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
@@ -42,7 +42,7 @@ public final class ParserProperties {
     public static void fuzzerTestOneInput(byte[] input) {
       Value read;
       try {
-        read = Documents.readHcl("input", input);
+        read = FileFormat.HCL.readObject("input", input);
       } catch (DocumentException e) {
         assertFalse(e.problem().reason().isEmpty());
         return;

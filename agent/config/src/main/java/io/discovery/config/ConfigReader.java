@@ -18,6 +18,7 @@ import io.discovery.document.Problem;
 import io.discovery.document.Problems;
 import io.discovery.document.ReadGuard;
 import io.discovery.document.Value;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ import java.util.Set;
  */
 public final class ConfigReader {
   private static final String COMMAND_LINE = "command line";
+  private static final String HCL_OPTION = "-hcl";
 
   private final AgentOptions options;
   private final ConfigSchema schema;
@@ -130,18 +132,13 @@ public final class ConfigReader {
   }
 
   /** Reads one file with any name, and its followed keys, too. Definitions are ignored. */
-  public static ConfigFindings inspectFile(ConfigSchema schema, Path file) {
-    return inspectFile(schema, file, FileFormat.BY_NAME);
-  }
-
-  /** The same for a file in that format. */
   public static ConfigFindings inspectFile(ConfigSchema schema, Path file, FileFormat format) {
     ConfigReader reader = withoutOptions(schema, format);
     reader.checksFollowedKeys = true;
     try {
       reader.readFile(file, true);
     } catch (ConfigException e) {
-      reader.problems.add(new Problem(file.toString(), Position.START, "", "", e.reason(), ""));
+      reader.problems.add(Problem.of(file, e.reason(), ""));
     }
     return reader.findings("");
   }
@@ -171,7 +168,27 @@ public final class ConfigReader {
   private void readOptions() {
     read(COMMAND_LINE, options.keys(/* lists= */ false));
     options.override(values);
-    options.hcl.forEach(text -> read(HclOption.NAME, HclOption.parse(schema, text, problems)));
+    options.hcl.forEach(this::readHcl);
+  }
+
+  /** The option {@code -hcl} has keys as a file has them. */
+  private void readHcl(String text) {
+    try {
+      Value.Obj object =
+          FileFormat.HCL.readObject(HCL_OPTION, text.getBytes(StandardCharsets.UTF_8));
+      for (var each : object.members().entrySet()) {
+        String key = each.getKey();
+        // These keys have an effect only in the files that the agent watches.
+        if (schema.declares(key)) {
+          String reason = "is read from files only, not from the -hcl option";
+          String remedy = "move it to a file in a -config-dir directory";
+          problems.add(new Problem(HCL_OPTION, each.getValue().keyAt(), key, "", reason, remedy));
+        }
+      }
+      read(HCL_OPTION, object);
+    } catch (DocumentException e) {
+      problems.add(e.problem());
+    }
   }
 
   private AgentConfig finish(String refused) throws ConfigException {

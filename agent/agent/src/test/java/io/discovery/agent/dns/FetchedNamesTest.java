@@ -16,8 +16,8 @@ import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.dns.DnsSettings;
 import io.discovery.document.DocumentException;
-import io.discovery.document.Documents;
 import io.discovery.document.Fields;
+import io.discovery.document.FileFormat;
 import io.discovery.document.Problems;
 import io.discovery.localstate.query.QueryReader;
 import io.vertx.core.Vertx;
@@ -150,7 +150,7 @@ class FetchedNamesTest {
               .getBytes(StandardCharsets.UTF_8);
       PreparedQuery query =
           QueryReader.ofFile(
-              Fields.of(Documents.readObject("q.yaml", text), new Problems("q.yaml")));
+              Fields.of(FileFormat.BY_NAME.readObject("q.yaml", text), new Problems("q.yaml")));
       Snapshot empty = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
       queries =
           Apply.apply(empty, 2, 0, new QueryCommands.Create(query.withId("id"))).next().queries();

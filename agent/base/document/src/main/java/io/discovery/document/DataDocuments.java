@@ -22,23 +22,20 @@ public final class DataDocuments {
 
   private DataDocuments() {}
 
-  private interface Parser {
-    Value read(String source, byte[] bytes) throws DocumentException;
-  }
-
   /** Reads JSON; an empty document is {@link Value.Null}. */
   public static Value json(String source, byte[] bytes) throws DocumentException {
-    return read(JsonDocument::read, source, bytes);
+    return orNull(source, () -> JsonDocument.read(source, bytes));
   }
 
   /** Reads YAML and resolves its merge keys; an empty document is {@link Value.Null}. */
   public static Value yaml(String source, byte[] bytes) throws DocumentException {
-    return merged(source, read(YamlDocument::read, source, bytes), 0);
+    return merged(source, orNull(source, () -> YamlDocument.read(source, bytes)), 0);
   }
 
-  private static Value read(Parser parser, String source, byte[] bytes) throws DocumentException {
+  private static Value orNull(String source, ReadGuard.Reader<Value> parser)
+      throws DocumentException {
     try {
-      return parser.read(source, bytes);
+      return parser.read();
     } catch (DocumentException e) {
       if (e.problem().equals(SyntaxProblems.nothing(source).problem())) {
         return new Value.Null(Position.START);

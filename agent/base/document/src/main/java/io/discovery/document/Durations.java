@@ -15,10 +15,8 @@ public final class Durations {
   /** Maximum length of a text, in characters: {@code 2562047h47m16.854775807s} has 24. */
   private static final int MAX_TEXT = 40;
 
-  private static final String[] UNITS = {"ns", "us", "µs", "μs", "ms", "s", "m", "h"};
-  private static final long[] NANOS = {
-    1, 1_000, 1_000, 1_000, 1_000_000, 1_000_000_000L, 60_000_000_000L, 3_600_000_000_000L
-  };
+  ;
+
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
   private Durations() {}
@@ -36,7 +34,7 @@ public final class Durations {
     int at = 0;
     while (at < length) {
       int numberEnd = numberEnd(text, at);
-      if (numberEnd == at || !hasDigit(text, at, numberEnd)) {
+      if (numberEnd == at || text.substring(at, numberEnd).equals(".")) {
         return Optional.empty();
       }
       int unitEnd = numberEnd;
@@ -111,25 +109,19 @@ public final class Durations {
     return at;
   }
 
-  private static boolean hasDigit(String text, int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (text.charAt(i) != '.') {
-        return true;
-      }
-    }
-    return false;
-  }
-
   private static boolean isNumeric(char c) {
     return (c >= '0' && c <= '9') || c == '.';
   }
 
   private static long nanosPer(String unit) {
-    for (int i = 0; i < UNITS.length; i++) {
-      if (UNITS[i].equals(unit)) {
-        return NANOS[i];
-      }
-    }
-    return 0;
+    return switch (unit) {
+      case "ns" -> 1;
+      case "us", "µs", "μs" -> 1_000;
+      case "ms" -> 1_000_000;
+      case "s" -> NANOS_PER_SECOND;
+      case "m" -> 60 * NANOS_PER_SECOND;
+      case "h" -> 3_600 * NANOS_PER_SECOND;
+      default -> 0;
+    };
   }
 }

@@ -30,6 +30,7 @@ public final class Fields {
   private static final String DURATION_REMEDY =
       "write 10s, 1m30s, 500ms or a bare number of seconds, at most ten years";
 
+  private static final String OBJECT_REMEDY = "write an object, with its keys between { and }";
   private static final String QUOTE_REMEDY = "write it in double quotes";
 
   private final Value.Obj object;
@@ -131,6 +132,11 @@ public final class Fields {
   /** Adds a notice about the key's value, which does not refuse the document. */
   public void notice(String key, String reason, String remedy) {
     problems.notice(members.positionOf(key), pathOf(key), members.quote(key), reason, remedy);
+  }
+
+  /** Adds a notice that the key's value is ignored, which does no harm. */
+  public void noticeHarmless(String key, String reason) {
+    notice(key, reason, "no change is needed");
   }
 
   /** Keeps the key's value, and the values inside it, out of all problems. */
@@ -316,12 +322,7 @@ public final class Fields {
       if (items.get(i) instanceof Value.Obj child) {
         found.add(child(child, key, place));
       } else {
-        members.mistyped(
-            key,
-            place,
-            items.get(i),
-            "an object",
-            "write an object, with its keys between { and }");
+        members.mistyped(key, place, items.get(i), "an object", OBJECT_REMEDY);
       }
     }
     return found;
@@ -344,12 +345,7 @@ public final class Fields {
               if (members.single(member.value()) instanceof Value.Obj child) {
                 found.put(name, child(child, key, place));
               } else if (!(member.value() instanceof Value.Null)) {
-                members.mistyped(
-                    key,
-                    place,
-                    member.value(),
-                    "an object",
-                    "write an object, with its keys between { and }");
+                members.mistyped(key, place, member.value(), "an object", OBJECT_REMEDY);
               }
             });
     return found;
@@ -408,7 +404,7 @@ public final class Fields {
         yield null;
       }
       case Value other -> {
-        mistyped(key, other, "an object", "write an object, with its keys between { and }");
+        mistyped(key, other, "an object", OBJECT_REMEDY);
         yield null;
       }
     };

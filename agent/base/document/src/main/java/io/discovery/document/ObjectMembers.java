@@ -218,14 +218,7 @@ final class ObjectMembers {
   }
 
   private static String abbreviate(Collection<String> keys) {
-    StringBuilder text = new StringBuilder();
-    int named = 0;
-    for (String key : keys) {
-      if (named == MAX_KEYS_NAMED) {
-        return text.append(" …").toString();
-      }
-      text.append(named++ == 0 ? "" : ", ").append(key);
-    }
-    return text.toString();
+    String named = String.join(", ", keys.stream().limit(MAX_KEYS_NAMED).toList());
+    return keys.size() > MAX_KEYS_NAMED ? named + " …" : named;
   }
 }

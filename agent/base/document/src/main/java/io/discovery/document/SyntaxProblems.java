@@ -8,12 +8,16 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains syntax errors in JSON to users, based on the character at which the parser stopped. The
  * parser's own messages name its classes and options.
  */
 final class SyntaxProblems {
+  private static final Mistake NO_VALUE =
+      new Mistake("not a JSON value", "put text in double quotes");
+
   private SyntaxProblems() {}
 
   /** The remedies that depend on where the text comes from. */
@@ -50,120 +54,87 @@ final class SyntaxProblems {
       Remedies remedies) {
     JsonLocation stopped = failure.getLocation();
     Position at = JsonDocument.position(stopped == null ? parser.currentLocation() : stopped);
+    int offset = offset(text, at);
+    char found = offset < text.length ? text[offset] : ' ';
+    String message = Objects.requireNonNullElse(failure.getOriginalMessage(), "");
+    Mistake mistake = inToken(parser, failure, message, remedies);
+    if (mistake == null) {
+      mistake =
+          atCharacter(previous(text, offset), found, parser.getParsingContext(), message, remedies);
+    }
+    // A letter or digit may begin a password without quotes; the position shows it well enough.
+    boolean shown =
+        mistake.namesCharacter()
+            && !Character.isLetterOrDigit(found)
+            && !Character.isWhitespace(found);
+    String value = shown ? "'" + DisplayText.printable(String.valueOf(found)) + "'" : "";
+    return JsonDocument.refuse(source, at, value, mistake.reason(), mistake.remedy());
+  }
+
+  /** Null if the parser has stopped between two tokens. */
+  private static @Nullable Mistake inToken(
+      JsonParser parser, JsonProcessingException failure, String message, Remedies remedies) {
     JsonStreamContext context = parser.getParsingContext();
     if (failure instanceof StreamConstraintsException) {
-      return JsonDocument.refuse(source, at, "", "a number or key is too long", "shorten it");
+      return new Mistake("a number or key is too long", "shorten it");
     }
-    String message = Objects.requireNonNullElse(failure.getOriginalMessage(), "");
     // After a comma, Jackson reports the end of the text with its general exception.
     if (failure instanceof JsonEOFException || message.startsWith("Unexpected end-of-input")) {
-      return JsonDocument.refuse(
-          source,
-          at,
-          "",
-          "the text ends in the middle of " + unfinished(context, parser),
-          remedies.cutOff());
+      String unfinished =
+          parser.currentToken() == JsonToken.VALUE_STRING ? "a string" : open(context, "a value");
+      return new Mistake("the text ends in the middle of " + unfinished, remedies.cutOff());
     }
-    return atCharacter(source, text, at, context, message, remedies);
-  }
-
-  private static String unfinished(JsonStreamContext context, JsonParser parser) {
-    JsonToken last = parser.currentToken();
-    if (last == JsonToken.VALUE_STRING) {
-      return "a string";
-    }
-    return context.inArray() ? "a list" : context.inObject() ? "an object" : "a value";
-  }
-
-  private static DocumentException atCharacter(
-      String source,
-      char[] text,
-      Position at,
-      JsonStreamContext context,
-      String message,
-      Remedies remedies) {
     if (message.startsWith("Illegal unquoted character")) {
-      return JsonDocument.refuse(
-          source,
-          at,
-          "",
+      return new Mistake(
           "a string contains a line break or control character",
           "add the closing double quote, or write \\n or \\t");
     }
     if (message.contains("escape")) {
-      return JsonDocument.refuse(
-          source, at, "", "an invalid JSON escape sequence", "write \\\\ for a \\");
+      return new Mistake("an invalid JSON escape sequence", "write \\\\ for a \\");
     }
     boolean number =
         message.startsWith("Invalid numeric value") || message.contains("in numeric value");
     if (number && !context.inRoot()) {
-      return JsonDocument.refuse(
-          source,
-          at,
-          "",
-          "not a JSON number",
-          "write digits without leading zeros or +, such as 8140 or 0.5");
+      return new Mistake(
+          "not a JSON number", "write digits without leading zeros or +, such as 8140 or 0.5");
     }
-    int offset = offset(text, at);
-    char found = offset < text.length ? text[offset] : ' ';
-    // A letter or digit may begin a password without quotes; the position shows it well enough.
-    String shown =
-        Character.isLetterOrDigit(found) || Character.isWhitespace(found)
-            ? ""
-            : "'" + DisplayText.printable(String.valueOf(found)) + "'";
-    MessageParts parts = messageParts(text, offset, found, context, message, remedies);
-    return JsonDocument.refuse(
-        source, at, parts.namesCharacter() ? shown : "", parts.reason(), parts.remedy());
+    return message.startsWith("Non-standard token") ? NO_VALUE : null;
   }
 
-  private static MessageParts messageParts(
-      char[] text,
-      int offset,
-      char found,
-      JsonStreamContext context,
-      String message,
-      Remedies remedies) {
-    if (message.startsWith("Non-standard token")) {
-      return noValue();
-    }
+  private static Mistake atCharacter(
+      char previous, char found, JsonStreamContext context, String message, Remedies remedies) {
     if (found == '/' || found == '#') {
-      return new MessageParts("JSON has no comments", remedies.comment(), true);
+      return new Mistake("JSON has no comments", remedies.comment(), true);
     }
     if (found == '\'') {
-      return new MessageParts("the string is in single quotes", "use double quotes", false);
+      return new Mistake("the string is in single quotes", "use double quotes");
     }
-    if ((found == '}' || found == ']') && previous(text, offset) == ',') {
-      return new MessageParts(
-          "there is a comma before the closing bracket", "remove that comma", true);
+    if ((found == '}' || found == ']') && previous == ',') {
+      return new Mistake("there is a comma before the closing bracket", "remove that comma", true);
     }
     if (found == '}' || found == ']') {
-      String open = context.inArray() ? "a list" : context.inObject() ? "an object" : "nothing";
-      return new MessageParts(
-          open + " is open here, so this closing bracket does not match",
-          "check the brackets",
-          true);
+      String reason =
+          open(context, "nothing") + " is open here, so this closing bracket does not match";
+      return new Mistake(reason, "check the brackets", true);
     }
     if (message.contains("comma to separate")) {
-      return new MessageParts(
+      return new Mistake(
           "a comma is missing before this character", "write a comma between two entries", true);
     }
     if (message.contains("colon to separate")) {
-      return new MessageParts(
+      return new Mistake(
           "a colon must follow the key, but is missing before this character",
           "write \"key\": value",
           true);
     }
     if (context.inObject() && message.contains("double-quote to start")) {
-      return new MessageParts("a key must be in double quotes", "write \"key\": value", false);
+      return new Mistake("a key must be in double quotes", "write \"key\": value");
     }
-    if (context.inRoot()) {
-      return new MessageParts("this is not JSON", remedies.otherFormat(), false);
-    }
-    return noValue();
+    return context.inRoot() ? new Mistake("this is not JSON", remedies.otherFormat()) : NO_VALUE;
   }
 
-  private static MessageParts noValue() {
-    return new MessageParts("not a JSON value", "put text in double quotes", false);
+  private static String open(JsonStreamContext context, String otherwise) {
+    return context.inArray() ? "a list" : context.inObject() ? "an object" : otherwise;
   }
 
   private static char previous(char[] text, int offset) {
@@ -197,5 +168,9 @@ final class SyntaxProblems {
    *
    * @param namesCharacter whether the character at which the parser stopped is the mistake
    */
-  private record MessageParts(String reason, String remedy, boolean namesCharacter) {}
+  private record Mistake(String reason, String remedy, boolean namesCharacter) {
+    Mistake(String reason, String remedy) {
+      this(reason, remedy, false);
+    }
+  }
 }

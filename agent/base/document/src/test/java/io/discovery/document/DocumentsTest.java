@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Configuration and definition files have one shape in all formats. */
 class DocumentsTest {
   private static String read(String name, String text) throws DocumentException {
-    return HclDocumentTest.show(Documents.readObject(name, bytes(text)));
+    return HclDocumentTest.show(FileFormat.BY_NAME.readObject(name, bytes(text)));
   }
 
   private static byte[] bytes(String text) {

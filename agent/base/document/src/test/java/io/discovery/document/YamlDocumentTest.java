@@ -74,7 +74,7 @@ class YamlDocumentTest {
   }
 
   private static Value.Obj read(String name, String text) throws DocumentException {
-    return Documents.readObject(name, text.getBytes(StandardCharsets.UTF_8));
+    return FileFormat.BY_NAME.readObject(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
   @Test

@@ -2,7 +2,7 @@ package io.discovery.cli.services;
 
 import io.discovery.command.ApiException;
 import io.discovery.document.DocumentException;
-import io.discovery.document.Documents;
+import io.discovery.document.FileFormat;
 import io.discovery.document.Value;
 import io.discovery.os.FileFailure;
 import java.io.IOException;
@@ -19,7 +19,7 @@ final class DocumentFile {
    */
   static Value.Obj read(Path file) {
     try {
-      return Documents.readObject(file.toString(), Files.readAllBytes(file));
+      return FileFormat.BY_NAME.readObject(file.toString(), Files.readAllBytes(file));
     } catch (NoSuchFileException e) {
       throw new ApiException("Error: " + file + ": no such file or directory");
     } catch (IOException e) {

@@ -5,13 +5,13 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.os.Failures;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
 import io.discovery.runtime.WarnOnChange;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -131,10 +131,8 @@ public final class DeclarationSync {
       CatalogAccess.@Nullable Applied result,
       @Nullable Throwable failure) {
     if (result == null) {
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-      retry(
-          (cause == null ? "the write returned no result" : cause.getMessage())
-              + "; this server retries automatically");
+      String why = failure == null ? "the write returned no result" : Failures.reason(failure);
+      retry(why + "; this server retries automatically");
       return;
     }
     applied = declaration.command();

@@ -25,7 +25,7 @@ final class DefinitionChanges {
   static List<String> between(
       @Nullable SortedMap<String, Declaration> before, SortedMap<String, Declaration> now) {
     if (before == null) {
-      return now.values().stream().allMatch(DefinitionChanges::isEmpty)
+      return now.values().stream().allMatch(Declaration.NONE::equals)
           ? List.of()
           : List.of("definition files in effect" + counted(now));
     }
@@ -45,11 +45,12 @@ final class DefinitionChanges {
   }
 
   private static String line(String path, Declaration old, Declaration next) {
-    if (isEmpty(next)) {
+    if (next.equals(Declaration.NONE)) {
       return "definition file removed file=" + path;
     }
-    String what = isEmpty(old) ? "definition file in effect" : "definition file changed";
-    return what + " file=" + path + declared(next.services().size(), checks(next));
+    String what =
+        old.equals(Declaration.NONE) ? "definition file in effect" : "definition file changed";
+    return what + " file=" + path + declared(next.services().size(), next.checkCount());
   }
 
   private static String counted(SortedMap<String, Declaration> files) {
@@ -57,23 +58,14 @@ final class DefinitionChanges {
     int services = 0;
     int checks = 0;
     for (Declaration each : files.values()) {
-      declaring += isEmpty(each) ? 0 : 1;
+      declaring += each.equals(Declaration.NONE) ? 0 : 1;
       services += each.services().size();
-      checks += checks(each);
+      checks += each.checkCount();
     }
     return " files=" + declaring + declared(services, checks);
   }
 
   private static String declared(int services, int checks) {
     return " services=" + services + " checks=" + checks;
-  }
-
-  private static int checks(Declaration in) {
-    return in.checks().size()
-        + in.services().stream().mapToInt(service -> service.checks().size()).sum();
-  }
-
-  private static boolean isEmpty(Declaration in) {
-    return in.services().isEmpty() && in.checks().isEmpty();
   }
 }

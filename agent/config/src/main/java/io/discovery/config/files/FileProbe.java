@@ -1,7 +1,6 @@
 package io.discovery.config.files;
 
 import io.discovery.document.JsonDocument;
-import io.discovery.document.Position;
 import io.discovery.document.Problem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Examines one path without being blocked by it: only regular files of limited size are opened,
@@ -35,45 +35,42 @@ final class FileProbe {
 
   private FileProbe() {}
 
-  /** The result of examining a path. */
-  sealed interface Found {
-    /** A regular file. */
-    record File(Stat stat) implements Found {}
-
-    /** Something that is not a readable file. */
-    record Unusable(Problem problem) implements Found {}
-
-    /** There is nothing at the path. */
-    record Missing() implements Found {}
-  }
-
   /** Attributes that show a change of a file without reading it. */
   record Stat(long device, long inode, long size, FileTime modified, FileTime changed) {}
 
-  /** Examines a path without opening it. */
-  static Found probe(Path path) {
-    try {
-      Map<String, Object> attributes = Files.readAttributes(path, ATTRIBUTES);
-      int type = number(attributes, "mode").intValue() & TYPE;
-      long size = number(attributes, "size").longValue();
-      if (type != REGULAR) {
-        return unusable(path, "is " + word(type) + ", not a file", "move or rename it");
-      }
-      if (size > JsonDocument.MAX_BYTES) {
-        return unusable(
-            path,
-            "has " + size + " bytes, more than the limit of " + JsonDocument.MAX_BYTES,
-            "split the file, or move data that is not a definition out of it");
-      }
-      return new Found.File(
-          new Stat(
-              number(attributes, "dev").longValue(),
-              number(attributes, "ino").longValue(),
-              size,
-              time(attributes, "lastModifiedTime"),
-              time(attributes, "ctime")));
-    } catch (IOException e) {
-      return failed(path, e);
+  /**
+   * Examines a path without opening it.
+   *
+   * @throws IOException also if it is not a regular file of limited size; see {@link #problemOf}
+   */
+  static Stat stat(Path path) throws IOException {
+    Map<String, Object> attributes = Files.readAttributes(path, ATTRIBUTES);
+    int type = number(attributes, "mode").intValue() & TYPE;
+    long size = number(attributes, "size").longValue();
+    if (type != REGULAR) {
+      throw new Unusable("is " + word(type) + ", not a file", "move or rename it");
+    }
+    if (size > JsonDocument.MAX_BYTES) {
+      throw new Unusable(
+          "has " + size + " bytes, more than the limit of " + JsonDocument.MAX_BYTES,
+          "split the file, or move data that is not a definition out of it");
+    }
+    return new Stat(
+        number(attributes, "dev").longValue(),
+        number(attributes, "ino").longValue(),
+        size,
+        time(attributes, "lastModifiedTime"),
+        time(attributes, "ctime"));
+  }
+
+  /** Something that exists, but is not read. */
+  private static final class Unusable extends IOException {
+    private static final long serialVersionUID = 1L;
+    private final String remedy;
+
+    Unusable(String reason, String remedy) {
+      super(reason);
+      this.remedy = remedy;
     }
   }
 
@@ -87,8 +84,8 @@ final class FileProbe {
 
   /**
    * Reads at most one byte more than a document may have; the caller refuses such a content. The
-   * JDK has no {@code O_NONBLOCK}, so a FIFO that replaces the file after {@link #probe} would
-   * block the reader. Only a user who may write the directory can do that.
+   * JDK has no {@code O_NONBLOCK}, so a FIFO that replaces the file after {@link #stat} would block
+   * the reader. Only a user who may write the directory can do that.
    */
   static byte[] read(Path path) throws IOException {
     try (InputStream in = Files.newInputStream(path)) {
@@ -96,34 +93,29 @@ final class FileProbe {
     }
   }
 
-  /** The state of a path that could not be examined or read. */
-  static Found failed(Path path, IOException failure) {
+  /** Why a path could not be examined or read; null if there is nothing at the path. */
+  static @Nullable Problem problemOf(Path path, IOException failure) {
     boolean link = Files.isSymbolicLink(path);
-    if (failure instanceof NoSuchFileException) {
-      return link
-          ? unusable(
-              path, "is a link to a missing file", "remove the link, or create what it points to")
-          : new Found.Missing();
-    }
-    if (failure instanceof AccessDeniedException) {
-      return unusable(
-          path,
-          "cannot be read by the agent's user",
-          "use chmod or chown to let that user read the file and enter the directories above it");
-    }
-    if (link && loops(path)) {
-      return unusable(path, "is a link that leads back to itself", "remove the link");
-    }
-    return unusable(
-        path, "could not be read: " + reason(failure), "check the file, its path and its disk");
-  }
-
-  private static Found unusable(Path path, String reason, String remedy) {
-    return new Found.Unusable(problem(path, reason, remedy));
-  }
-
-  static Problem problem(Path path, String reason, String remedy) {
-    return new Problem(path.toString(), Position.START, "", "", reason, remedy);
+    return switch (failure) {
+      case Unusable it -> Problem.of(path, reason(it), it.remedy);
+      case NoSuchFileException _ when !link -> null;
+      case NoSuchFileException _ ->
+          Problem.of(
+              path, "is a link to a missing file", "remove the link, or create what it points to");
+      case AccessDeniedException _ ->
+          Problem.of(
+              path,
+              "cannot be read by the agent's user",
+              "use chmod or chown to let that user read the file and enter the directories above"
+                  + " it");
+      case IOException _ when link && loops(path) ->
+          Problem.of(path, "is a link that leads back to itself", "remove the link");
+      default ->
+          Problem.of(
+              path,
+              "could not be read: " + reason(failure),
+              "check the file, its path and its disk");
+    };
   }
 
   private static boolean loops(Path path) {

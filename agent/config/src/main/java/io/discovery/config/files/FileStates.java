@@ -102,33 +102,36 @@ final class FileStates {
   SortedMap<String, PathState> scan(long now, Depth depth, Set<Path> closely) {
     SortedMap<String, PathState> changes = new TreeMap<>();
     Set<Path> there = new HashSet<>();
-    Set<Path> kept = new HashSet<>();
+    // The files of a directory that cannot be listed at the moment are kept.
+    List<WatchedPath> unlisted = new ArrayList<>();
     for (WatchedPath root : roots) {
       switch (root.list()) {
         case WatchedPath.Listing.Files listing -> {
           missingSince.remove(root);
           there.addAll(listing.files());
           if (!root.single()) {
-            recordDirectoryProblem(root.path(), listing.problem().orElse(null), changes);
+            withoutContent(root.path(), listing.problem(), changes);
           }
         }
         case WatchedPath.Listing.Missing missing -> {
           if (isGone(now, root)) {
-            recordDirectoryProblem(root.path(), root.missing(), changes);
+            withoutContent(root.path(), root.missing(), changes);
           } else {
-            keep(root, kept);
+            unlisted.add(root);
           }
         }
         case WatchedPath.Listing.Unlistable unlistable -> {
           missingSince.remove(root);
-          keep(root, kept);
-          recordDirectoryProblem(root.path(), unlistable.problem(), changes);
+          unlisted.add(root);
+          withoutContent(root.path(), unlistable.problem(), changes);
         }
       }
     }
     for (Path path : List.copyOf(seen.keySet())) {
-      if (!there.contains(path) && !kept.contains(path) && !isDirectory(path)) {
-        gone(path, changes);
+      if (!there.contains(path)
+          && !isDirectory(path)
+          && unlisted.stream().noneMatch(root -> root.covers(path))) {
+        withoutContent(path, null, changes);
       }
     }
     for (Path path : there) {
@@ -140,79 +143,36 @@ final class FileStates {
   /** Whether a directory has been missing for so long that its files count as removed. */
   private boolean isGone(long now, WatchedPath root) {
     long since = missingSince.computeIfAbsent(root, first -> now);
-    return now - since >= SETTLE_DIRECTORY.toNanos() || !anyOf(root);
-  }
-
-  private boolean anyOf(WatchedPath root) {
-    for (Path path : seen.keySet()) {
-      if (root.covers(path)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Keeps the files of a directory that cannot be listed at the moment. */
-  private void keep(WatchedPath root, Set<Path> kept) {
-    for (Path path : seen.keySet()) {
-      if (root.covers(path)) {
-        kept.add(path);
-      }
-    }
+    return now - since >= SETTLE_DIRECTORY.toNanos()
+        || seen.keySet().stream().noneMatch(root::covers);
   }
 
   private boolean isDirectory(Path path) {
-    for (WatchedPath root : roots) {
-      if (!root.single() && root.path().equals(path)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Records a problem of the directory itself, or that it has none any more. */
-  private void recordDirectoryProblem(
-      Path directory, @Nullable Problem problem, SortedMap<String, PathState> changes) {
-    if (problem == null) {
-      gone(directory, changes);
-    } else {
-      unusable(directory, problem, changes);
-    }
+    return roots.stream().anyMatch(root -> !root.single() && root.path().equals(path));
   }
 
   private void examine(Path path, Depth depth, SortedMap<String, PathState> changes) {
     Seen last = seen.get(path);
-    switch (FileProbe.probe(path)) {
-      case FileProbe.Found.Missing _ -> gone(path, changes);
-      case FileProbe.Found.Unusable unusable -> unusable(path, unusable.problem(), changes);
-      case FileProbe.Found.File file -> {
-        boolean same = last instanceof Seen.Content content && content.stat().equals(file.stat());
-        if (!same || depth == Depth.CONTENT) {
-          read(path, file.stat(), last, changes);
-        }
+    try {
+      FileProbe.Stat stat = FileProbe.stat(path);
+      boolean same = last instanceof Seen.Content content && content.stat().equals(stat);
+      if (!same || depth == Depth.CONTENT) {
+        read(path, stat, last, changes);
       }
+    } catch (IOException e) {
+      withoutContent(path, FileProbe.problemOf(path, e), changes);
     }
   }
 
   private void read(
-      Path path, FileProbe.Stat stat, @Nullable Seen last, SortedMap<String, PathState> changes) {
-    byte[] bytes;
+      Path path, FileProbe.Stat stat, @Nullable Seen last, SortedMap<String, PathState> changes)
+      throws IOException {
+    byte[] bytes = FileProbe.read(path);
     DefinitionPermissions trust = NO_VISIBLE_COMMAND;
-    try {
+    if (mayNeedTrust(bytes)) {
+      trust = trust(path);
+      // Another user may have written what was read before the permissions were checked.
       bytes = FileProbe.read(path);
-      if (mayNeedTrust(bytes)) {
-        trust = trust(path);
-        // Another user may have written the content that was read before the permissions were
-        // checked.
-        bytes = FileProbe.read(path);
-      }
-    } catch (IOException e) {
-      switch (FileProbe.failed(path, e)) {
-        case FileProbe.Found.Unusable unusable -> unusable(path, unusable.problem(), changes);
-        case FileProbe.Found.Missing _ -> gone(path, changes);
-        case FileProbe.Found.File file -> gone(path, changes);
-      }
-      return;
     }
     long hash = hash(bytes);
     seen.put(path, new Seen.Content(stat, hash, Files.isSymbolicLink(path), trust));
@@ -245,15 +205,17 @@ final class FileStates {
             "run: " + others.remedy());
   }
 
-  private void gone(Path path, SortedMap<String, PathState> changes) {
-    if (seen.remove(path) != null) {
-      changes.put(path.toString(), new PathState.Gone());
+  /** Records why a path cannot be read; without a problem, the path is forgotten. */
+  private void withoutContent(
+      Path path, @Nullable Problem problem, SortedMap<String, PathState> changes) {
+    if (problem == null) {
+      if (seen.remove(path) != null) {
+        changes.put(path.toString(), new PathState.Gone());
+      }
+      return;
     }
-  }
-
-  private void unusable(Path path, Problem problem, SortedMap<String, PathState> changes) {
-    Seen last = seen.put(path, new Seen.Unusable(problem));
-    if (!new Seen.Unusable(problem).equals(last)) {
+    Seen now = new Seen.Unusable(problem);
+    if (!now.equals(seen.put(path, now))) {
       changes.put(path.toString(), new PathState.Unreadable(problem));
     }
   }
@@ -272,12 +234,7 @@ final class FileStates {
 
   /** Whether files are reached through links, so that a change in another directory may matter. */
   boolean anyLink() {
-    for (Seen one : seen.values()) {
-      if (one instanceof Seen.Content content && content.link()) {
-        return true;
-      }
-    }
-    return false;
+    return seen.values().stream().anyMatch(it -> it instanceof Seen.Content file && file.link());
   }
 
   /** FNV-1a, 64 bits. It only detects changes: a user who may write the files need not forge it. */

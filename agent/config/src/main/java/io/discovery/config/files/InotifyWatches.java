@@ -135,15 +135,9 @@ final class InotifyWatches implements AutoCloseable {
 
   private void forget(Path directory, @Nullable Watched last) {
     watched.remove(directory);
-    if (last == null) {
-      return;
+    if (last != null && watched.values().stream().noneMatch(it -> it.key().equals(last.key()))) {
+      last.key().cancel();
     }
-    for (Watched other : watched.values()) {
-      if (other.key().equals(last.key())) {
-        return;
-      }
-    }
-    last.key().cancel();
   }
 
   private static @Nullable Object identity(Path directory) {

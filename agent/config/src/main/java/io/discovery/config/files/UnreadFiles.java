@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -43,17 +44,21 @@ final class UnreadFiles {
       try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.path())) {
         for (Path entry : entries) {
           if (found.size() == MAX_FILES) {
-            put(
+            String reason =
+                "contains more ignored files; only the first " + MAX_FILES + " are reported";
+            found.put(
                 root.path(),
-                "contains more ignored files; only the first " + MAX_FILES + " are reported",
-                "move the ignored files to another directory",
-                found);
+                Problem.of(root.path(), reason, "move the ignored files to another directory"));
             return found;
           }
           // A definition is read, or refused with a reason.
           if (!root.isDefinition(entry)
               && roots.stream().noneMatch(each -> each.path().equals(entry))) {
-            evaluate(entry, found);
+            String name = String.valueOf(entry.getFileName());
+            // .git and the targets of the links in a mounted ConfigMap are not meant to be read.
+            if (!name.startsWith(".") || !Files.isDirectory(entry)) {
+              found.put(entry, whyUnread(entry, name));
+            }
           }
         }
       } catch (IOException | DirectoryIteratorException e) {
@@ -63,58 +68,37 @@ final class UnreadFiles {
     return found;
   }
 
-  private static void evaluate(Path path, SortedMap<Path, Problem> found) {
-    String name = String.valueOf(path.getFileName());
-    boolean hidden = name.startsWith(".");
+  private static Problem whyUnread(Path path, String name) {
     if (Files.isDirectory(path)) {
-      // .git and the targets of the links in a mounted ConfigMap are not meant to be read.
-      if (!hidden) {
-        put(
-            path,
-            "is a directory, and subdirectories are not read",
-            "pass it with another -config-dir",
-            found);
-      }
-    } else if (hidden) {
-      put(
+      return Problem.of(
+          path,
+          "is a directory, and subdirectories are not read",
+          "pass it with another -config-dir");
+    }
+    if (name.startsWith(".")) {
+      return Problem.of(
           path,
           "is hidden, so no definitions are read from it",
-          "rename the file if it contains definitions",
-          found);
-    } else if (name.endsWith("~")) {
-      put(
-          path,
-          "has the name of a backup file, so it is not read",
-          "remove it, or rename it",
-          found);
-    } else {
-      put(
-          path,
-          "is not read because of its extension",
-          "rename it to end in .json, .yaml, .yml or .hcl if it holds definitions",
-          found);
+          "rename the file if it contains definitions");
     }
-  }
-
-  private static void put(Path path, String reason, String remedy, SortedMap<Path, Problem> found) {
-    found.put(path, FileProbe.problem(path, reason, remedy));
+    return name.endsWith("~")
+        ? Problem.of(
+            path, "has the name of a backup file, so it is not read", "remove it, or rename it")
+        : Problem.of(
+            path,
+            "is not read because of its extension",
+            "rename it to end in .json, .yaml, .yml or .hcl if it holds definitions");
   }
 
   /** Scans the directories again, and logs each file once. */
   void log(Collection<WatchedPath> roots) {
     SortedMap<Path, Problem> found = in(roots);
     for (Path path : unlogged(found.keySet())) {
-      Problem problem = found.get(path);
-      if (problem != null) {
-        LOG.log(
-            Level.INFO,
-            "file not read file="
-                + path
-                + " reason=\""
-                + problem.reason()
-                + "\"; "
-                + problem.remedy());
-      }
+      Problem problem = Objects.requireNonNull(found.get(path));
+      LOG.log(
+          Level.INFO,
+          "file not read file=%s reason=\"%s\"; %s"
+              .formatted(path, problem.reason(), problem.remedy()));
     }
   }
 

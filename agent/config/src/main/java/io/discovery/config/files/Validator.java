@@ -13,8 +13,8 @@ import io.discovery.document.Value;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.Declared;
 import io.discovery.localstate.definition.DefinitionPermissions;
-import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.files.DefinitionSet;
+import io.discovery.localstate.files.DefinitionSet.PathState;
 import io.discovery.localstate.files.DefinitionSet.Report;
 import io.discovery.localstate.parser.DefinitionParser;
 import io.discovery.localstate.parser.ParseResult;
@@ -24,13 +24,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks definition files exactly like a starting agent, and changes nothing. Any thread. */
@@ -46,19 +47,17 @@ public final class Validator {
    */
   public static Verdict definition(Path path, FileFormat format, Collection<String> configKeys) {
     String source = path.toString();
-    List<Problem> problems = new ArrayList<>();
     try {
-      Value.@Nullable Obj top = read(path, format, problems);
-      if (top != null) {
-        refuseConfiguration(source, top, configKeys, problems);
-      }
-      if (top != null && problems.isEmpty()) {
-        return verdictOf(DefinitionParser.file(source, top, Set.of()));
-      }
+      Value.Obj top = format.readObject(source, read(path));
+      List<Problem> problems = configurationIn(source, top, configKeys);
+      return problems.isEmpty()
+          ? verdictOf(DefinitionParser.file(source, top, Set.of()), null)
+          : refused(problems);
+    } catch (IOException e) {
+      return unreadable(path, e);
     } catch (DocumentException e) {
-      problems.add(e.problem());
+      return refused(List.of(e.problem()));
     }
-    return refused(problems);
   }
 
   /**
@@ -66,64 +65,40 @@ public final class Validator {
    * checked here. A file with definitions only is refused.
    */
   public static Verdict definitionsInConfigFile(Path path, FileFormat format, ConfigSchema schema) {
-    Collection<String> configKeys = schema.names();
-    List<Problem> problems = new ArrayList<>();
+    String source = path.toString();
     try {
-      Value.@Nullable Obj top = read(path, format, problems);
-      if (top == null) {
-        return refused(problems);
-      }
-      Verdict found =
-          switch (SourceKind.classify(top, configKeys)) {
-            case DEFINITIONS -> refused(onlyDefinitions(path, top));
-            case CONFIG -> refused(List.of());
-            case BOTH -> verdictOf(DefinitionParser.file(path.toString(), top, configKeys));
-          };
-      FollowedValues followed = followedIn(path, format, schema);
-      return new Verdict(
-          found.problems(), found.notices(), found.services(), found.checks(), followed);
+      byte[] bytes = read(path);
+      Value.Obj top = format.readObject(source, bytes);
+      // The file may be installed anywhere, so its permissions do not count.
+      PathState contents =
+          new PathState.Contents(bytes, format, DefinitionPermissions.FULL, List.of());
+      FollowedFiles followed = new FollowedFiles(schema);
+      var _ = followed.observe(0, new TreeMap<>(Map.of(source, contents)));
+      return SourceKind.classify(top, schema.names()) == SourceKind.DEFINITIONS
+          ? verdict(onlyDefinitions(path, top), List.of(), List.of(), followed.inEffect())
+          : verdictOf(DefinitionParser.file(source, top, schema.names()), followed.inEffect());
+    } catch (IOException e) {
+      return unreadable(path, e);
     } catch (DocumentException e) {
       // This is not a document, so it has no definitions; the problem is reported as configuration.
       return refused(List.of());
     }
   }
 
-  /** Wherever the file will be installed, so its permissions do not count. */
-  private static @Nullable FollowedValues followedIn(
-      Path path, FileFormat format, ConfigSchema schema) {
-    SortedMap<String, DefinitionSet.PathState> one = new TreeMap<>();
-    try {
-      one.put(
-          path.toString(),
-          new DefinitionSet.PathState.Contents(
-              FileProbe.read(path), format, DefinitionPermissions.FULL, List.of()));
-    } catch (IOException e) {
-      // It is reported as configuration.
-      return null;
-    }
-    FollowedFiles files = new FollowedFiles(schema);
-    var _ = files.observe(0, one);
-    return files.inEffect();
-  }
-
   private static List<Problem> onlyDefinitions(Path path, Value.Obj top) {
-    for (String name : top.members().keySet()) {
-      if (SourceKind.DEFINITION_KEYS.contains(Keys.fold(name))) {
-        return List.of(
-            FileProbe.problem(
-                path,
-                "contains definitions, but no configuration of the agent",
-                "move it to a directory of definitions"));
-      }
-    }
-    return List.of();
+    String reason = "contains definitions, but no configuration of the agent";
+    return SourceKind.DEFINITION_KEYS.stream().anyMatch(top::has)
+        ? List.of(Problem.of(path, reason, "move it to a directory of definitions"))
+        : List.of();
   }
 
-  private static Verdict verdictOf(ParseResult<Declared> parsed) {
+  private static Verdict verdictOf(
+      ParseResult<Declared> parsed, @Nullable FollowedValues followed) {
     return switch (parsed) {
-      case ParseResult.Refused<Declared> refused -> refused(refused.problems());
+      case ParseResult.Refused<Declared> refused ->
+          verdict(refused.problems(), List.of(), List.of(), followed);
       case ParseResult.Accepted<Declared> accepted ->
-          verdict(List.of(), accepted.notices(), List.of(accepted.value().declaration()), null);
+          verdict(List.of(), accepted.notices(), List.of(accepted.value().declaration()), followed);
     };
   }
 
@@ -131,41 +106,29 @@ public final class Validator {
     return new Verdict(problems, List.of(), 0, 0, null);
   }
 
-  private static Value.@Nullable Obj read(Path path, FileFormat format, List<Problem> problems)
-      throws DocumentException {
-    FileProbe.Found found = FileProbe.probe(path);
-    if (found instanceof FileProbe.Found.File) {
-      try {
-        return format.readObject(path.toString(), FileProbe.read(path));
-      } catch (IOException e) {
-        found = FileProbe.failed(path, e);
-      }
-    }
-    problems.add(
-        found instanceof FileProbe.Found.Unusable unusable
-            ? unusable.problem()
-            : FileProbe.problem(path, "does not exist", "check the name"));
-    return null;
+  private static byte[] read(Path path) throws IOException {
+    var _ = FileProbe.stat(path);
+    return FileProbe.read(path);
   }
 
-  private static void refuseConfiguration(
-      String source, Value.Obj top, Collection<String> configKeys, List<Problem> problems) {
-    Set<String> folded = new HashSet<>();
-    configKeys.forEach(key -> folded.add(Keys.fold(key)));
-    top.members()
-        .forEach(
-            (name, member) -> {
-              if (folded.contains(Keys.fold(name))) {
-                problems.add(
-                    new Problem(
-                        source,
-                        member.keyAt(),
-                        name,
-                        "",
-                        "is a key of the agent's configuration, not of a definition",
-                        "write it into the agent's configuration file"));
-              }
-            });
+  private static Verdict unreadable(Path path, IOException failure) {
+    return refused(
+        List.of(Objects.requireNonNullElse(FileProbe.problemOf(path, failure), missing(path))));
+  }
+
+  private static Problem missing(Path path) {
+    return Problem.of(path, "does not exist", "check the name");
+  }
+
+  private static List<Problem> configurationIn(
+      String source, Value.Obj top, Collection<String> configKeys) {
+    Set<String> folded = configKeys.stream().map(Keys::fold).collect(Collectors.toSet());
+    String reason = "is a key of the agent's configuration, not of a definition";
+    String remedy = "write it into the agent's configuration file";
+    return top.members().entrySet().stream()
+        .filter(it -> folded.contains(Keys.fold(it.getKey())))
+        .map(it -> new Problem(source, it.getValue().keyAt(), it.getKey(), "", reason, remedy))
+        .toList();
   }
 
   /**
@@ -212,11 +175,6 @@ public final class Validator {
     return text.toString();
   }
 
-  /** Checks paths whose files have the formats of their names. */
-  public static Verdict validate(Collection<Path> paths, ConfigSchema schema) {
-    return validate(paths, FileFormat.BY_NAME, schema);
-  }
-
   /**
    * Checks directories and single files together, including ids that two of them declare. Blocks
    * while it reads.
@@ -228,15 +186,12 @@ public final class Validator {
     List<WatchedPath> roots = paths.stream().map(each -> WatchedPath.of(each, format)).toList();
     Set<String> configKeys = Set.copyOf(schema.names());
     DefinitionSet set = new DefinitionSet(new DefinitionSet.Settings(Duration.ZERO, configKeys));
-    SortedMap<String, DefinitionSet.PathState> seen =
+    SortedMap<String, PathState> seen =
         new FileStates(roots, schema, format).scan(0, FileStates.Depth.STAT, Set.of());
     for (WatchedPath root : roots) {
       // The agent ignores a single file that is missing, but here the caller has named it.
       if (root.single() && !seen.containsKey(root.path().toString())) {
-        seen.put(
-            root.path().toString(),
-            new DefinitionSet.PathState.Unreadable(
-                FileProbe.problem(root.path(), "does not exist", "check the name")));
+        seen.put(root.path().toString(), new PathState.Unreadable(missing(root.path())));
       }
     }
     List<Problem> notices = new ArrayList<>();
@@ -259,15 +214,8 @@ public final class Validator {
       List<Problem> notices,
       Collection<Declaration> declarations,
       @Nullable FollowedValues followed) {
-    int services = 0;
-    int checks = 0;
-    for (Declaration declaration : declarations) {
-      services += declaration.services().size();
-      checks += declaration.checks().size();
-      for (ServiceDefinition service : declaration.services()) {
-        checks += service.checks().size();
-      }
-    }
+    int services = declarations.stream().mapToInt(each -> each.services().size()).sum();
+    int checks = declarations.stream().mapToInt(Declaration::checkCount).sum();
     return new Verdict(problems, notices, services, checks, followed);
   }
 }

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A path of the agent's configuration: a directory with definitions, or a single file.
@@ -83,7 +83,7 @@ record WatchedPath(Path path, boolean single, FileFormat format) {
      *
      * @param problem of the directory, which could be listed nevertheless
      */
-    record Files(TreeSet<Path> files, Optional<Problem> problem) implements Listing {}
+    record Files(TreeSet<Path> files, @Nullable Problem problem) implements Listing {}
 
     /** The directory does not exist. */
     record Missing() implements Listing {}
@@ -97,21 +97,21 @@ record WatchedPath(Path path, boolean single, FileFormat format) {
     TreeSet<Path> files = new TreeSet<>();
     if (single) {
       files.add(path);
-      return new Listing.Files(files, Optional.empty());
+      return new Listing.Files(files, null);
     }
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(path, this::isDefinition)) {
       for (Path file : stream) {
         if (files.size() == MAX_FILES) {
-          return new Listing.Files(files, Optional.of(tooMany()));
+          return new Listing.Files(files, tooMany());
         }
         files.add(file);
       }
-      return new Listing.Files(files, Optional.empty());
+      return new Listing.Files(files, null);
     } catch (NoSuchFileException e) {
       return new Listing.Missing();
     } catch (NotDirectoryException e) {
       return new Listing.Unlistable(
-          FileProbe.problem(
+          Problem.of(
               path, "is no longer a directory", "make it a directory, or restart the agent"));
     } catch (DirectoryIteratorException e) {
       return unlistable(Objects.requireNonNull(e.getCause()));
@@ -121,7 +121,7 @@ record WatchedPath(Path path, boolean single, FileFormat format) {
   }
 
   private Problem tooMany() {
-    return FileProbe.problem(
+    return Problem.of(
         path,
         "contains more than "
             + MAX_FILES
@@ -130,16 +130,13 @@ record WatchedPath(Path path, boolean single, FileFormat format) {
   }
 
   private Listing unlistable(IOException failure) {
-    return switch (FileProbe.failed(path, failure)) {
-      case FileProbe.Found.Unusable unusable -> new Listing.Unlistable(unusable.problem());
-      case FileProbe.Found.Missing _ -> new Listing.Missing();
-      case FileProbe.Found.File file -> new Listing.Missing();
-    };
+    Problem problem = FileProbe.problemOf(path, failure);
+    return problem == null ? new Listing.Missing() : new Listing.Unlistable(problem);
   }
 
   /** The problem that is reported if the directory remains missing. */
   Problem missing() {
-    return FileProbe.problem(
+    return Problem.of(
         path, "does not exist", "create the directory, or remove it from -config-dir");
   }
 }

@@ -12,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -124,15 +126,11 @@ public final class Addresses {
    * otherwise.
    */
   static List<String> servers(Collection<String> addresses, int serverPort) throws ConfigException {
-    List<String> found = new ArrayList<>();
+    Set<String> found = new LinkedHashSet<>();
     for (String address : addresses) {
-      String host = host("retry_join", address.strip());
-      String server = host + ":" + serverPort;
-      if (!found.contains(server)) {
-        found.add(server);
-      }
+      found.add(host("retry_join", address.strip()) + ":" + serverPort);
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** The host of an address with or without a port; an IPv6 address is in brackets. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The name server. */
 public final class DnsKeys {
@@ -39,6 +40,12 @@ public final class DnsKeys {
   public static final ConfigKey<String> ALT_DOMAIN =
       domain("alt_domain", "consul")
           .doc("Second DNS domain that the agent serves. Default: consul.");
+
+  /** Those of the two that are set. */
+  public static final ConfigKey<List<String>> DOMAINS =
+      SECTION.derive(
+          config ->
+              Stream.of(DOMAIN, ALT_DOMAIN).map(config::get).filter(it -> !it.isEmpty()).toList());
 
   public static final ConfigKey<Duration> NODE_TTL =
       SECTION

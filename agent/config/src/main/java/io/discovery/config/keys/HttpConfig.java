@@ -40,10 +40,8 @@ public record HttpConfig(
   static HttpConfig read(Fields fields, HttpConfig before) {
     for (String key : List.of("use_cache", "max_header_bytes")) {
       if (fields.has(key)) {
-        fields.notice(
-            key,
-            "has no effect: this setting is not configurable, so the agent ignores the value",
-            "no change is needed");
+        fields.noticeHarmless(
+            key, "has no effect: this setting is not configurable, so the agent ignores the value");
       }
     }
     List<String> blocked = new ArrayList<>(before.blockedEndpoints);

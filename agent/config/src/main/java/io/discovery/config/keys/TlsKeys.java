@@ -242,8 +242,7 @@ public final class TlsKeys {
     if (!config.get(CRL_URLS).isEmpty()
         && files.authorities().isEmpty()
         && files(config, Port.HTTPS).authorities().isEmpty()) {
-      throw new ConfigException(
-          Kind.INCOMPLETE,
+      throw incomplete(
           "crl_url is set, but ca_file is not set",
           "set ca_file to the certificate file of the"
               + " authority that issues the revocation list");
@@ -253,8 +252,7 @@ public final class TlsKeys {
             && !ServerKeys.onlyJoins(config)
             && MemberKeys.joinAddresses(config).isEmpty();
     if (incoming && !outgoing && !alone) {
-      throw new ConfigException(
-          Kind.INCOMPLETE,
+      throw incomplete(
           "verify_incoming is true and verify_outgoing is not, so servers would refuse each other",
           "write \"verify_outgoing\": true");
     }
@@ -268,12 +266,11 @@ public final class TlsKeys {
     List<String> names = new ArrayList<>(config.get(SERVER_CERTNAMES));
     if (config.get(VERIFY_SERVER_NAME)) {
       // The names that the certificates of servers have in Consul's clusters.
-      Stream.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN))
-          .filter(domain -> !domain.isEmpty())
-          .forEach(domain -> names.add("server." + config.get(NodeKeys.DATACENTER) + "." + domain));
+      for (String domain : config.get(DnsKeys.DOMAINS)) {
+        names.add("server." + config.get(NodeKeys.DATACENTER) + "." + domain);
+      }
     } else if (!names.isEmpty()) {
-      throw new ConfigException(
-          Kind.INCOMPLETE,
+      throw incomplete(
           "server_certnames has no effect without verify_server_hostname",
           "write" + " \"verify_server_hostname\": true");
     }
@@ -303,16 +300,14 @@ public final class TlsKeys {
             KEY_FILE.get(config, port),
             CRL_FILE.get(config, port));
     if (files.certificate().isEmpty() != files.key().isEmpty()) {
-      throw new ConfigException(
-          Kind.INCOMPLETE,
+      throw incomplete(
           files.key().isEmpty()
               ? "cert_file is set, but key_file is not set"
               : "key_file is set, but cert_file is not set",
           "set both");
     }
     if (files.authorities().isEmpty() && !files.revocations().isEmpty()) {
-      throw new ConfigException(
-          Kind.INCOMPLETE,
+      throw incomplete(
           "crl_file is set, but ca_file is not set",
           "set ca_file to the certificate file of"
               + " the authority that issued the revocation list");
@@ -320,18 +315,19 @@ public final class TlsKeys {
     return files;
   }
 
+  private static ConfigException incomplete(String cause, String remedy) {
+    return new ConfigException(Kind.INCOMPLETE, cause, remedy);
+  }
+
   private static void check(String key, TlsFiles files) throws ConfigException {
     if (files.authorities().isEmpty()) {
-      throw new ConfigException(
-          Kind.INCOMPLETE,
+      throw incomplete(
           key + " is true, but no certificate authority is configured",
           "set ca_file to the path of" + " the CA certificate");
     }
     if (files.certificate().isEmpty()) {
-      throw new ConfigException(
-          Kind.INCOMPLETE,
-          key + " is true, but this agent has no certificate",
-          "set cert_file and key_file");
+      throw incomplete(
+          key + " is true, but this agent has no certificate", "set cert_file and key_file");
     }
   }
 

@@ -2,8 +2,6 @@ package io.discovery.config.schema;
 
 import io.discovery.document.Diagnosis;
 import io.discovery.document.DisplayText;
-import io.discovery.document.Problem;
-import java.util.Collection;
 
 /** The configuration is refused; the agent does not start. */
 public final class ConfigException extends Exception {
@@ -36,11 +34,6 @@ public final class ConfigException extends Exception {
   /** Refuses the value of a key, which is hidden if it looks like a secret. */
   public static ConfigException of(String key, String value, String why, String remedy) {
     return new ConfigException(key + " " + DisplayText.quoted(value) + " " + why, remedy);
-  }
-
-  /** With one line for each problem. */
-  public ConfigException(Collection<Problem> problems) {
-    this(String.join("\n", problems.stream().map(Problem::toString).toList()), "");
   }
 
   public Diagnosis diagnosis() {

@@ -2,6 +2,7 @@ package io.discovery.config.schema;
 
 import io.discovery.document.Keys;
 import io.discovery.document.Value;
+import io.discovery.localstate.parser.SourceKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -129,5 +130,10 @@ public final class ConfigSchema {
   /** Whether the name, in any spelling, is that of a followed key. */
   public boolean isFollowed(String name) {
     return followed.stream().anyMatch(key -> Keys.fold(key.name()).equals(Keys.fold(name)));
+  }
+
+  /** Whether the name is that of definitions or of a followed key. */
+  public boolean declares(String name) {
+    return SourceKind.DEFINITION_KEYS.contains(Keys.fold(name)) || isFollowed(name);
   }
 }

@@ -50,10 +50,6 @@ public final class ConfigValues {
     this.schema = schema;
   }
 
-  public ConfigSchema schema() {
-    return schema;
-  }
-
   /** The value in effect. */
   @SuppressWarnings("unchecked") // Each value is stored with a key of its type.
   public <T> T get(ConfigKey<T> key) {

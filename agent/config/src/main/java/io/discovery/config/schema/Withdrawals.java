@@ -44,7 +44,7 @@ final class Withdrawals {
   @Nullable Problem obstacle(String path, Value.Obj top, Collection<Problem> found) {
     Set<String> keys =
         top.members().keySet().stream()
-            .filter(this::declares)
+            .filter(schema::declares)
             .map(Keys::fold)
             .collect(Collectors.toSet());
     boolean lost = !keys.containsAll(declared.getOrDefault(path, Set.of()));
@@ -52,7 +52,7 @@ final class Withdrawals {
     Fields.of(top, unknown).known(known).finish();
     for (Problem each : unknown.all()) {
       String meant = Keys.nearest(each.key(), known);
-      if (lost || (meant != null && declares(meant) && !top.has(meant))) {
+      if (lost || (meant != null && schema.declares(meant) && !top.has(meant))) {
         return each;
       }
     }
@@ -70,9 +70,5 @@ final class Withdrawals {
 
   void removed(String path) {
     declared.remove(path);
-  }
-
-  private boolean declares(String key) {
-    return SourceKind.DEFINITION_KEYS.contains(Keys.fold(key)) || schema.isFollowed(key);
   }
 }

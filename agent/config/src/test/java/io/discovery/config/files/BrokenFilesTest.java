@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.config.files.ConfigDirectories.Definitions;
+import io.discovery.document.FileFormat;
 import io.discovery.document.Problem;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -283,7 +284,8 @@ class BrokenFilesTest {
       watching.awaitPorts("{good1=1, good2=2}");
       String cold = firstProblem(watching, last);
       assertTrue(cold.startsWith(last + ":" + broken.message()), cold);
-      Validator.Verdict verdict = Validator.validate(List.of(dir), WatchedDirectories.SCHEMA);
+      Validator.Verdict verdict =
+          Validator.validate(List.of(dir), FileFormat.BY_NAME, WatchedDirectories.SCHEMA);
       assertEquals(cold, verdict.problems().getFirst().toString());
       assertEquals(2, verdict.services());
       assertEquals(1, verdict.checks());
@@ -374,7 +376,9 @@ class BrokenFilesTest {
     Path file = base.resolve("no.json");
     assertEquals(
         List.of(file + ":1:1: does not exist; check the name"),
-        Validator.validate(List.of(file), WatchedDirectories.SCHEMA).problems().stream()
+        Validator.validate(List.of(file), FileFormat.BY_NAME, WatchedDirectories.SCHEMA)
+            .problems()
+            .stream()
             .map(Problem::toString)
             .toList());
   }

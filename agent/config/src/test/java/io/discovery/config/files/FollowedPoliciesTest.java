@@ -56,7 +56,7 @@ class FollowedPoliciesTest {
   }
 
   private String problems() {
-    return Validator.validate(List.of(dir), SCHEMA).problems().toString();
+    return Validator.validate(List.of(dir), FileFormat.BY_NAME, SCHEMA).problems().toString();
   }
 
   @Test
@@ -141,7 +141,8 @@ class FollowedPoliciesTest {
     assertTrue(problems.contains(file + ":" + line + ":") && problems.contains(reason), problems);
     assertEquals(
         List.of(), ConfigReader.inspect(SCHEMA, List.of(dir), FileFormat.BY_NAME).problems());
-    assertNotEquals(List.of(), ConfigReader.inspectFile(SCHEMA, file).problems());
+    assertNotEquals(
+        List.of(), ConfigReader.inspectFile(SCHEMA, file, FileFormat.BY_NAME).problems());
     try (WatchedDirectories watching = new WatchedDirectories(dir)) {
       await(watching, "[b]", file);
       assertEquals(Set.of(file.toString()), watching.rescan().keySet());

@@ -178,10 +178,8 @@ public record HttpUrl(
   }
 
   private static String trimmed(String written) throws URISyntaxException {
-    for (int i = 0; i < written.length(); i++) {
-      if (Character.isISOControl(written.charAt(i))) {
-        throw Host.invalid("it has a control character, such as a line break");
-      }
+    if (written.chars().anyMatch(Character::isISOControl)) {
+      throw Host.invalid("it has a control character, such as a line break");
     }
     return written.strip();
   }

@@ -15,4 +15,9 @@ public record Declaration(List<ServiceDefinition> services, List<CheckDefinition
     services = List.copyOf(services);
     checks = List.copyOf(checks);
   }
+
+  /** The number of checks, including those inside services. */
+  public int checkCount() {
+    return checks.size() + services.stream().mapToInt(each -> each.checks().size()).sum();
+  }
 }

@@ -99,10 +99,7 @@ final class CheckKindReader {
         boolean own = row.more().contains(key) || row.selectorKeys().contains(key);
         if (!own && !others.contains(key) && key.given(fields)) {
           others.add(key);
-          fields.notice(
-              key.name(),
-              "has no effect on a check of the kind " + row.name(),
-              "no change is needed");
+          fields.noticeHarmless(key.name(), "has no effect on a check of the kind " + row.name());
         }
       }
     }

@@ -131,10 +131,8 @@ final class CheckReader {
         return interval;
       }
       if (kind.equals(AliasKeys.KIND)) {
-        fields.notice(
-            key.name(),
-            "an alias check does not run at intervals, so this value has no effect",
-            "no change is needed");
+        fields.noticeHarmless(
+            key.name(), "an alias check does not run at intervals, so this value has no effect");
       } else {
         key.refuse(
             fields,
@@ -180,7 +178,7 @@ final class CheckReader {
   static void noticeWithoutEffect(Fields fields, String key, String reason) {
     Value value = fields.raw(key);
     if (value != null && !value.isZero()) {
-      fields.notice(key, reason, "no change is needed");
+      fields.noticeHarmless(key, reason);
     }
   }
 }

@@ -38,10 +38,8 @@ final class DockerKeys {
     }
     String shell = SHELL.text(fields);
     if (!shell.isEmpty() && !ScriptKeys.SCRIPT.given(fields)) {
-      fields.notice(
-          SHELL.name(),
-          "\"args\" runs without a shell, so this value has no effect",
-          "no change is needed");
+      fields.noticeHarmless(
+          SHELL.name(), "\"args\" runs without a shell, so this value has no effect");
     }
     return new CheckKind.Docker(
         CONTAINER.text(fields),

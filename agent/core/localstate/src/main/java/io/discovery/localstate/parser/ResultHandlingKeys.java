@@ -84,10 +84,8 @@ final class ResultHandlingKeys {
     }
     int output = OUTPUT.whole(fields, 0);
     if (output > ResultHandling.MAX_OUTPUT) {
-      fields.notice(
-          OUTPUT.name(),
-          "the maximum of 4096 bytes is used instead of this value",
-          "no change is needed");
+      fields.noticeHarmless(
+          OUTPUT.name(), "the maximum of 4096 bytes is used instead of this value");
     }
     return new ResultHandling(
         SUCCESSES.whole(fields, 0),
@@ -125,7 +123,7 @@ final class ResultHandlingKeys {
             "has no effect on a check of the kind "
                 + kind
                 + ", which does not count consecutive results and ignores this value";
-        fields.notice(key.name(), reason, "no change is needed");
+        fields.noticeHarmless(key.name(), reason);
       }
     }
     if (kind.equals(AliasKeys.KIND.name()) && HOLD.bool(fields)) {
@@ -141,10 +139,8 @@ final class ResultHandlingKeys {
       return end;
     }
     if (serviceId.isEmpty()) {
-      fields.notice(
-          DEREGISTER.name(),
-          "the check belongs to no service, so this value has no effect",
-          "no change is needed");
+      fields.noticeHarmless(
+          DEREGISTER.name(), "the check belongs to no service, so this value has no effect");
       return Duration.ZERO;
     }
     if (end.compareTo(MIN_DEREGISTER_AFTER) < 0) {
