@@ -5,7 +5,6 @@ import io.discovery.config.address.OwnAddress;
 import io.discovery.config.keys.AdvertiseKeys;
 import io.discovery.config.keys.ServerKeys;
 import io.discovery.runtime.Loop;
-import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,11 +27,7 @@ record AddressFollower(String current, OwnAddress.Watch watch, Gossip members, A
     boolean singleServer = config.server() && config.get(ServerKeys.EXPECT) == 1;
     Optional<OwnAddress.Watch> watch = address.watch(singleServer, System.nanoTime());
     if (watch.isPresent()) {
-      Loop loop =
-          Scheduler.SYSTEM.loop(
-              "address", new AddressFollower(address.text(), watch.get(), members, control));
-      parts.started(loop::close);
-      loop.wake();
+      parts.run("address", new AddressFollower(address.text(), watch.get(), members, control));
     }
   }
 

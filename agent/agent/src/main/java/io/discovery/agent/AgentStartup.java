@@ -175,9 +175,7 @@ final class AgentStartup implements AutoCloseable {
     ClusterProbe cluster = new ClusterProbe(config, backend, members, local);
     Loop.Step trial = fallback.start(cluster, runs, control::restartInPlace).orElse(null);
     if (trial != null) {
-      Loop loop = Scheduler.SYSTEM.loop("config-trial", trial);
-      parts.started(loop::close);
-      loop.wake();
+      parts.run("config-trial", trial);
     }
   }
 
@@ -222,9 +220,7 @@ final class AgentStartup implements AutoCloseable {
     ServerBackend server =
         config.server() ? ServerBackend.open(config, data, tls, parts, exit::failed) : null;
     Vertx vertx = loading.join();
-    Loop trimmer = Scheduler.SYSTEM.loop("heap", new HeapTrimmer()::trimIfNeeded);
-    parts.started(trimmer::close);
-    trimmer.wake();
+    parts.run("heap", new HeapTrimmer()::trimIfNeeded);
     return server == null ? new ClientBackend(config, data, tls, parts, vertx) : server;
   }
 

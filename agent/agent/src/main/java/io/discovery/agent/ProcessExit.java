@@ -24,35 +24,30 @@ final class ProcessExit {
 
   /** The agent has left its cluster. */
   void left() {
-    LOG.log(System.Logger.Level.INFO, "left the cluster");
-    status.complete(0);
+    end(0, "left the cluster");
   }
 
   /** The agent stops, and the service manager starts it again. */
   void stoppedForRestart() {
-    LOG.log(System.Logger.Level.INFO, "agent stops; the service manager starts it again");
-    status.complete(0);
+    end(0, "agent stops; the service manager starts it again");
   }
 
   /** The agent stops without leaving, because the removal of its node would free its slots. */
   void stoppedInTurn() {
-    LOG.log(
-        System.Logger.Level.INFO,
+    end(
+        0,
         "agent stops; its node stays in the cluster, so that it keeps its turn in a" + " rollout");
-    status.complete(0);
   }
 
   /** The agent stops with the status after which the service manager starts it again. */
   void failForRestart() {
-    LOG.log(System.Logger.Level.INFO, "agent stops, so that the service manager starts it again");
-    status.complete(FAILED);
+    end(FAILED, "agent stops, so that the service manager starts it again");
   }
 
   /** The process restarts itself. */
   void restart() {
-    LOG.log(System.Logger.Level.INFO, "agent restarts");
     restart = true;
-    status.complete(FAILED);
+    end(FAILED, "agent restarts");
   }
 
   /**
@@ -64,6 +59,11 @@ final class ProcessExit {
     LOG.log(System.Logger.Level.ERROR, "agent stops: " + why);
     failure = why;
     status.complete(FAILED);
+  }
+
+  private void end(int result, String line) {
+    LOG.log(System.Logger.Level.INFO, line);
+    status.complete(result);
   }
 
   /** Returns whether the process restarts itself. */

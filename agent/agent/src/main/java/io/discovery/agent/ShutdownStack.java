@@ -1,5 +1,7 @@
 package io.discovery.agent;
 
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -67,6 +69,13 @@ final class ShutdownStack {
     if (stopRequested) {
       throw new IOException("the agent was stopped during its start");
     }
+  }
+
+  /** Starts a loop that runs until the agent stops. */
+  void run(String name, Loop.Step step) throws IOException {
+    Loop loop = Scheduler.SYSTEM.loop(name, step);
+    started(loop::close);
+    loop.wake();
   }
 
   /** Stops all parts. A part that is added later is stopped at once. */

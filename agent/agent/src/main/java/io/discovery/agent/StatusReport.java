@@ -10,8 +10,6 @@ import io.discovery.config.AgentConfig;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.LocalView;
 import io.discovery.os.ServiceManager;
-import io.discovery.runtime.Loop;
-import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -62,10 +60,7 @@ final class StatusReport {
       throws IOException {
     Duration timeout = ServiceManager.watchdogTimeout(System.getenv()).orElse(null);
     if (manager != null && timeout != null) {
-      Loop loop =
-          Scheduler.SYSTEM.loop("watchdog", new Watchdog(probes.get(), timeout, manager::alive));
-      parts.started(loop::close);
-      loop.wake();
+      parts.run("watchdog", new Watchdog(probes.get(), timeout, manager::alive));
     }
   }
 
@@ -135,11 +130,7 @@ final class StatusReport {
   }
 
   private static long countOf(CheckStatus status, Collection<Check> checks) {
-    long found = 0;
-    for (Check check : checks) {
-      found += check.status() == status ? 1 : 0;
-    }
-    return found;
+    return checks.stream().filter(check -> check.status() == status).count();
   }
 
   private static String count(int n, String what) {

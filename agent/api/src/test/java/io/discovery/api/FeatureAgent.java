@@ -114,7 +114,7 @@ public final class FeatureAgent implements AutoCloseable {
     files = new FollowedFiles(schema);
     join(local().start());
     local().catalogReady();
-    join(local().definitionsInEffect(new TreeMap<>()));
+    join(local().definitionsInEffect(new TreeMap<>(), /* incomplete= */ false));
     feature().use(files.inEffect());
     prepare.accept(this);
     feature().start(new Feature.Serving(api.api(), api.api().loop(), api.api()::reads, _ -> {}));

@@ -140,13 +140,9 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   /**
    * Sets the definition files in effect, by path; always the complete set. Completes when the local
    * state has them.
+   *
+   * @param incomplete whether a refused file may declare more
    */
-  public CompletionStage<@Nullable Void> definitionsInEffect(
-      SortedMap<String, Declaration> byPath) {
-    return definitionsInEffect(byPath, /* incomplete= */ false);
-  }
-
-  /** The same while a refused file may declare more. */
   public CompletionStage<@Nullable Void> definitionsInEffect(
       SortedMap<String, Declaration> byPath, boolean incomplete) {
     return processed(new Input.FilesInEffect(byPath, incomplete));

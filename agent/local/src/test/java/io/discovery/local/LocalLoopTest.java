@@ -65,7 +65,7 @@ class LocalLoopTest {
   void start() {
     var _ = loop.start();
     loop.catalogReady();
-    loop.definitionsInEffect(Collections.emptySortedMap());
+    loop.definitionsInEffect(Collections.emptySortedMap(), /* incomplete= */ false);
   }
 
   @AfterEach
@@ -162,8 +162,8 @@ class LocalLoopTest {
               new CheckKind.Script(CommandLine.of("/bin/sh", "-c", "echo hm; exit 1")));
       loop.definitionsInEffect(
           new TreeMap<>(
-              Map.of(
-                  "web.json", new Declaration(List.of(service("web", tcp, script)), List.of()))));
+              Map.of("web.json", new Declaration(List.of(service("web", tcp, script)), List.of()))),
+          /* incomplete= */ false);
       String success = "TCP connect 127.0.0.1:" + port + ": Success";
       until(node -> is(node, "web_tcp", CheckStatus.PASSING, success));
       until(node -> is(node, "web_script", CheckStatus.WARNING, "hm\n"));
@@ -171,7 +171,7 @@ class LocalLoopTest {
     String refused = "dial tcp 127.0.0.1:" + port + ": connect: connection refused";
     until(node -> is(node, "web_tcp", CheckStatus.CRITICAL, refused));
     assertEquals(CheckStatus.CRITICAL, statusHere("web_tcp"));
-    loop.definitionsInEffect(Collections.emptySortedMap());
+    loop.definitionsInEffect(Collections.emptySortedMap(), /* incomplete= */ false);
     until(node -> node.services().isEmpty() && node.checks().isEmpty());
   }
 
@@ -185,7 +185,8 @@ class LocalLoopTest {
     ServiceDefinition web =
         new ServiceDefinition(Service.of("web", "web", 80), List.of(), AnnouncePolicy.AFTER_RUN);
     loop.definitionsInEffect(
-        new TreeMap<>(Map.of("web.json", new Declaration(List.of(web), List.of()))));
+        new TreeMap<>(Map.of("web.json", new Declaration(List.of(web), List.of()))),
+        /* incomplete= */ false);
     until(node -> output(node, "announce:web").contains("in progress"));
     assertTrue(hasService("web"));
     Files.delete(process.resolve("cmdline"));
@@ -240,7 +241,7 @@ class LocalLoopTest {
     loop = loop(vertx, catalog, data);
     loop.catalogReady();
     CompletionStage<?> begun = loop.start();
-    loop.definitionsInEffect(Collections.emptySortedMap());
+    loop.definitionsInEffect(Collections.emptySortedMap(), /* incomplete= */ false);
     get(begun);
     get(loop.register(service("other"), false));
     assertTrue(hasService("api"));
@@ -292,7 +293,8 @@ class LocalLoopTest {
   @Test
   void aReloadRestoresADeregisteredServiceThatAFileDeclares() throws Exception {
     loop.definitionsInEffect(
-        new TreeMap<>(Map.of("web.json", new Declaration(List.of(service("web")), List.of()))));
+        new TreeMap<>(Map.of("web.json", new Declaration(List.of(service("web")), List.of()))),
+        /* incomplete= */ false);
     until(node -> node.services().containsKey("web"));
     get(loop.deregisterService("web"));
     assertFalse(loop.view().services().containsKey("web"));

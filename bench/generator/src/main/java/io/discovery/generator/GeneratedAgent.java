@@ -101,7 +101,9 @@ final class GeneratedAgent {
     var _ = local.start();
     Declaration own =
         new Declaration(services.stream().map(GeneratedAgent::definition).toList(), List.of());
-    var _ = local.definitionsInEffect(new TreeMap<>(Map.of("services.json", own)));
+    var _ =
+        local.definitionsInEffect(
+            new TreeMap<>(Map.of("services.json", own)), /* incomplete= */ false);
     var _ = catalog.ready().thenRun(local::catalogReady);
   }
 

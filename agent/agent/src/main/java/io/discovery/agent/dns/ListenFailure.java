@@ -10,14 +10,9 @@ final class ListenFailure {
   static BindException of(String protocol, InetSocketAddress at, Throwable cause) {
     BindException failure =
         new BindException(
-            "dns cannot listen on "
-                + protocol
-                + " "
-                + at.getAddress().getHostAddress()
-                + " port "
-                + at.getPort()
-                + ": "
-                + cause.getMessage());
+            "dns cannot listen on %s %s port %s: %s"
+                .formatted(
+                    protocol, at.getAddress().getHostAddress(), at.getPort(), cause.getMessage()));
     failure.initCause(cause);
     return failure;
   }

@@ -45,10 +45,7 @@ final class HostProbe {
   }
 
   static List<String> domains(AgentConfig config) {
-    return Stream.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN))
-        .filter(each -> !each.isEmpty())
-        .map(each -> each.toLowerCase(Locale.ROOT))
-        .toList();
+    return config.get(DnsKeys.DOMAINS).stream().map(it -> it.toLowerCase(Locale.ROOT)).toList();
   }
 
   /**

@@ -37,6 +37,11 @@ public record Problem(
     return new Problem(source.toString(), Position.START, "", "", reason, remedy);
   }
 
+  /** The same for a caller that shows the remedy separately. */
+  public Problem withoutRemedy() {
+    return new Problem(source, at, key, value, reason, "", kind);
+  }
+
   /** {@code file:line:column: key: reason (value); remedy}, on one line. */
   @Override
   public String toString() {

@@ -42,14 +42,14 @@ record Answer(
     return new Answer(ResponseCode.NOERROR, choices, choices.size(), List.of(), dependencies);
   }
 
+  /** An answer without records. */
+  static Answer empty(int code, AnswerDependencies dependencies) {
+    return new Answer(code, List.of(), 0, List.of(), dependencies);
+  }
+
   /** It is unknown whether the name has records. Resolvers ask again, or keep what they have. */
   static Answer failure(Question question) {
-    return new Answer(
-        ResponseCode.SERVFAIL,
-        List.of(),
-        0,
-        List.of(),
-        new AnswerDependencies.OfRegistry(question.registry()));
+    return empty(ResponseCode.SERVFAIL, new AnswerDependencies.OfRegistry(question.registry()));
   }
 
   Answer limitedTo(int most) {

@@ -69,7 +69,7 @@ final class CatalogResolver {
     Registry registry = topic == null ? lookup.ofAny(zoneTopic) : lookup.of(topic);
     Question question = new Question(name, type, registry, lookup, chain);
     return switch (asked) {
-      case QueryName.Outside _ -> refused();
+      case QueryName.Outside _ -> empty(ResponseCode.REFUSED);
       case QueryName.Reverse reverse -> reverses.answer(question, reverse);
       case QueryName.Inside inside -> answer(question, inside);
     };
@@ -110,14 +110,14 @@ final class CatalogResolver {
           case QueryName.Address address -> ofLiteral(question, address);
           case QueryName.Branch branch ->
               exists(branch.datacenter(), question.lookup())
-                  ? Answer.of(List.of(), new AnswerDependencies.None())
+                  ? empty(ResponseCode.NOERROR)
                   : ofUnknownDatacenter(question);
           // A query that exists has been answered before.
           case QueryName.Query query ->
               exists(query.datacenter(), question.lookup())
-                  ? certain(nameError(), query.datacenter(), question)
+                  ? certain(empty(ResponseCode.NXDOMAIN), query.datacenter(), question)
                   : ofUnknownDatacenter(question);
-          case QueryName.Unknown _ -> nameError();
+          case QueryName.Unknown _ -> empty(ResponseCode.NXDOMAIN);
         };
     return answer.choices().isEmpty() ? negative(answer, inside.zone(), question) : answer;
   }
@@ -146,7 +146,7 @@ final class CatalogResolver {
   private Answer ofLiteral(Question question, QueryName.Address name) {
     RecordData.Address data = new RecordData.Address(name.address());
     if (!RecordType.matches(question.type(), data.type())) {
-      return Answer.of(List.of(), new AnswerDependencies.None());
+      return empty(ResponseCode.NOERROR);
     }
     ResourceRecord record = new ResourceRecord(question.name(), settings.nodeTtlSeconds(), data);
     return Answer.of(List.of(new Answer.Choice(record)), new AnswerDependencies.None());
@@ -175,20 +175,13 @@ final class CatalogResolver {
   }
 
   private static Answer ofUnknownDatacenter(Question question) {
-    return question.lookup().knowsDatacenters() ? nameError() : Answer.failure(question);
-  }
-
-  private static Answer nameError() {
-    return empty(ResponseCode.NXDOMAIN);
-  }
-
-  /** The name is outside the zones, and this class does not ask other servers. */
-  private static Answer refused() {
-    return empty(ResponseCode.REFUSED);
+    return question.lookup().knowsDatacenters()
+        ? empty(ResponseCode.NXDOMAIN)
+        : Answer.failure(question);
   }
 
   private static Answer empty(int code) {
-    return new Answer(code, List.of(), 0, List.of(), new AnswerDependencies.None());
+    return Answer.empty(code, new AnswerDependencies.None());
   }
 
   /** The name outside the zones at which the alias or the SRV record of a choice ends, or null. */

@@ -257,7 +257,7 @@ public final class DnsResponder {
     if (awaited != null) {
       return null;
     }
-    EncodedAnswer encoded = EncodedAnswer.of(answer, name, lookup);
+    EncodedAnswer encoded = new EncodedAnswer(answer, name, lookup);
     if (forwards && (Question.wantsAddresses(query.type()) || query.type() == RecordType.SRV)) {
       encoded.noteExternalTargets(answer, resolver);
     }

@@ -2,6 +2,7 @@ package io.discovery.dns;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.dns.wire.WireName;
+import java.util.List;
 
 /**
  * How names are answered.
@@ -73,6 +74,13 @@ public record DnsSettings(
         NODE_TTL_SECONDS,
         NEGATIVE_TTL_SECONDS,
         false);
+  }
+
+  /** The zone under each of its names; the main one is first. */
+  public List<Zone> zones() {
+    return altDomain.isEmpty()
+        ? List.of(Zone.of(domain))
+        : List.of(Zone.of(domain), Zone.of(altDomain));
   }
 
   /** Whether WAN addresses are answered for a datacenter, which is folded; empty: this one. */

@@ -92,7 +92,7 @@ final class EncodedAnswer {
 
   private int serial;
 
-  private EncodedAnswer(Answer answer, WireName question, Lookup lookup) {
+  EncodedAnswer(Answer answer, WireName question, Lookup lookup) {
     List<Answer.Choice> all = answer.choices();
     code = answer.code();
     dependencies = answer.dependencies();
@@ -139,10 +139,6 @@ final class EncodedAnswer {
       ends[i] = last ? i + 1 : ends[i + 1];
     }
     return ends;
-  }
-
-  static EncodedAnswer of(Answer answer, WireName question, Lookup lookup) {
-    return new EncodedAnswer(answer, question, lookup);
   }
 
   /** Notes which choices of the answer end at a name outside the zones. */
@@ -261,7 +257,7 @@ final class EncodedAnswer {
     placed = writeChoices(message, seed);
     for (int i = 0; i < authority.count(); i++) {
       if (!message.append(authority, i)) {
-        message.truncate();
+        message.truncated = true;
         return;
       }
       message.authorityRecords += authority.records(i);
@@ -283,7 +279,7 @@ final class EncodedAnswer {
       order[i] = choice;
       placedAt[choice] = message.end;
       if (!message.append(choices, choice)) {
-        message.truncate();
+        message.truncated = true;
         return i;
       }
       message.answerRecords += choices.records(choice);
@@ -344,7 +340,7 @@ final class EncodedAnswer {
       if (known != null) {
         return known;
       }
-      int added = records.addOwnedBy(target, glue);
+      int added = records.add(glue, target);
       byTarget.put(target, added);
       return added;
     }

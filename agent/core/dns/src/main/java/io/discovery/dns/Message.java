@@ -59,11 +59,6 @@ final class Message {
     return true;
   }
 
-  /** Records that not all answers fit. */
-  void truncate() {
-    truncated = true;
-  }
-
   /** The length of the OPT record in the answer to a query, in bytes; 0 if it has none. */
   static int optLength(Query query) {
     return query.edns() ? OPT_LENGTH + query.subnetLength() : 0;

@@ -49,13 +49,8 @@ final class NameGrammar {
   private final List<Zone> zones;
 
   NameGrammar(DnsSettings settings) {
-    Zone main = Zone.of(settings.domain());
-    if (settings.altDomain().isEmpty()) {
-      zones = List.of(main);
-      return;
-    }
-    Zone alt = Zone.of(settings.altDomain());
-    zones = main.apex().length() >= alt.apex().length() ? List.of(main, alt) : List.of(alt, main);
+    List<Zone> all = settings.zones();
+    zones = all.getFirst().apex().length() >= all.getLast().apex().length() ? all : all.reversed();
   }
 
   /**

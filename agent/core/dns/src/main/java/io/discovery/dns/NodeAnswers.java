@@ -39,7 +39,7 @@ final class NodeAnswers {
           new AnswerDependencies.OfAllNodes(registry.nodesIndex(), folded);
       return branches.has(registry, folded)
           ? Answer.of(List.of(), dependencies)
-          : new Answer(ResponseCode.NXDOMAIN, List.of(), 0, List.of(), dependencies);
+          : Answer.empty(ResponseCode.NXDOMAIN, dependencies);
     }
     Node node = entry.node().value();
     AnswerDependencies dependencies = new AnswerDependencies.OfNode(folded, entry.node());
@@ -68,11 +68,7 @@ final class NodeAnswers {
   }
 
   private Answer.Choice choice(Question question, RecordData data) {
-    return new Answer.Choice(record(question, data));
-  }
-
-  private ResourceRecord record(Question question, RecordData data) {
-    return new ResourceRecord(question.name(), settings.nodeTtlSeconds(), data);
+    return new Answer.Choice(new ResourceRecord(question.name(), settings.nodeTtlSeconds(), data));
   }
 
   /** A node's meta as {@code key=value}, quoted as in RFC 1464. */

@@ -20,8 +20,18 @@ import java.util.function.Function;
  * A message whose alias or SRV records end at names outside the zones. Programs such as curl do not
  * follow these themselves, so the listener asks the recursors, and adds what they answer. The
  * message is valid without that, too. Immutable.
+ *
+ * @param optLength of the OPT record at the end of the message, in bytes; 0: none
+ * @param longest the length that the client accepts, in bytes
+ * @param ttlSeconds of the records that refer to the targets
  */
-public final class PartialAnswer {
+public record PartialAnswer(
+    byte[] message,
+    int optLength,
+    int longest,
+    int questionType,
+    List<WireName> targets,
+    int ttlSeconds) {
   /** Most names of one message that are looked up. Clients look up other SRV targets themselves. */
   static final int MAX_TARGETS = 64;
 
@@ -35,33 +45,6 @@ public final class PartialAnswer {
    * @param type A or AAAA
    */
   public record Missing(WireName name, int type) {}
-
-  private final byte[] message;
-  private final int optLength;
-  private final int longest;
-  private final int questionType;
-  private final List<WireName> targets;
-  private final int ttlSeconds;
-
-  /**
-   * @param optLength of the OPT record at the end of the message, in bytes; 0: none
-   * @param longest the length that the client accepts, in bytes
-   * @param ttlSeconds of the records that refer to the targets
-   */
-  PartialAnswer(
-      byte[] message,
-      int optLength,
-      int longest,
-      int questionType,
-      List<WireName> targets,
-      int ttlSeconds) {
-    this.message = message;
-    this.optLength = optLength;
-    this.longest = longest;
-    this.questionType = questionType;
-    this.targets = targets;
-    this.ttlSeconds = ttlSeconds;
-  }
 
   /** The length of the message so far, in bytes. */
   public int length() {

@@ -21,17 +21,10 @@ import org.jspecify.annotations.Nullable;
  * Answers for prepared queries. The query is evaluated here, on the topics of its service in each
  * datacenter, so an answer stays in the cache until one of those or the query changes.
  */
-final class QueryAnswers {
-  private final DnsSettings settings;
-  private final ServiceAnswers services;
+record QueryAnswers(DnsSettings settings, ServiceAnswers services) {
 
   /** The instances of one datacenter. */
   private record Found(String datacenter, List<Instance> instances) {}
-
-  QueryAnswers(DnsSettings settings, ServiceAnswers services) {
-    this.settings = settings;
-    this.services = services;
-  }
 
   /** The query of a name in a known datacenter; null if there is none. */
   @Nullable PreparedQuery resolve(QueryName.Query name, Lookup lookup) {

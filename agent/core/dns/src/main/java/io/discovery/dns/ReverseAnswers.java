@@ -39,7 +39,7 @@ final class ReverseAnswers {
     AnswerDependencies dependencies = new AnswerDependencies.OfAddress(address, node, service);
     ResourceRecord pointer = pointer(question, node, service);
     if (pointer == null) {
-      return new Answer(ResponseCode.REFUSED, List.of(), 0, List.of(), dependencies);
+      return Answer.empty(ResponseCode.REFUSED, dependencies);
     }
     if (RecordType.matches(question.type(), RecordType.PTR)) {
       return Answer.of(List.of(new Answer.Choice(pointer)), dependencies);

@@ -77,13 +77,9 @@ final class Section {
     }
 
     /**
-     * Adds a group in which records with this owner have two bytes reserved for a pointer to it.
+     * The same; records with the owner {@code open} have two bytes reserved for a pointer to it.
      */
-    int addOwnedBy(WireName owner, List<ResourceRecord> group) {
-      return add(group, owner);
-    }
-
-    private int add(List<ResourceRecord> group, @Nullable WireName open) {
+    int add(List<ResourceRecord> group, @Nullable WireName open) {
       int start = out.size();
       int[] owners = new int[group.size()];
       int count = 0;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * instance is left out as soon as one of its checks, or of its node's checks, is critical, unless
  * the service's protect threshold applies ({@link InstanceSelection}).
  */
-final class ServiceAnswers {
+record ServiceAnswers(DnsSettings settings, Aliases aliases) {
   /**
    * Most instances considered for one answer. The longest message has space for 4,096 addresses.
    * This limit leaves each message a choice, and bounds the memory of an encoded answer.
@@ -35,14 +35,6 @@ final class ServiceAnswers {
   static final int MAX_INSTANCES = 16_384;
 
   private static final int MAX_WEIGHT = 65_535;
-
-  private final DnsSettings settings;
-  private final Aliases aliases;
-
-  ServiceAnswers(DnsSettings settings, Aliases aliases) {
-    this.settings = settings;
-    this.aliases = aliases;
-  }
 
   Answer answer(Question question, QueryName.Service name) {
     Registry registry = question.registry();
@@ -70,7 +62,7 @@ final class ServiceAnswers {
       List<SelectedInstance> usable,
       AnswerDependencies dependencies) {
     if (usable.isEmpty()) {
-      return new Answer(ResponseCode.NXDOMAIN, List.of(), 0, List.of(), dependencies);
+      return Answer.empty(ResponseCode.NXDOMAIN, dependencies);
     }
     return question.type() == RecordType.SRV
         ? locations(question, zone, usable, dependencies)

@@ -1,5 +1,8 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.RecordData;
+import io.discovery.dns.wire.ResourceRecord;
+import io.discovery.dns.wire.SoaTimers;
 import io.discovery.dns.wire.WireName;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,11 @@ public record Zone(WireName apex, WireName primary, WireName mailbox) {
   public static Zone of(String domain) {
     WireName apex = required(WireName.of(domain), domain);
     return new Zone(apex, child(PRIMARY_LABEL, apex), child("hostmaster", apex));
+  }
+
+  /** The SOA record; its TTL is also that of negative answers. */
+  public ResourceRecord authority(int serial, SoaTimers timers, int ttl) {
+    return new ResourceRecord(apex, ttl, new RecordData.Soa(primary, mailbox, serial, timers, ttl));
   }
 
   private static WireName child(String label, WireName apex) {

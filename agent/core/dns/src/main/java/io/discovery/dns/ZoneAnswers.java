@@ -88,11 +88,7 @@ final class ZoneAnswers {
   /** The SOA record. Its serial changes with the registry, and is written into each message. */
   ResourceRecord authority(Zone zone, Question question) {
     int ttl = settings.negativeTtlSeconds();
-    return new ResourceRecord(
-        zone.apex(),
-        ttl,
-        new RecordData.Soa(
-            zone.primary(), zone.mailbox(), serial(question.registry()), SoaTimers.UNUSED, ttl));
+    return zone.authority(serial(question.registry()), SoaTimers.UNUSED, ttl);
   }
 
   /** Changes with the registry, and increases in the arithmetic of RFC 1982. */

@@ -112,7 +112,7 @@ class AnswerCacheTest {
     WireName wire = WireName.copyOf(query.foldedName(), 0, query.nameLength());
     Lookup lookup = new Lookup(_ -> cluster.registry());
     Answer answer = new CatalogResolver(DnsSettings.of("home")).answer(wire, type, lookup);
-    cache.put(query, EncodedAnswer.of(answer, wire, lookup));
+    cache.put(query, new EncodedAnswer(answer, wire, lookup));
   }
 
   private static void read(Query query, String name, int type) {

@@ -7,7 +7,6 @@ import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,16 +28,6 @@ final class Aliases {
   private final String ownNode;
   private final SortedMap<String, CheckKind.Alias> declared = new TreeMap<>();
   private final Map<String, NodeEntry> aliasedNodes = new HashMap<>();
-
-  /** The checks of services on this agent. */
-  interface ServiceChecks {
-    /** Ids of the checks of a service; for the empty id those of the node. */
-    Collection<String> of(String serviceId);
-
-    @Nullable Check check(String id);
-
-    boolean hasService(String id);
-  }
 
   /** The current result of an alias check. */
   record Finding(String checkId, CheckStatus status, String output) {}
@@ -84,16 +73,22 @@ final class Aliases {
     }
   }
 
-  List<Finding> findings(ServiceChecks checks) {
+  /**
+   * @param checks as the agent's API shows them
+   */
+  List<Finding> findings(DesiredState desired, Map<String, Check> checks) {
     List<Finding> findings = new ArrayList<>(declared.size());
     declared.forEach(
         (id, alias) -> {
           List<Check> aliased = new ArrayList<>();
           String missing =
               isLocal(alias)
-                  ? localChecks(alias.service(), checks, aliased, new HashSet<>())
+                  ? localChecks(alias.service(), desired, checks, aliased, new HashSet<>())
                   : remoteChecks(alias, aliased);
-          findings.add(missing.isEmpty() ? worst(id, aliased) : critical(id, missing));
+          findings.add(
+              missing.isEmpty()
+                  ? worst(id, aliased)
+                  : new Finding(id, CheckStatus.CRITICAL, missing));
         });
     return findings;
   }
@@ -103,24 +98,28 @@ final class Aliases {
    * exist, else an empty text.
    */
   private String localChecks(
-      String service, ServiceChecks checks, List<Check> into, Set<String> seen) {
-    if (!service.isEmpty() && !checks.hasService(service)) {
+      String service,
+      DesiredState desired,
+      Map<String, Check> checks,
+      List<Check> into,
+      Set<String> seen) {
+    if (!service.isEmpty() && !desired.services().has(service)) {
       return "service id \"" + service + "\" is not registered on this agent";
     }
-    List<String> ids = new ArrayList<>(checks.of(""));
+    List<String> ids = new ArrayList<>(desired.checksOf(""));
     if (!service.isEmpty()) {
-      ids.addAll(checks.of(service));
+      ids.addAll(desired.checksOf(service));
     }
     for (String id : ids) {
       CheckKind.Alias next = declared.get(id);
-      Check check = checks.check(id);
+      Check check = checks.get(id);
       if (!seen.add(id) || check == null) {
         continue;
       }
       if (next == null || !isLocal(next)) {
         into.add(check);
       } else {
-        String missing = localChecks(next.service(), checks, into, seen);
+        String missing = localChecks(next.service(), desired, checks, into, seen);
         if (!missing.isEmpty()) {
           return missing;
         }
@@ -158,9 +157,5 @@ final class Aliases {
     }
     String output = "Aliased check \"" + worst.name() + "\" failing: " + worst.output();
     return new Finding(id, worst.status(), output);
-  }
-
-  private static Finding critical(String id, String why) {
-    return new Finding(id, CheckStatus.CRITICAL, why);
   }
 }

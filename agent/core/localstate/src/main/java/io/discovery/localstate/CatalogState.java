@@ -7,7 +7,6 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -104,14 +103,8 @@ final class CatalogState {
   }
 
   void each(Consumer<SyncItem> to) {
-    if (entry != null) {
-      for (Map.Entry<String, ?> service : entry.services().entrySet()) {
-        to.accept(new SyncItem.OfService(service.getKey()));
-      }
-      for (Map.Entry<String, ?> check : entry.checks().entrySet()) {
-        to.accept(new SyncItem.OfCheck(check.getKey()));
-      }
-    }
+    services(entry).keySet().forEach(id -> to.accept(new SyncItem.OfService(id)));
+    checks(entry).keySet().forEach(id -> to.accept(new SyncItem.OfCheck(id)));
   }
 
   /** Whether the item is in the catalog as desired. */

@@ -1,11 +1,9 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.Node;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.checkpoint.Checkpoint;
 import io.discovery.localstate.checkpoint.CheckpointSchedule;
@@ -169,24 +167,19 @@ final class Checks {
   /**
    * Handles the first view of the catalog. A check that has no status to continue with runs now.
    */
-  void rememberAll(@Nullable NodeEntry held, String nodeId, StepContext step) {
+  void rememberAll(CatalogState catalog, String nodeId, StepContext step) {
     catalogSeen = true;
-    sameNode = held != null && held.node().value().id().equals(nodeId);
+    Node node = catalog.node();
+    sameNode = node != null && node.id().equals(nodeId);
     for (Map.Entry<String, CheckState> entry : states.entrySet()) {
       CheckState state = entry.getValue();
-      Check known = held(held, entry.getKey());
+      Check known = catalog.check(entry.getKey());
       if (known != null && state.continueFrom(known, isOnlyInCatalog(state))) {
         step.touchedChecks.add(entry.getKey());
       } else if (!state.confirmation.hasBegun() && state.definition.kind().runs()) {
         schedule.due(state, step.now);
       }
     }
-  }
-
-  /** The check in a node's entry of the catalog. */
-  static @Nullable Check held(@Nullable NodeEntry node, String id) {
-    Versioned<Check> check = node == null ? null : node.checks().get(id);
-    return check == null ? null : check.value();
   }
 
   /** Handles a timer of one check or run. */
@@ -213,10 +206,8 @@ final class Checks {
 
   /** Handles the result of a run; the result of an unknown or cancelled run is ignored. */
   void finished(long run, CheckStatus status, String output, StepContext step) {
-    CheckDefinition ran = schedule.finished(run);
-    CheckState state = ran == null ? null : states.get(ran.id());
-    if (state != null && state.run == run) {
-      state.run = 0;
+    CheckState state = endRun(run);
+    if (state != null) {
       CheckStatus next = state.confirmation.count(status, state.definition.handling());
       boolean soft = next != status;
       if (soft) {
@@ -232,13 +223,15 @@ final class Checks {
     }
   }
 
-  /** Ends a run without a result. The check keeps its status. */
-  void notRun(long run) {
+  /** Ends a run, and returns its check; null if the run is unknown or was cancelled. */
+  @Nullable CheckState endRun(long run) {
     CheckDefinition ran = schedule.finished(run);
     CheckState state = ran == null ? null : states.get(ran.id());
-    if (state != null && state.run == run) {
-      state.run = 0;
+    if (state == null || state.run != run) {
+      return null;
     }
+    state.run = 0;
+    return state;
   }
 
   private static void found(CheckState state, CheckStatus status, String output, StepContext step) {
@@ -453,11 +446,5 @@ final class Checks {
     state.shownOutput = state.output;
     state.shownAt = now;
     changed.accept(state.definition.id());
-  }
-
-  /** The check as the agent's own API returns it, or null if it is not active. */
-  @Nullable Check here(String id, @Nullable Service service) {
-    CheckState state = states.get(id);
-    return state == null ? null : state.here(service);
   }
 }

@@ -1,6 +1,5 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.registry.Check;
 import io.discovery.localstate.definition.BuiltInChecks;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.Declaration;
@@ -52,8 +51,7 @@ final class FileDefinitions {
   }
 
   private void add(String path, String inside, CheckDefinition check, StepContext step) {
-    boolean ofCluster = check.id().equals(Check.SERF_HEALTH);
-    String reserved = ofCluster ? Ownership.RESERVED : BuiltInChecks.reserved(check.id());
+    String reserved = BuiltInChecks.reserved(check.id());
     if (reserved != null) {
       step.warn("check " + check.id() + " in " + path + " is ignored: " + reserved);
       return;
@@ -67,14 +65,9 @@ final class FileDefinitions {
   private static void warnTwice(
       String what, String id, String first, String path, StepContext step) {
     step.warn(
-        what
-            + " "
-            + id
-            + " is declared twice, so the agent uses the definition in "
-            + first
-            + " and ignores the one in "
-            + path
-            + "; give one of them another id");
+        ("%s %s is declared twice, so the agent uses the definition in %s and ignores the one in"
+                + " %s; give one of them another id")
+            .formatted(what, id, first, path));
   }
 
   @Nullable ServiceDefinition service(String id) {

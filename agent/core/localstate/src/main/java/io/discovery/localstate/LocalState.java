@@ -40,8 +40,8 @@ public final class LocalState {
   private final ServiceReporter reporter;
   private final Requests requests;
   private final Aliases aliases;
-  private final Aliases.ServiceChecks serviceChecks = new VisibleChecks();
-  private final DesiredStateReader desired;
+
+  private final DesiredState desired;
   private PSortedMap<String, Service> serviceView = TreePMap.empty();
   private PSortedMap<String, Check> checkView = TreePMap.empty();
   private PSortedMap<String, String> pending = TreePMap.empty();
@@ -68,7 +68,7 @@ public final class LocalState {
     this.checks = new Checks(timers, settings.seed(), checkpoints, this::markCheckDirty);
     this.announcements = new Announcements(settings.settleRun(), timers, this::announcementChanged);
     this.desired =
-        new DesiredStateReader(
+        new DesiredState(
             services,
             checks,
             announcements,
@@ -228,7 +228,7 @@ public final class LocalState {
       case Input.Reloaded _ -> ownership.reloaded(step);
       case Input.PuppetRun run -> announcements.puppetRun(run.live(), step);
       case Input.Finished f -> checks.finished(f.run(), f.status(), f.output(), step);
-      case Input.NotRun n -> checks.notRun(n.run());
+      case Input.NotRun n -> checks.endRun(n.run());
       case Input.CatalogEntry view -> update(view, step);
       case Input.AliasedNodeEntry n -> aliases.update(n.name(), n.node().orElse(null));
       case Input.Members members -> antiEntropy.members(members.count());
@@ -259,7 +259,7 @@ public final class LocalState {
     boolean first = !antiEntropy.catalog().seen();
     antiEntropy.update(view.index(), view.node().orElse(null));
     if (first) {
-      checks.rememberAll(antiEntropy.catalog().entry(), settings.node().id(), step);
+      checks.rememberAll(antiEntropy.catalog(), settings.node().id(), step);
       announcements.firstView(antiEntropy.catalog(), step.now);
     }
     for (String id : services.settling()) {
@@ -286,7 +286,7 @@ public final class LocalState {
 
   /** Updates the alias checks, which depend on the current results of all others. */
   private void updateAliases(StepContext step) {
-    for (Aliases.Finding finding : aliases.findings(serviceChecks)) {
+    for (Aliases.Finding finding : aliases.findings(desired, checkView)) {
       if (checks.applyDerived(finding, step)) {
         resolveCheck(finding.checkId(), step);
       }
@@ -335,9 +335,8 @@ public final class LocalState {
   /** Updates the check that holds back a new service. */
   private void announcementChanged(String serviceId) {
     String id = AnnouncePolicy.checkId(serviceId);
-    Check here = announcements.check(services.get(serviceId));
-    checkView = here == null ? checkView.minus(id) : checkView.plus(id, here);
-    antiEntropy.markDirty(new SyncItem.OfCheck(id));
+    show(id, announcements.check(services.get(serviceId)));
+    markCheckDirty(id);
     if (fromFiles.contains(serviceId)) {
       checkpoints.changed(last);
     }
@@ -358,7 +357,7 @@ public final class LocalState {
     timers.cancel(new ScheduledEvent.Settled(id));
     services.settle(id);
     antiEntropy.markDirty(new SyncItem.OfService(id));
-    services.checksOf(id).forEach(check -> antiEntropy.markDirty(new SyncItem.OfCheck(check)));
+    services.checksOf(id).forEach(this::markCheckDirty);
     announcementChanged(id);
   }
 
@@ -366,17 +365,11 @@ public final class LocalState {
     antiEntropy.markDirty(new SyncItem.OfCheck(id));
   }
 
-  private void resolveIntervention(Intervention.Key key) {
-    String id = key.checkId();
-    Check here = interventions.check(key, services.get(key.serviceId()));
-    checkView = here == null ? checkView.minus(id) : checkView.plus(id, here);
-    antiEntropy.markDirty(new SyncItem.OfCheck(id));
-  }
-
   private void resolveCheck(String id, StepContext step) {
     Intervention.Key intervention = Intervention.Key.ofCheck(id);
     if (intervention != null) {
-      resolveIntervention(intervention);
+      show(id, interventions.check(intervention, services.get(intervention.serviceId())));
+      markCheckDirty(id);
       return;
     }
     Owned<CheckDefinition> owned = ownership.check(id);
@@ -385,31 +378,17 @@ public final class LocalState {
     String serviceId = definition == null ? "" : definition.serviceId();
     boolean waits = !serviceId.isEmpty() && !services.has(serviceId);
     pending = waits ? pending.plus(id, serviceId) : pending.minus(id);
-    checks.declare(
-        id, waits ? null : definition, Checks.held(antiEntropy.catalog().entry(), id), step);
+    checks.declare(id, waits ? null : definition, antiEntropy.catalog().check(id), step);
     aliases.declare(id, waits ? null : definition);
     if (services.isSettling(serviceId)) {
       settle(serviceId);
     }
-    Check here = checks.here(id, services.get(serviceId));
-    checkView = here == null ? checkView.minus(id) : checkView.plus(id, here);
+    CheckState state = checks.get(id);
+    show(id, state == null ? null : state.here(services.get(serviceId)));
   }
 
-  /** The checks of services as the agent's API shows them. */
-  private final class VisibleChecks implements Aliases.ServiceChecks {
-    @Override
-    public Set<String> of(String serviceId) {
-      return desired.checksOf(serviceId);
-    }
-
-    @Override
-    public @Nullable Check check(String id) {
-      return checkView.get(id);
-    }
-
-    @Override
-    public boolean hasService(String id) {
-      return services.has(id);
-    }
+  /** Sets what the agent's own API returns for a check. */
+  private void show(String id, @Nullable Check check) {
+    checkView = check == null ? checkView.minus(id) : checkView.plus(id, check);
   }
 }

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * restart.
  */
 final class Ownership {
-  static final String RESERVED =
-      "the id " + Check.SERF_HEALTH + " is reserved for the cluster's own check; choose another id";
+  private static final String OWN_ID = "the agent itself uses that id; choose another id";
+  private static final String BUILT_IN = "is built into this agent and cannot be deregistered";
 
   private final Map<String, Service> ownServices = new HashMap<>();
   private final Map<String, CheckDefinition> ownChecks = new HashMap<>();
@@ -204,40 +204,33 @@ final class Ownership {
   private void refuseTaken(String id, StepContext step) {
     FileDefinitions.FileService file = files.services.get(id);
     if (ownServices.containsKey(id)) {
-      step.refuse(
-          false,
-          "service \""
-              + id
-              + "\" cannot be registered: the agent itself uses that id; choose another id");
+      refuse("service", id, "cannot be registered: " + OWN_ID, step);
     } else if (file != null) {
-      step.refuse(false, belongsToFile("service", id, file.path()));
+      refuse("service", id, belongsToFile(file.path()), step);
     }
   }
 
   private void refuseTakenCheck(String id, StepContext step) {
     FileDefinitions.FileCheck file = files.checks.get(id);
-    String reserved = id.equals(Check.SERF_HEALTH) ? RESERVED : BuiltInChecks.reserved(id);
+    String reserved = BuiltInChecks.reserved(id);
     if (reserved != null) {
-      step.refuse(false, "check \"" + id + "\" cannot be registered: " + reserved);
+      refuse("check", id, "cannot be registered: " + reserved, step);
     } else if (ownChecks.containsKey(id)) {
-      step.refuse(
-          false,
-          "check \""
-              + id
-              + "\" cannot be registered: the agent itself uses that id; choose another id");
+      refuse("check", id, "cannot be registered: " + OWN_ID, step);
     } else if (file != null) {
-      step.refuse(false, belongsToFile("check", id, file.path()));
+      refuse("check", id, belongsToFile(file.path()), step);
     }
   }
 
-  private static String belongsToFile(String what, String id, String path) {
-    return what
-        + " \""
-        + id
-        + "\" is declared by "
+  private static String belongsToFile(String path) {
+    return "is declared by "
         + path
         + ", so it cannot be registered over the API; edit that file instead, or first remove the"
         + " definition from the file";
+  }
+
+  private static void refuse(String what, String id, String why, StepContext step) {
+    step.refuse(false, what + " \"" + id + "\" " + why);
   }
 
   /**
@@ -247,8 +240,7 @@ final class Ownership {
   void deregisterService(String id, StepContext step) {
     FileDefinitions.FileService file = files.services.get(id);
     if (ownServices.containsKey(id)) {
-      step.refuse(
-          false, "service \"" + id + "\" is built into this agent and cannot be deregistered");
+      refuse("service", id, BUILT_IN, step);
     } else if (service(id) == null) {
       step.refuse(true, unknownService(id));
     } else if (file != null) {
@@ -273,23 +265,22 @@ final class Ownership {
   void deregisterCheck(String id, StepContext step) {
     FileDefinitions.FileCheck file = files.checks.get(id);
     if (AnnouncePolicy.isCheckId(id)) {
-      step.refuse(
-          false,
-          "check \""
-              + id
-              + "\" cannot be deregistered: the agent itself removes it after the Puppet run; to"
-              + " add the service to DNS now, set \"announce\": \"at_once\" in its definition");
+      refuse(
+          "check",
+          id,
+          "cannot be deregistered: the agent itself removes it after the Puppet run; to"
+              + " add the service to DNS now, set \"announce\": \"at_once\" in its definition",
+          step);
     } else if (Intervention.Key.ofCheck(id) != null) {
-      step.refuse(
-          false,
-          "check \""
-              + id
-              + "\" cannot be deregistered, because it represents maintenance or a drain; end that"
+      refuse(
+          "check",
+          id,
+          "cannot be deregistered, because it represents maintenance or a drain; end that"
               + " with \"discovery maint -disable\" or \"discovery drain -disable\", and add"
-              + " \"-service ID\" if it applies to a service");
+              + " \"-service ID\" if it applies to a service",
+          step);
     } else if (ownChecks.containsKey(id) || id.equals(Check.SERF_HEALTH)) {
-      step.refuse(
-          false, "check \"" + id + "\" is built into this agent and cannot be deregistered");
+      refuse("check", id, BUILT_IN, step);
     } else if (check(id) == null) {
       step.refuse(true, "Unknown check \"" + id + "\"; /v1/agent/checks lists the known ids");
     } else if (file != null) {

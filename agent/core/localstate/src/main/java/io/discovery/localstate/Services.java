@@ -76,13 +76,8 @@ final class Services {
     String old =
         serviceId == null ? serviceByCheck.remove(checkId) : serviceByCheck.put(checkId, serviceId);
     if (old != null && !old.equals(serviceId)) {
-      Set<String> rest = checksByService.get(old);
-      if (rest != null) {
-        rest.remove(checkId);
-        if (rest.isEmpty()) {
-          checksByService.remove(old);
-        }
-      }
+      checksByService.computeIfPresent(
+          old, (_, ids) -> ids.remove(checkId) && ids.isEmpty() ? null : ids);
     }
     if (serviceId != null) {
       checksByService.computeIfAbsent(serviceId, _ -> new TreeSet<>()).add(checkId);

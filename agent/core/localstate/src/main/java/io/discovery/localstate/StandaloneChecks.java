@@ -30,7 +30,7 @@ public final class StandaloneChecks {
     checks = new Checks(timers, seed, new CheckpointSchedule(), changed);
     // Another machine may have run these checks before, so only the catalog has their statuses.
     checks.resume(Resumption.UPGRADE);
-    checks.rememberAll(null, "", new StepContext(0));
+    checks.rememberAll(new CatalogState(), "", new StepContext(0));
   }
 
   /** Begins a step, and processes the timers that are due. */
@@ -77,7 +77,7 @@ public final class StandaloneChecks {
 
     /** Ends a run that has failed for a fault of the agent. The check keeps its status. */
     public void notRun(long run) {
-      checks.notRun(run);
+      checks.endRun(run);
     }
 
     /** Adds a warning to the notices of this step. */

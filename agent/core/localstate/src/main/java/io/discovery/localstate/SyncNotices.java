@@ -5,6 +5,7 @@ import io.discovery.catalog.registry.Service;
 import io.discovery.document.LogText;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,7 @@ final class SyncNotices {
 
   private Change of(SyncItem subject, @Nullable Service expected, @Nullable Service found) {
     if (expected == null) {
-      return new Change(Action.DEREGISTERED, found == null ? "" : found.name(), false);
+      return new Change(Action.DEREGISTERED, nameOf(found), false);
     }
     Action action = found == null ? Action.REGISTERED : Action.CHANGED;
     return new Change(action, expected.name(), steady.contains(subject));
@@ -107,7 +108,7 @@ final class SyncNotices {
 
   private @Nullable Change of(SyncItem subject, @Nullable Check expected, @Nullable Check found) {
     if (expected == null) {
-      return new Change(Action.DEREGISTERED, found == null ? "" : found.name(), false);
+      return new Change(Action.DEREGISTERED, nameOf(found), false);
     }
     if (found == null) {
       return new Change(Action.REGISTERED, expected.name(), steady.contains(subject));
@@ -145,12 +146,7 @@ final class SyncNotices {
       return;
     }
     lines++;
-    String what =
-        switch (change.action()) {
-          case REGISTERED -> " registered";
-          case CHANGED -> " changed";
-          case DEREGISTERED -> " deregistered";
-        };
+    String what = " " + change.action().name().toLowerCase(Locale.ROOT);
     String more = source == null ? NOT_DECLARED : " source=" + LogText.value(source);
     String why = change.repair() ? "; another writer had changed or removed it in the catalog" : "";
     step.notice(named(subject, what, change.name()) + more + why);

@@ -87,13 +87,8 @@ final class UndeclaredEntries {
 
   /** Removes and returns the items that no earlier command can create any more. */
   Set<SyncItem> expireIndeterminate(long now) {
-    Set<SyncItem> ended = new HashSet<>();
-    indeterminateUntil.forEach(
-        (subject, until) -> {
-          if (until <= now) {
-            ended.add(subject);
-          }
-        });
+    Set<SyncItem> ended = new HashSet<>(indeterminateUntil.keySet());
+    ended.removeIf(subject -> indeterminateUntil.getOrDefault(subject, now) > now);
     indeterminateUntil.keySet().removeAll(ended);
     return ended;
   }

@@ -44,7 +44,7 @@ record Node(
         config.get(NetworkKeys.GOSSIP_PORT),
         config.get(NetworkKeys.SERVER_PORT),
         config.get(DnsKeys.PORT),
-        domains(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN)));
+        config.get(DnsKeys.DOMAINS));
   }
 
   static Node of(AgentJson.SelfJson self) {

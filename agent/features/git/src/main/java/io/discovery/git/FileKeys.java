@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts files of a repository to keys and values. Used by one thread. */
-final class FileKeys {
+record FileKeys(GitRepository repository, GitSettings.Mapping mapping) {
   /** Largest value, bytes: the same as for a write over HTTP. */
   static final int MAX_VALUE_BYTES = 512 << 10;
 
@@ -63,14 +63,6 @@ final class FileKeys {
    * @param line 0 if it is the whole file
    */
   record Found(byte[] value, int line) {}
-
-  private final GitRepository repository;
-  private final GitSettings.Mapping mapping;
-
-  FileKeys(GitRepository repository, GitSettings.Mapping mapping) {
-    this.repository = repository;
-    this.mapping = mapping;
-  }
 
   /** The path of a file from the root of the repository, for messages. */
   String fullPath(String path) {

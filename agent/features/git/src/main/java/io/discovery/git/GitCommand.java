@@ -1,5 +1,7 @@
 package io.discovery.git;
 
+import static io.discovery.git.CommitPlan.abbreviated;
+
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
@@ -40,13 +42,6 @@ public final class GitCommand extends VerbGroup {
   /** Longer than a server waits for the leader's fetch. */
   static final Duration TIMEOUT = Duration.ofMinutes(6);
 
-  private static final int SHORT_ID = 12;
-
-  /** The beginning of the id of a commit. */
-  static String shortId(String id) {
-    return id.substring(0, Math.min(id.length(), SHORT_ID));
-  }
-
   /** What all subcommands have. */
   abstract static class Subcommand extends ApiVerb {
 
@@ -81,7 +76,8 @@ public final class GitCommand extends VerbGroup {
       SourceJson source = answer.as(SourceJson.class);
       show(
           "%s is at commit %s (%s), %s keys"
-              .formatted(source.name(), shortId(source.commit()), source.subject(), source.keys()));
+              .formatted(
+                  source.name(), abbreviated(source.commit()), source.subject(), source.keys()));
       return true;
     }
   }
@@ -110,7 +106,7 @@ public final class GitCommand extends VerbGroup {
         table.row(
             each.name(),
             each.prefix(),
-            shortId(each.commit()),
+            abbreviated(each.commit()),
             each.time(),
             each.keys(),
             each.editedKeys(),
@@ -138,7 +134,8 @@ public final class GitCommand extends VerbGroup {
       SourceProblem problem = source.problem();
       String name = source.name();
       if (problem != null) {
-        String commit = problem.commit().isEmpty() ? "" : ", commit " + shortId(problem.commit());
+        String commit =
+            problem.commit().isEmpty() ? "" : ", commit " + abbreviated(problem.commit());
         String since = problem.since().isEmpty() ? "" : ", since " + problem.since();
         findings.add(name + commit + since + ": " + problem.text());
       }
@@ -248,7 +245,7 @@ public final class GitCommand extends VerbGroup {
       int total = plan.total();
       show(
           "%s: commit %s by %s (%s) changes %d keys"
-              .formatted(name, shortId(plan.commit()), plan.author(), plan.subject(), total));
+              .formatted(name, abbreviated(plan.commit()), plan.author(), plan.subject(), total));
       Columns table = Columns.plain();
       changes.forEach(each -> table.row(each.action(), each.key()));
       table.print(out());

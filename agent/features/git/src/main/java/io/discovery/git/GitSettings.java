@@ -108,12 +108,6 @@ public record GitSettings(
       exclude = List.copyOf(exclude);
     }
 
-    /** A mapping that is not for Hiera. */
-    public Mapping(
-        String prefix, String path, List<String> exclude, boolean expand, boolean validate) {
-      this(prefix, path, exclude, expand, validate, /* hiera= */ false);
-    }
-
     /**
      * Equal for mappings that differ at most in {@code hiera}, which accepts whatever is in effect.
      * No part contains a line break.

@@ -151,12 +151,9 @@ public final class GitSync implements MetricValues.Source, AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    loops
-        .values()
-        .forEach(
-            loop -> {
-              var _ = loop.stop(false);
-            });
+    for (SourceLoop loop : loops.values()) {
+      var _ = loop.stop(false);
+    }
     loops = Map.of();
   }
 }

@@ -2,7 +2,6 @@ package io.discovery.git;
 
 import io.discovery.document.DataDocuments;
 import io.discovery.document.DocumentException;
-import io.discovery.document.Position;
 import io.discovery.document.Problem;
 import io.discovery.document.RubyYaml;
 import io.discovery.document.Value;
@@ -24,13 +23,12 @@ final class HieraRules {
     try {
       Value top = yaml ? DataDocuments.yaml(file, bytes) : DataDocuments.json(file, bytes);
       if (!(top instanceof Value.Obj || top instanceof Value.Null)) {
-        return Optional.of(
-            problem(
-                file, top.at(), "Hiera needs a hash at the top level", "write keys with values"));
+        String reason = "Hiera needs a hash at the top level";
+        return Optional.of(new Problem(file, top.at(), "", "", reason, "write keys with values"));
       }
       if (ValueJson.compact(top, MAX_EXPANDED + 1).length() > MAX_EXPANDED) {
         String reason = "aliases expand the file to more than %d MiB".formatted(MAX_EXPANDED >> 20);
-        return Optional.of(problem(file, top.at(), reason, "use fewer aliases"));
+        return Optional.of(new Problem(file, top.at(), "", "", reason, "use fewer aliases"));
       }
       if (yaml && !isJson(file, bytes)) {
         RubyYaml.check(file, bytes);
@@ -49,9 +47,5 @@ final class HieraRules {
     } catch (DocumentException e) {
       return false;
     }
-  }
-
-  private static Problem problem(String file, Position at, String reason, String remedy) {
-    return new Problem(file, at, "", "", reason, remedy);
   }
 }

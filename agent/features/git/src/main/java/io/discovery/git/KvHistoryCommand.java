@@ -66,7 +66,11 @@ public final class KvHistoryCommand extends ApiVerb {
     for (KeyVersion each : versions) {
       String heading =
           String.join(
-              "  ", GitCommand.shortId(each.commit()), each.time(), each.author(), each.subject());
+              "  ",
+              CommitPlan.abbreviated(each.commit()),
+              each.time(),
+              each.author(),
+              each.subject());
       out().print(TerminalText.of(separator + heading + "\n" + value(each).indent(4)));
       separator = "\n";
     }

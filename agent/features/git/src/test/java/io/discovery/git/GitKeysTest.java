@@ -51,7 +51,8 @@ class GitKeysTest {
   void nameAndSourceSuffice() {
     assertEquals("[]", write("a.yaml", "name: app, source: /srv/app.git"));
     GitSettings settings = files.inEffect().get(GitKeys.SOURCES).all().getFirst();
-    assertEquals(new GitSettings.Mapping("app/", "", List.of(), false, false), settings.mapping());
+    assertEquals(
+        new GitSettings.Mapping("app/", "", List.of(), false, false, false), settings.mapping());
     assertEquals(Duration.ofMinutes(1), settings.interval());
     assertEquals(20, settings.maxDeletePercent());
     assertFalse(settings.revertEdits());

@@ -20,7 +20,7 @@ class PollScheduleTest {
         new GitSettings(
             "s",
             new GitSettings.Remote("/r", "", null, Path.of("/k"), "", Secret.EMPTY),
-            new GitSettings.Mapping("p/", "", List.of(), false, false),
+            new GitSettings.Mapping("p/", "", List.of(), false, false, false),
             Duration.ofSeconds(1000),
             revert,
             20,

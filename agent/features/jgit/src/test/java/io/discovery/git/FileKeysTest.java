@@ -101,7 +101,7 @@ class FileKeysTest extends SyncFixture {
   void validateChecksDocumentsThatAreStoredAsTheyAre() throws IOException {
     origin.files.put("a.yaml", "x: [");
     assertTrue(commitAndSync());
-    mapping = new GitSettings.Mapping("p/", "", List.of(), false, true);
+    mapping = new GitSettings.Mapping("p/", "", List.of(), false, true, false);
     assertFalse(sync(""));
     origin.files.put("a.yaml", "x: []");
     assertTrue(commitAndSync());
@@ -112,7 +112,7 @@ class FileKeysTest extends SyncFixture {
   @ValueSource(strings = {"- a", "text", "expires: 2030-01-01", "at: [2030-01-01 10:00:00 +1]"})
   void aDocumentThatHieraCannotReadStopsItsCommitUnlessItIsOneAlready(String text)
       throws IOException {
-    mapping = new GitSettings.Mapping("p/", "", List.of(), false, true);
+    mapping = new GitSettings.Mapping("p/", "", List.of(), false, true, false);
     origin.files.put("common.yaml", "a: 1");
     origin.files.put("other.yaml", text);
     assertTrue(commitAndSync());
@@ -133,20 +133,20 @@ class FileKeysTest extends SyncFixture {
   @ParameterizedTest
   @ValueSource(strings = {"dta", "data/a"})
   void aPathThatIsNoDirectoryIsAProblem(String path) throws IOException {
-    mapping = new GitSettings.Mapping("p/", path, List.of(), false, false);
+    mapping = new GitSettings.Mapping("p/", path, List.of(), false, false, false);
     origin.files.put("data/a", "1");
     assertFalse(commitAndSync());
     assertEquals("path", problem().kind());
     assertTrue(problem().text().contains('"' + path + '"'), problem().text());
     assertThrows(SyncFailure.class, () -> new Synchronizer(settings(), store).preview(clone));
-    mapping = new GitSettings.Mapping("p/", "data", List.of(), false, false);
+    mapping = new GitSettings.Mapping("p/", "data", List.of(), false, false, false);
     assertTrue(sync(""));
     assertEquals(Map.of("p/a", "1"), store.values());
   }
 
   @Test
   void theRemovalOfTheDirectoryCanBeAcceptedAndIsThenAProblem() throws IOException {
-    mapping = new GitSettings.Mapping("p/", "data", List.of(), false, false);
+    mapping = new GitSettings.Mapping("p/", "data", List.of(), false, false, false);
     origin.files.put("data/a", "1");
     assertTrue(commitAndSync());
     origin.files.clear();
@@ -174,7 +174,7 @@ class FileKeysTest extends SyncFixture {
     assertFalse(commitAndSync());
     assertEquals(List.of("file", file), List.of(problem().kind(), problem().file()));
     assertTrue(problem().text().contains("Git LFS"), problem().text());
-    mapping = new GitSettings.Mapping("p/", "", List.of(file), true, false);
+    mapping = new GitSettings.Mapping("p/", "", List.of(file), true, false, false);
     assertTrue(sync(""));
     assertEquals(Set.of("p/about-lfs.txt"), store.values().keySet());
   }
@@ -182,7 +182,8 @@ class FileKeysTest extends SyncFixture {
   @Test
   void pathAndExcludeSelectTheFiles() throws IOException {
     mapping =
-        new GitSettings.Mapping("p/", "data", List.of("*.md", "/tmp/", "!.keep"), false, false);
+        new GitSettings.Mapping(
+            "p/", "data", List.of("*.md", "/tmp/", "!.keep"), false, false, false);
     for (String path :
         List.of(
             "top",

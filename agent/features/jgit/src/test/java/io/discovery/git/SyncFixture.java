@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class SyncFixture {
   static final GitRepository.Opener OPENER = new JGitOpener();
   static final GitSettings.Mapping FILES =
-      new GitSettings.Mapping("p/", "", List.of(), false, false);
+      new GitSettings.Mapping("p/", "", List.of(), false, false, false);
   static final GitSettings.Mapping EXPANDED =
-      new GitSettings.Mapping("p/", "", List.of(), true, false);
+      new GitSettings.Mapping("p/", "", List.of(), true, false, false);
 
   @TempDir Path home;
   Origin origin;

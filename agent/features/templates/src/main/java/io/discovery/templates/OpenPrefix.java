@@ -34,7 +34,7 @@ final class OpenPrefix {
   /** Selects the folder and all other keys that begin like it. */
   static Source.Selector selector(Source source) {
     return new Source.Selector(
-        Source.Kind.PREFIX, declared(source), List.of(), "", true, false, List.of());
+        Source.Kind.PREFIX, declared(source), List.of(), "", true, false, List.of(), false);
   }
 
   /**

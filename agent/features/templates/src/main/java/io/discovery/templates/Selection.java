@@ -39,10 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 record Selection(
     Snapshot state, String datacenter, List<String> others, AddressTranslation addresses) {
-  /** For a client that gets the addresses as they are registered. */
-  Selection(Snapshot state, String datacenter, List<String> others) {
-    this(state, datacenter, others, new AddressTranslation(/* wan= */ false));
-  }
 
   /** The source's filter; refuses an invalid one. */
   static Predicate<Record> filter(Selector of) {
@@ -175,7 +171,8 @@ record Selection(
             of.filter(),
             true,
             query.onlyPassing(),
-            query.ignoredChecks());
+            query.ignoredChecks(),
+            /* includeAbsent= */ false);
     return query.leavesDatacenter()
         ? new Source.Failover(
             query.otherDatacenters(others),

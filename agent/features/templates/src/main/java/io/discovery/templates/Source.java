@@ -130,26 +130,7 @@ record Source(
       boolean healthy,
       @Json.OmitEmpty boolean onlyPassing,
       @Json.OmitEmpty List<String> ignoredChecks,
-      @Json.OmitEmpty boolean includeAbsent) {
-    Selector(
-        Kind kind,
-        String name,
-        List<String> tags,
-        String filter,
-        boolean healthy,
-        boolean onlyPassing,
-        List<String> ignoredChecks) {
-      this(
-          kind,
-          name,
-          tags,
-          filter,
-          healthy,
-          onlyPassing,
-          ignoredChecks,
-          /* includeAbsent= */ false);
-    }
-  }
+      @Json.OmitEmpty boolean includeAbsent) {}
 
   /** The sources of one request, by name. */
   record Request(Map<String, Selector> sources) {}

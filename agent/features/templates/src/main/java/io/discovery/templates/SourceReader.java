@@ -8,8 +8,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the sources of a template from the datacenters that they concern. */
-final class SourceReader {
+/**
+ * Reads the sources of a template from the datacenters that they concern.
+ *
+ * @param folders those of the template's {@link KnownFolders}
+ */
+record SourceReader(Machine machine, Answers answers, List<String> folders) {
   /** Answers requests of {@link DataEndpoint}. */
   interface Answers {
     /**
@@ -26,19 +30,6 @@ final class SourceReader {
     default boolean isStale(String target) {
       return false;
     }
-  }
-
-  private final Machine machine;
-  private final Answers answers;
-  private final List<String> folders;
-
-  /**
-   * @param folders those of the template's {@link KnownFolders}
-   */
-  SourceReader(Machine machine, Answers answers, List<String> folders) {
-    this.folders = folders;
-    this.machine = machine;
-    this.answers = answers;
   }
 
   /** Returns what each source has, or null if a required answer is missing. */

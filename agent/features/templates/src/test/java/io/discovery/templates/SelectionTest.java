@@ -3,6 +3,7 @@ package io.discovery.templates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
@@ -25,7 +26,7 @@ class SelectionTest {
       Map.of(
           "all",
           new Source.Selector(
-              Source.Kind.SERVICES, "", List.of("http"), "", true, false, List.of()),
+              Source.Kind.SERVICES, "", List.of("http"), "", true, false, List.of(), false),
           "expected",
           new Source.Selector(
               Source.Kind.SERVICES, "", List.of(), "", false, false, List.of(), true));
@@ -73,11 +74,14 @@ class SelectionTest {
     for (Source.Kind kind : List.of(Source.Kind.SERVICE, Source.Kind.SERVICES)) {
       Source.Selector source =
           new Source.Selector(kind, "web", List.of(), "", false, false, List.of(), true);
-      Selection away = new Selection(state, "home", List.of());
+      Selection away = new Selection(state, "home", List.of(), new AddressTranslation(false));
       assertEquals("192.0.2.1:80", away.find(source).members().getFirst().endpoint());
       assertTrue(away.topics(source).stream().anyMatch(retired.changed()::contains));
       assertEquals(
-          List.of(), new Selection(retired.next(), "home", List.of()).find(source).members());
+          List.of(),
+          new Selection(retired.next(), "home", List.of(), new AddressTranslation(false))
+              .find(source)
+              .members());
     }
   }
 
@@ -89,7 +93,8 @@ class SelectionTest {
     for (int index = 1; index <= 2000; index++) {
       state = Apply.apply(state, index, 0, change()).next();
       if (random.nextBoolean()) {
-        Selection selection = new Selection(state, "home", List.of());
+        Selection selection =
+            new Selection(state, "home", List.of(), new AddressTranslation(false));
         Source.Answer sent =
             Json.read(
                 Json.write(selection.answer(SOURCES, "c", known.index())), Source.Answer.class);

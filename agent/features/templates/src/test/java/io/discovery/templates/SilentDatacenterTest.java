@@ -26,7 +26,8 @@ class SilentDatacenterTest extends LoopFixture {
 
   private void failOver() {
     Source.Selector there =
-        new Source.Selector(Source.Kind.SERVICE, "web", List.of(), "", true, false, List.of());
+        new Source.Selector(
+            Source.Kind.SERVICE, "web", List.of(), "", true, false, List.of(), false);
     Source.Found empty =
         new Source.Found(
             List.of(),

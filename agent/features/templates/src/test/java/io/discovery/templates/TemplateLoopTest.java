@@ -177,7 +177,8 @@ class TemplateLoopTest extends LoopFixture {
             "'path': '/etc/q', 'query': 'near', 'failover': true, 'interval': '0s', 'content':"
                 + " '{{#instances}}{{node}}{{/instances}}'");
     Source.Selector there =
-        new Source.Selector(Source.Kind.SERVICE, "web", List.of(), "", true, false, List.of());
+        new Source.Selector(
+            Source.Kind.SERVICE, "web", List.of(), "", true, false, List.of(), false);
     Source.Found empty =
         new Source.Found(
             List.of(),

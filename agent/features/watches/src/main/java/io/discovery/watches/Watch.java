@@ -13,10 +13,6 @@ import java.time.Duration;
  * @param token with which it reads; its secret is empty for the agent's own permissions
  */
 public record Watch(WatchQuery view, Handler handler, Scope scope, Credential.Token token) {
-  /** A watch with the agent's own permissions. */
-  public Watch(WatchQuery view, Handler handler, Scope scope) {
-    this(view, handler, scope, new Credential.Token(""));
-  }
 
   /** Which agents run a handler. */
   public enum Scope {

@@ -124,7 +124,7 @@ public final class WatchKeys {
     try {
       return WatchQuery.of(fields.text("type", ""), given);
     } catch (WatchQuery.InvalidWatch e) {
-      fields.refuse("", e.reason(), e.remedy());
+      fields.refuse("", e.diagnosis.cause(), e.diagnosis.remedy());
       return null;
     }
   }

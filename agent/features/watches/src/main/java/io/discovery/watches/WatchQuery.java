@@ -3,6 +3,7 @@ package io.discovery.watches;
 import static io.discovery.api.http.PercentEncoding.encode;
 import static io.discovery.api.http.PercentEncoding.encodePath;
 
+import io.discovery.document.Diagnosis;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -55,23 +56,11 @@ public record WatchQuery(Type type, String target) {
   /** The parameters do not describe a valid watch. */
   public static final class InvalidWatch extends Exception {
     private static final long serialVersionUID = 1L;
-    private final String reason;
-    private final String remedy;
+    final Diagnosis diagnosis;
 
     InvalidWatch(String reason, String remedy) {
       super(reason + "; " + remedy);
-      this.reason = reason;
-      this.remedy = remedy;
-    }
-
-    /** What is wrong. */
-    public String reason() {
-      return reason;
-    }
-
-    /** What to write instead. */
-    public String remedy() {
-      return remedy;
+      diagnosis = new Diagnosis(reason, remedy);
     }
   }
 

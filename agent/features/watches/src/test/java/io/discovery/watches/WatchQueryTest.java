@@ -3,6 +3,7 @@ package io.discovery.watches;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.discovery.acl.Credential;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.document.secret.Headers;
 import io.discovery.document.url.HttpUrl;
@@ -78,7 +79,9 @@ class WatchQueryTest {
     Watch.Handler handler =
         new Watch.Handler.Script(CommandLine.of("/bin/true"), Duration.ofSeconds(30));
     WatchQuery key = WatchQuery.of("key", given("key=a"));
-    assertEquals("5809783dc514c563", new Watch(key, handler, Watch.Scope.CLUSTER).id());
+    assertEquals(
+        "5809783dc514c563",
+        new Watch(key, handler, Watch.Scope.CLUSTER, new Credential.Token("")).id());
     Watch.Handler request =
         new Watch.Handler.Http(
             HttpUrl.create("HTTP://u:p@h:80/a?b"),
@@ -86,7 +89,9 @@ class WatchQueryTest {
             Headers.of(Map.of("X", List.of("1", "2"), "A", List.of("3"))),
             Duration.ofSeconds(10),
             true);
-    assertEquals("683709dd529aafbb", new Watch(key, request, Watch.Scope.CLUSTER).id());
+    assertEquals(
+        "683709dd529aafbb",
+        new Watch(key, request, Watch.Scope.CLUSTER, new Credential.Token("")).id());
   }
 
   private static byte[] bytes(String text) {

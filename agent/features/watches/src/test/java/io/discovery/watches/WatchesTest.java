@@ -3,6 +3,7 @@ package io.discovery.watches;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.acl.Credential;
 import io.discovery.api.RunningApi;
 import io.discovery.api.parts.Feature;
 import io.discovery.checks.CheckRunners;
@@ -64,7 +65,8 @@ class WatchesTest {
     return new Watch(
         WatchQuery.of("key", Map.of("key", List.of("app"))),
         new Watch.Handler.Script(CommandLine.of(args), Duration.ofSeconds(20)),
-        scope);
+        scope,
+        new Credential.Token(""));
   }
 
   private Path lines() {
@@ -148,7 +150,8 @@ class WatchesTest {
                   WatchQuery.of("key", Map.of("key", List.of("app"))),
                   new Watch.Handler.Http(
                       HttpUrl.create(url), "POST", Headers.NONE, Duration.ofSeconds(1), false),
-                  Watch.Scope.AGENT)));
+                  Watch.Scope.AGENT,
+                  new Credential.Token(""))));
       Socket first = receivers.accept();
       Thread.ofVirtual().start(() -> drip(first));
       write("1");

@@ -14,6 +14,7 @@ import io.discovery.localstate.explanation.Explanation;
 import io.discovery.localstate.explanation.ExplanationInput;
 import io.discovery.localstate.explanation.ExplanationRequest;
 import io.discovery.localstate.explanation.ExplanationStep;
+import io.discovery.localstate.explanation.ExplanationStep.Link;
 import io.discovery.localstate.explanation.InstanceExplanation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Explains a service of another datacenter from this agent's copy, and tells how old that is. */
 final class RemoteExplainer {
+  private static final String REMEDY =
+      "check the network to that datacenter and its servers; run: discovery operator datacenters";
+
   private RemoteExplainer() {}
 
   static CompletableFuture<Explanation> explain(
@@ -32,29 +36,21 @@ final class RemoteExplainer {
       CatalogAccess catalog,
       boolean onlyPassing,
       DnsRules dns) {
-    return TopicRead.of(catalog, new Topic.OfService(request.service()))
+    Topic topic = new Topic.OfService(request.service());
+    return TopicRead.of(catalog, topic)
         .thenApply(
             read -> {
+              if (catalog.hidden(topic) != Hidden.NO) {
+                return Explanation.stopped(request, hidden(reach.name()));
+              }
               PublishedState known = read.published();
-              if (catalog.hidden(new Topic.OfService(request.service())) != Hidden.NO) {
-                return new Explanation(request, List.of(hidden(reach.name())), List.of());
-              }
               if (known == null) {
-                return new Explanation(
-                    request,
-                    List.of(
-                        step(
-                            ExplanationStep.Finding.STOPS,
-                            "DNS answers SERVFAIL: " + read.whyMissing())),
-                    List.of());
+                String text = "DNS answers SERVFAIL: " + read.whyMissing();
+                return Explanation.stopped(request, Link.CLUSTER.stops(text, REMEDY));
               }
+              List<Instance> instances = known.snapshot().registry().instances(request.service());
               return explain(
-                  request,
-                  reach,
-                  known.snapshot().registry().instances(request.service()),
-                  catalog.lastContactMillis(),
-                  onlyPassing,
-                  dns);
+                  request, reach, instances, catalog.lastContactMillis(), onlyPassing, dns);
             });
   }
 
@@ -67,16 +63,12 @@ final class RemoteExplainer {
       DnsRules dns) {
     List<ExplanationStep> steps = new ArrayList<>();
     if (reach.leader().isEmpty()) {
-      steps.add(
-          step(
-              ExplanationStep.Finding.NOTE,
-              "the answer is up to %s old, because datacenter %s %s"
-                  .formatted(
-                      Durations.format(Duration.ofSeconds(Math.ceilDiv(ageMillis, 1_000))),
-                      reach.name(),
-                      reach.reachable()
-                          ? "has no leader"
-                          : "cannot be reached (" + reach.problem() + ")")));
+      String age = Durations.format(Duration.ofSeconds(Math.ceilDiv(ageMillis, 1_000)));
+      String why =
+          reach.reachable() ? "has no leader" : "cannot be reached (" + reach.problem() + ")";
+      String text =
+          "the answer is up to %s old, because datacenter %s %s".formatted(age, reach.name(), why);
+      steps.add(Link.CLUSTER.note(text, REMEDY));
     }
     // No instance is on this node, whatever the name of its node is.
     ExplanationInput input =
@@ -92,9 +84,7 @@ final class RemoteExplainer {
     List<InstanceExplanation> chains = Explainer.explain(request, input).chains();
     if (chains.isEmpty()) {
       steps.add(
-          new ExplanationStep(
-              ExplanationStep.Link.REGISTRATION,
-              ExplanationStep.Finding.STOPS,
+          Link.REGISTRATION.stops(
               "datacenter "
                   + reach.name()
                   + " has no such instance, or the DNS token has no permission to"
@@ -106,21 +96,10 @@ final class RemoteExplainer {
   }
 
   private static ExplanationStep hidden(String datacenter) {
-    return new ExplanationStep(
-        ExplanationStep.Link.ACCESS,
-        ExplanationStep.Finding.STOPS,
+    return Link.ACCESS.stops(
         "other datacenters read "
             + datacenter
             + " with the DNS token of its servers, which may not read this service or its nodes",
         "on the servers there, set acl.tokens.dns to a token with that permission");
-  }
-
-  private static ExplanationStep step(ExplanationStep.Finding finding, String text) {
-    return new ExplanationStep(
-        ExplanationStep.Link.CLUSTER,
-        finding,
-        text,
-        "check the network to that datacenter and its servers; run: discovery operator"
-            + " datacenters");
   }
 }

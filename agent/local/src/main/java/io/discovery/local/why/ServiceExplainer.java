@@ -26,6 +26,7 @@ import io.discovery.localstate.explanation.Explanation;
 import io.discovery.localstate.explanation.ExplanationInput;
 import io.discovery.localstate.explanation.ExplanationRequest;
 import io.discovery.localstate.explanation.ExplanationStep;
+import io.discovery.localstate.explanation.ExplanationStep.Link;
 import io.discovery.localstate.explanation.ServerRefusal;
 import io.discovery.runtime.Threads;
 import java.util.ArrayList;
@@ -43,52 +44,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * Explains why DNS and HTTP return a service or omit it, as far as this agent knows. Instances on
  * its own node are followed from the definition file on, all others from the catalog. Any thread.
+ *
+ * @param domains DNS domains in which names may end
+ * @param recursors whether DNS resolves other names
+ * @param refused definition files that are refused, in part or as a whole, with their problems
+ * @param format of the definition files
+ * @param serverService name of the servers' service
+ * @param hasLeft whether the member with a name has left
+ * @param stored what DNS answers from the disk; fails if that is nothing
  */
-public final class ServiceExplainer {
-  private final ExplanationInput.LocalNode here;
-  private final List<String> domains;
-  private final boolean recursors;
-  private final CatalogAccess catalog;
-  private final LocalAgent local;
-  private final Supplier<SortedMap<String, List<Problem>>> refused;
-  private final FileFormat format;
-  private final String serverService;
-  private final Predicate<String> hasLeft;
-  private final Function<Topic.Subscribable, CompletableFuture<Snapshot>> stored;
-
-  /**
-   * Reads nothing yet.
-   *
-   * @param domains DNS domains in which names may end
-   * @param recursors whether DNS resolves other names
-   * @param refused definition files that are refused, in part or as a whole, with their problems
-   * @param format of the definition files
-   * @param serverService name of the servers' service
-   * @param hasLeft whether the member with a name has left
-   * @param stored what DNS answers from the disk; fails if that is nothing
-   */
-  public ServiceExplainer(
-      ExplanationInput.LocalNode here,
-      List<String> domains,
-      boolean recursors,
-      CatalogAccess catalog,
-      LocalAgent local,
-      Supplier<SortedMap<String, List<Problem>>> refused,
-      FileFormat format,
-      String serverService,
-      Predicate<String> hasLeft,
-      Function<Topic.Subscribable, CompletableFuture<Snapshot>> stored) {
-    this.here = here;
-    this.domains = List.copyOf(domains);
-    this.recursors = recursors;
-    this.catalog = catalog;
-    this.local = local;
-    this.refused = refused;
-    this.format = format;
-    this.serverService = serverService;
-    this.hasLeft = hasLeft;
-    this.stored = stored;
-  }
+public record ServiceExplainer(
+    ExplanationInput.LocalNode here,
+    List<String> domains,
+    boolean recursors,
+    CatalogAccess catalog,
+    LocalAgent local,
+    Supplier<SortedMap<String, List<Problem>>> refused,
+    FileFormat format,
+    String serverService,
+    Predicate<String> hasLeft,
+    Function<Topic.Subscribable, CompletableFuture<Snapshot>> stored) {
 
   /** For an agent with this configuration. */
   public static ServiceExplainer of(
@@ -104,14 +79,10 @@ public final class ServiceExplainer {
             config.advertiseAddress(),
             config.datacenter(),
             config.get(DnsKeys.ONLY_PASSING));
-    List<String> domains =
-        config.get(DnsKeys.ALT_DOMAIN).isEmpty()
-            ? List.of(config.get(DnsKeys.DOMAIN))
-            : List.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN));
 
     return new ServiceExplainer(
         here,
-        domains,
+        config.get(DnsKeys.DOMAINS),
         !config.get(DnsKeys.RECURSORS).isEmpty(),
         catalog,
         local,
@@ -183,10 +154,6 @@ public final class ServiceExplainer {
     return new AgentDns(domains, recursors, identities, catalog.ageMillis().isPresent());
   }
 
-  CatalogAccess catalog() {
-    return catalog;
-  }
-
   /** Reads a topic of any datacenter from the source that DNS would use. */
   CompletableFuture<TopicRead> read(CatalogAccess from, Topic topic) {
     boolean mayBeStored =
@@ -214,9 +181,7 @@ public final class ServiceExplainer {
     List<ExplanationStep> steps = new ArrayList<>(found.steps());
     if (awaitsPermissions) {
       steps.add(
-          new ExplanationStep(
-              ExplanationStep.Link.ACCESS,
-              ExplanationStep.Finding.STOPS,
+          Link.ACCESS.stops(
               "DNS answers SERVFAIL, because no server has told this agent yet which services and"
                   + " nodes the DNS token may read",
               catalog.refusal().isEmpty()
@@ -229,9 +194,7 @@ public final class ServiceExplainer {
           && check.status() == CheckStatus.CRITICAL
           && !check.output().isEmpty()) {
         steps.add(
-            new ExplanationStep(
-                ExplanationStep.Link.RESOLVER,
-                ExplanationStep.Finding.NOTE,
+            Link.RESOLVER.note(
                 "programs on " + here.node() + " cannot resolve any service name",
                 "fix what the resolver check found: " + check.output()));
       }

@@ -4,9 +4,9 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.os.Failures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -53,12 +53,9 @@ record TopicRead(@Nullable PublishedState published, String failure, boolean fro
   }
 
   private static String reason(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    return cause instanceof TimeoutException
+
+    return Failures.cause(failure) instanceof TimeoutException
         ? "no answer for " + TIMEOUT_SECONDS + "s"
-        : String.valueOf(cause.getMessage());
+        : Failures.reason(failure);
   }
 }

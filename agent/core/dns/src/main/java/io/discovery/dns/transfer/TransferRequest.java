@@ -6,7 +6,6 @@ import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
 import io.discovery.dns.Zone;
 import io.discovery.dns.ZoneContent;
-import io.discovery.dns.wire.RecordData;
 import io.discovery.dns.wire.ResourceRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,11 +145,7 @@ public final class TransferRequest {
   }
 
   private ResourceRecord authority(int serial) {
-    int ttl = dns.negativeTtlSeconds();
-    return new ResourceRecord(
-        zone.apex(),
-        ttl,
-        new RecordData.Soa(zone.primary(), zone.mailbox(), serial, settings.timers(), ttl));
+    return zone.authority(serial, settings.timers(), dns.negativeTtlSeconds());
   }
 
   private void add(ResourceRecord record) {

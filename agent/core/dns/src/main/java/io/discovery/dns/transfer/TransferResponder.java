@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,16 +36,13 @@ public final class TransferResponder {
 
   private final DnsSettings dns;
   private final TransferSettings settings;
-  private final List<Zone> zones = new ArrayList<>();
+  private final List<Zone> zones;
 
   /** Creates a responder for the domains of the settings. */
   public TransferResponder(DnsSettings dns, TransferSettings settings) {
     this.dns = dns;
     this.settings = settings;
-    zones.add(Zone.of(dns.domain()));
-    if (!dns.altDomain().isEmpty()) {
-      zones.add(Zone.of(dns.altDomain()));
-    }
+    zones = dns.zones();
   }
 
   /** The number of zones. */

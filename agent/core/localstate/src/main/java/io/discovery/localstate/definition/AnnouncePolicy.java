@@ -1,6 +1,8 @@
 package io.discovery.localstate.definition;
 
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 public enum AnnouncePolicy {
   /** As soon as it is declared; its checks decide. The default. */
-  AT_ONCE("at_once"),
+  AT_ONCE,
 
   /**
    * After the Puppet run that creates the definition: the run may install what the service needs
    * only later.
    */
-  AFTER_RUN("after_run");
+  AFTER_RUN;
 
   /** Prefix of the ids of the checks that hold back a new service. */
   public static final String CHECK_PREFIX = "announce:";
@@ -28,25 +30,14 @@ public enum AnnouncePolicy {
   public static final String RESERVED =
       "ids that begin with \"" + CHECK_PREFIX + "\" are reserved for the agent; choose another id";
 
-  private final String word;
-
-  AnnouncePolicy(String word) {
-    this.word = word;
-  }
-
   /** The value of the key in definitions. */
   public String word() {
-    return word;
+    return name().toLowerCase(Locale.ROOT);
   }
 
   /** The policy for a value of the key; empty if there is none. */
   public static Optional<AnnouncePolicy> parse(String word) {
-    for (AnnouncePolicy one : values()) {
-      if (one.word.equals(word)) {
-        return Optional.of(one);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(each -> each.word().equals(word)).findFirst();
   }
 
   /** Id of the check that holds back the service and gives the reason. */

@@ -15,8 +15,10 @@ import java.util.regex.Pattern;
 
 /**
  * Explains what keeps even a healthy instance out of an answer: filters, ACLs, name and address.
+ *
+ * @param anyIpv4 whether an answered instance has an IPv4 address
  */
-final class AnswerSteps {
+record AnswerSteps(ExplanationRequest question, DnsRules dns, boolean anyIpv4) {
   /** RFC 1035 §2.3.4, in bytes. */
   private static final int MAX_LABEL = 63;
 
@@ -26,19 +28,6 @@ final class AnswerSteps {
    */
   private static final Pattern HOST_NAME =
       Pattern.compile("(\\w[\\w-]*\\.)*(?!\\d+\\.?$)\\w[\\w-]*\\.?");
-
-  private final ExplanationRequest question;
-  private final DnsRules dns;
-  private final boolean anyIpv4;
-
-  /**
-   * @param anyIpv4 whether an answered instance has an IPv4 address
-   */
-  AnswerSteps(ExplanationRequest question, DnsRules dns, boolean anyIpv4) {
-    this.question = question;
-    this.dns = dns;
-    this.anyIpv4 = anyIpv4;
-  }
 
   /** Explains that ACLs may be why this agent knows no instance. */
   static Optional<ExplanationStep> ofService(ExplanationRequest question, ExplanationInput input) {

@@ -16,40 +16,23 @@ import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Explains how the checks of an instance affect it, and how to repair them. */
-final class CheckSteps {
+/**
+ * Explains how the checks of an instance affect it, and how to repair them.
+ *
+ * @param query what a prepared query selects; null for the name of a service
+ * @param protectedNow whether the protect threshold keeps the instance in answers although it is
+ *     unhealthy
+ * @param external whether the node has no agent
+ */
+record CheckSteps(
+    String node,
+    Service service,
+    ExplanationInput evidence,
+    @Nullable QuerySelection query,
+    boolean protectedNow,
+    boolean external) {
   /** How much of a check's output is shown, in characters: the first line usually suffices. */
   private static final int SHOWN = 400;
-
-  private final String node;
-  private final Service service;
-  private final ExplanationInput evidence;
-  private final @Nullable QuerySelection query;
-  private final boolean onlyPassing;
-  private final boolean protectedNow;
-  private final boolean external;
-
-  /**
-   * @param query what a prepared query selects; null for the name of a service
-   * @param protectedNow whether the protect threshold keeps the instance in answers although it is
-   *     unhealthy
-   * @param external whether the node has no agent
-   */
-  CheckSteps(
-      String node,
-      Service service,
-      ExplanationInput evidence,
-      @Nullable QuerySelection query,
-      boolean protectedNow,
-      boolean external) {
-    this.node = node;
-    this.service = service;
-    this.evidence = evidence;
-    this.query = query;
-    this.onlyPassing = query == null ? evidence.here().onlyPassing() : query.onlyPassing();
-    this.protectedNow = protectedNow;
-    this.external = external;
-  }
 
   ExplanationStep of(Measured measured) {
     Check check = measured.check();
@@ -100,7 +83,7 @@ final class CheckSteps {
     String remedy =
         "correct the cause of the refusal; if the node was removed permanently, run: "
             + ShellWords.of("discovery", "force-leave", "-prune", node);
-    boolean excluded = !InstanceSelection.isHealthy(check.status(), onlyPassing);
+    boolean excluded = !InstanceSelection.isHealthy(check.status(), onlyPassing());
     return excluded && !protectedNow ? Link.NODE.stops(text, remedy) : Link.NODE.note(text, remedy);
   }
 
@@ -108,7 +91,7 @@ final class CheckSteps {
     String text =
         "the updates from " + node + " do not reach the catalog, so its health may be outdated";
     String remedy = "run \"discovery doctor\" on that node, and read its agent's log";
-    return check.status() == CheckStatus.WARNING && onlyPassing && !protectedNow
+    return check.status() == CheckStatus.WARNING && onlyPassing() && !protectedNow
         ? Link.NODE.stops(text, remedy)
         : Link.NODE.note(text, remedy);
   }
@@ -164,7 +147,7 @@ final class CheckSteps {
       case PASSING ->
           measured.flapping() ? Link.CHECK.note(text, flapping(check)) : Link.CHECK.fine(text);
       case WARNING ->
-          onlyPassing && !protectedNow
+          onlyPassing() && !protectedNow
               ? Link.CHECK.stops(
                   text,
                   remedy(measured)
@@ -290,5 +273,9 @@ final class CheckSteps {
         + at
         + ": start the program, or correct the check"
         + (place.isEmpty() ? "" : " in " + place);
+  }
+
+  private boolean onlyPassing() {
+    return query == null ? evidence.here().onlyPassing() : query.onlyPassing();
   }
 }

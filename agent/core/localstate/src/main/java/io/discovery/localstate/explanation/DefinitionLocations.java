@@ -29,12 +29,12 @@ final class DefinitionLocations {
   /** {@code file:line}, or only the file; empty if no file declares the instance. */
   static String of(ServiceReport.Declared declared, List<ExplanationInput.File> files) {
     String path = declared.owner() instanceof Owner.File owner ? owner.path() : "";
-    return of(path, new DeclaredId(DeclaredId.Kind.SERVICE, declared.service().id()), files);
+    return of(path, DeclaredId.service(declared.service().id()), files);
   }
 
   /** The same for a check, which may be in another file than its service. */
   static String of(ServiceReport.Measured measured, List<ExplanationInput.File> files) {
-    return of(measured.file(), new DeclaredId(DeclaredId.Kind.CHECK, measured.check().id()), files);
+    return of(measured.file(), DeclaredId.check(measured.check().id()), files);
   }
 
   private static String of(String path, DeclaredId id, List<ExplanationInput.File> files) {
@@ -63,7 +63,7 @@ final class DefinitionLocations {
                 "the newest version of "
                     + owner.path()
                     + " is refused, so an older version is in effect; the problem is at "
-                    + text(problem),
+                    + problem.withoutRemedy(),
                 remedy(problem));
           }
         }
@@ -75,14 +75,8 @@ final class DefinitionLocations {
   /** Explains a refused file of which nothing is in effect. */
   static ExplanationStep refusal(ExplanationInput.File file) {
     Problem problem = file.problems().getFirst();
-    return Link.DEFINITION.stops("its definition is refused: " + text(problem), remedy(problem));
-  }
-
-  private static String text(Problem problem) {
-    Problem withoutRemedy =
-        new Problem(
-            problem.source(), problem.at(), problem.key(), problem.value(), problem.reason(), "");
-    return withoutRemedy.toString();
+    return Link.DEFINITION.stops(
+        "its definition is refused: " + problem.withoutRemedy(), remedy(problem));
   }
 
   private static String remedy(Problem problem) {

@@ -22,6 +22,11 @@ public record Explanation(
     chains = chains.stream().sorted(ORDER).toList();
   }
 
+  /** An explanation that ends at one step, before any instance. */
+  public static Explanation stopped(ExplanationRequest question, ExplanationStep step) {
+    return new Explanation(question, List.of(step), List.of());
+  }
+
   /** Whether DNS returns any instance. */
   public boolean answered() {
     return steps.stream().noneMatch(ExplanationStep::stops)

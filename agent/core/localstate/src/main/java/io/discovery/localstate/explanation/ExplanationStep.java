@@ -67,11 +67,11 @@ public record ExplanationStep(Link link, Finding finding, String text, String re
       return new ExplanationStep(this, Finding.FINE, text, "");
     }
 
-    ExplanationStep note(String text, String remedy) {
+    public ExplanationStep note(String text, String remedy) {
       return new ExplanationStep(this, Finding.NOTE, text, remedy);
     }
 
-    ExplanationStep stops(String text, String remedy) {
+    public ExplanationStep stops(String text, String remedy) {
       return new ExplanationStep(this, Finding.STOPS, text, remedy);
     }
   }

@@ -60,7 +60,7 @@ public final class QueryExplanation {
     String list =
         "list the queries with GET /v1/query (a query template is looked up by name, not by its"
             + " ID); if a query from a file is missing, look for that file in a server's log";
-    return stopped(
+    return Explanation.stopped(
         question,
         Link.QUERY.stops(
             "no prepared query has the name or ID \""
@@ -71,7 +71,7 @@ public final class QueryExplanation {
 
   /** Explains that the queries of the requested datacenter cannot be read. */
   public static Explanation unavailable(ExplanationRequest question, String why) {
-    return stopped(
+    return Explanation.stopped(
         question,
         Link.CLUSTER.stops(
             "DNS answers SERVFAIL, because this agent cannot fetch the prepared query: " + why,
@@ -83,13 +83,9 @@ public final class QueryExplanation {
   /** Explains that the queries cannot be read, because the servers refuse this agent. */
   public static Explanation refused(ExplanationRequest question, String refusal) {
     ExplanationStep cause = ServerRefusal.step(refusal);
-    return stopped(
+    return Explanation.stopped(
         question,
         Link.CLUSTER.stops("DNS answers SERVFAIL, because " + cause.text(), cause.remedy()));
-  }
-
-  private static Explanation stopped(ExplanationRequest question, ExplanationStep step) {
-    return new Explanation(question, List.of(step), List.of());
   }
 
   /** Whether DNS tries a further datacenter, if there is one. */

@@ -64,12 +64,8 @@ final class IdClaim {
     }
 
     ServiceItem without(DeclaredId check) {
-      List<CheckDefinition> rest = new ArrayList<>();
-      for (CheckDefinition one : definition.checks()) {
-        if (!DeclaredId.check(one.id()).equals(check)) {
-          rest.add(one);
-        }
-      }
+      List<CheckDefinition> rest = new ArrayList<>(definition.checks());
+      rest.removeIf(one -> DeclaredId.check(one.id()).equals(check));
       return new ServiceItem(
           new ServiceDefinition(definition.service(), rest, definition.announce()));
     }
@@ -89,12 +85,8 @@ final class IdClaim {
 
   static List<Item> itemsOf(Declaration declaration) {
     List<Item> items = new ArrayList<>();
-    for (ServiceDefinition service : declaration.services()) {
-      items.add(new ServiceItem(service));
-    }
-    for (CheckDefinition check : declaration.checks()) {
-      items.add(new CheckItem(check));
-    }
+    declaration.services().forEach(service -> items.add(new ServiceItem(service)));
+    declaration.checks().forEach(check -> items.add(new CheckItem(check)));
     return items;
   }
 }

@@ -169,12 +169,8 @@ final class IdClaims {
 
   /** Whether any definition of this file is in effect. */
   boolean holdsAny(String path) {
-    for (IdClaim claim : byPath.getOrDefault(path, Map.of()).values()) {
-      if (claim.inEffect != null) {
-        return true;
-      }
-    }
-    return false;
+    return byPath.getOrDefault(path, Map.of()).values().stream()
+        .anyMatch(it -> it.inEffect != null);
   }
 
   /** Whether the definitions in effect may have changed since the last call. */

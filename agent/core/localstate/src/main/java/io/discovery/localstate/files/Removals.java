@@ -1,7 +1,6 @@
 package io.discovery.localstate.files;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,15 +62,12 @@ public final class Removals<T> {
 
   /** Returns the removals that take effect now, and forgets them. */
   public List<T> takeDue(long now) {
-    List<T> due = new ArrayList<>();
-    for (Map.Entry<T, Removal> each : delayed.entrySet()) {
-      if (now - dueAt(each.getValue()) >= 0) {
-        due.add(each.getKey());
-      }
-    }
-    for (T each : due) {
-      delayed.remove(each);
-    }
+    List<T> due =
+        delayed.entrySet().stream()
+            .filter(each -> now - dueAt(each.getValue()) >= 0)
+            .map(Map.Entry::getKey)
+            .toList();
+    due.forEach(delayed::remove);
     return due;
   }
 
@@ -82,11 +78,7 @@ public final class Removals<T> {
 
   /** When the next removal is due unless the run ends; {@link Long#MAX_VALUE} for never. */
   long wakeAt() {
-    long earliest = Long.MAX_VALUE;
-    for (Removal each : delayed.values()) {
-      earliest = Math.min(earliest, dueAt(each));
-    }
-    return earliest;
+    return delayed.values().stream().mapToLong(this::dueAt).min().orElse(Long.MAX_VALUE);
   }
 
   private long dueAt(Removal removal) {

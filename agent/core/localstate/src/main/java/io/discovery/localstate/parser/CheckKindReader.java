@@ -24,12 +24,8 @@ final class CheckKindReader {
   /** Returns null if it refused the check because it has no kind. */
   static @Nullable Read read(Fields fields, DefinitionPermissions trust) {
     fields.alias(ScriptKeys.ARGS.name(), ScriptKeys.ARGS.others().toArray(String[]::new));
-    List<CheckKindSchema> asked = new ArrayList<>();
-    for (CheckKindSchema kind : CheckKindTable.ALL) {
-      if (kind.given(fields)) {
-        asked.add(kind);
-      }
-    }
+    List<CheckKindSchema> asked = new ArrayList<>(CheckKindTable.ALL);
+    asked.removeIf(kind -> !kind.given(fields));
     // The command of a docker check runs in the container only.
     if (asked.contains(DockerKeys.KIND)) {
       asked.remove(ScriptKeys.KIND);
@@ -76,12 +72,11 @@ final class CheckKindReader {
   }
 
   private static String givenBy(CheckKindSchema kind, Fields fields) {
-    for (DefinitionKey key : kind.selectorKeys()) {
-      if (key.given(fields)) {
-        return key.name();
-      }
-    }
-    throw new IllegalStateException("internal error: no key is set for the kind " + kind.name());
+    return kind.selectorKeys().stream()
+        .filter(key -> key.given(fields))
+        .findFirst()
+        .orElseThrow()
+        .name();
   }
 
   private static void known(Fields fields) {

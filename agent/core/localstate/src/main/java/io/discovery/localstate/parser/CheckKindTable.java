@@ -23,11 +23,7 @@ final class CheckKindTable {
 
   /** The keys that select a kind, as text: {@code a, b or c}. */
   static String selectorKeyNames() {
-    StringBuilder text = new StringBuilder();
-    for (int i = 0; i < ALL.size(); i++) {
-      text.append(i == 0 ? "" : i == ALL.size() - 1 ? " or " : ", ");
-      text.append(ALL.get(i).selectorKeys().getFirst().name());
-    }
-    return text.toString();
+    List<String> names = ALL.stream().map(kind -> kind.selectorKeys().getFirst().name()).toList();
+    return String.join(", ", names.subList(0, names.size() - 1)) + " or " + names.getLast();
   }
 }

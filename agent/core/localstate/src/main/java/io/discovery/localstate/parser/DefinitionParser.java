@@ -49,17 +49,13 @@ public final class DefinitionParser {
       FileFormat format,
       Collection<String> configKeys,
       DefinitionPermissions trust) {
-    try {
-      return file(source, format.readObject(source, bytes), configKeys, trust);
-    } catch (DocumentException e) {
-      return new ParseResult.Refused<>(List.of(e.problem()));
-    }
+    return guarded(source, () -> file(source, format.readObject(source, bytes), configKeys, trust));
   }
 
   /** Reads a definition file with full permissions from its parsed document. */
   public static ParseResult<Declared> file(
       String source, Value.Obj top, Collection<String> configKeys) {
-    return file(source, top, configKeys, DefinitionPermissions.FULL);
+    return guarded(source, () -> file(source, top, configKeys, DefinitionPermissions.FULL));
   }
 
   private static ParseResult<Declared> file(
@@ -67,28 +63,21 @@ public final class DefinitionParser {
     if (SourceKind.classify(top, configKeys) == SourceKind.CONFIG) {
       return new ParseResult.Accepted<>(Declared.NOTHING, List.of());
     }
-    return declared(source, top, configKeys, trust, Origin.FILE);
+    return read(source, top, configKeys, trust, Origin.FILE);
   }
 
   /** Reads a registration over the API that the agent has stored in the format of files. */
   public static ParseResult<Declared> stored(
       String source, byte[] bytes, DefinitionPermissions trust) {
-    try {
-      Value.Obj top = JsonDocument.readObject(source, bytes);
-      return declared(source, top, List.of(), trust, Origin.STORE);
-    } catch (DocumentException e) {
-      return new ParseResult.Refused<>(List.of(e.problem()));
-    }
+    return guarded(
+        source,
+        () -> read(source, JsonDocument.readObject(source, bytes), List.of(), trust, Origin.STORE));
   }
 
-  private static ParseResult<Declared> declared(
-      String source,
-      Value.Obj top,
-      Collection<String> configKeys,
-      DefinitionPermissions trust,
-      Origin origin) {
+  private static ParseResult<Declared> guarded(
+      String source, ReadGuard.Reader<ParseResult<Declared>> reader) {
     try {
-      return ReadGuard.read(source, () -> read(source, top, configKeys, trust, origin));
+      return ReadGuard.read(source, reader);
     } catch (DocumentException e) {
       return new ParseResult.Refused<>(List.of(e.problem()));
     }
