@@ -15,7 +15,8 @@ import java.util.logging.LogRecord;
 /**
  * Writes the log on a thread of its own, so that a reader that stalls, such as a hung journal,
  * stops nothing else. While the reader keeps up, a line is written before its caller goes on, so a
- * crash loses none. Any thread.
+ * crash loses none. Only in a flood, as when a whole site registers, are the lines below a warning
+ * written in batches. Any thread.
  */
 final class QueuedHandler extends Handler {
   /** Most characters that wait for the reader: some thousand lines. Further lines are dropped. */
@@ -24,6 +25,12 @@ final class QueuedHandler extends Handler {
   /** How long a caller waits for its line; far less than an election timeout. */
   private static final Duration WRITE_TIMEOUT = Duration.ofMillis(100);
 
+  /** Lines in a second from which on they are a flood; more than a start writes. */
+  static final int FLOOD = 100;
+
+  /** How long the lines of a flood are collected. A killed agent loses these. */
+  private static final Duration BATCH = Duration.ofMillis(20);
+
   private final OutputStream out;
   private final Loop writer = Scheduler.SYSTEM.loop("log", this::write);
   private StringBuilder waiting = new StringBuilder();
@@ -31,6 +38,8 @@ final class QueuedHandler extends Handler {
   private long written;
   private long dropped;
   private long droppedAndReported;
+  private long second;
+  private long acceptedBeforeSecond;
 
   /** Whether a caller has waited in vain. No other one waits until all lines are written. */
   private boolean stalled;
@@ -43,17 +52,28 @@ final class QueuedHandler extends Handler {
   @Override
   public void publish(LogRecord event) {
     if (isLoggable(event)) {
-      add(getFormatter().format(event));
+      add(getFormatter().format(event), event);
     }
   }
 
-  private synchronized void add(String line) {
+  private synchronized void add(String line, LogRecord event) {
     if (waiting.length() >= MAX_WAITING) {
       dropped++;
       return;
     }
     waiting.append(line);
+    if (event.getMillis() / 1000 != second) {
+      second = event.getMillis() / 1000;
+      acceptedBeforeSecond = accepted;
+    }
     accepted++;
+    // A writer that falls behind slows the flood down, so that no line is dropped.
+    if (accepted - acceptedBeforeSecond > FLOOD
+        && event.getLevel().intValue() < Level.WARNING.intValue()
+        && waiting.length() < MAX_WAITING / 4) {
+      writer.wakeWithin(BATCH);
+      return;
+    }
     writer.wake();
     if (!stalled && !awaitWritten(WRITE_TIMEOUT)) {
       stalled = true;

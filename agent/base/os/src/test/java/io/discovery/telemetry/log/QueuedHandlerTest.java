@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
@@ -23,9 +25,16 @@ class QueuedHandlerTest {
   private final CompletableFuture<Boolean> reading = new CompletableFuture<>();
   private final CompletableFuture<Boolean> writing = new CompletableFuture<>();
   private final ByteArrayOutputStream read = new ByteArrayOutputStream();
+  private final AtomicInteger writes = new AtomicInteger();
   private final QueuedHandler handler =
       new QueuedHandler(
           new OutputStream() {
+            @Override
+            public void write(byte[] lines) throws IOException {
+              writes.incrementAndGet();
+              super.write(lines);
+            }
+
             @Override
             public void write(int b) throws IOException {
               writing.complete(true);
@@ -38,7 +47,12 @@ class QueuedHandlerTest {
           new LogFormat());
 
   private void log(String text) {
-    LogRecord event = new LogRecord(Level.INFO, text);
+    log(Level.INFO, text);
+  }
+
+  private void log(Level level, String text) {
+    LogRecord event = new LogRecord(level, text);
+    event.setInstant(Instant.EPOCH);
     event.setLoggerName("io.discovery.test");
     handler.publish(event);
   }
@@ -68,5 +82,19 @@ class QueuedHandlerTest {
     log("two");
     assertTrue(handler.awaitWritten(LONG));
     assertEquals(2, handler.dropped());
+  }
+
+  @Test
+  void aFloodIsWrittenInBatchesWithoutALoss() {
+    reading.complete(true);
+    int count = 20 * QueuedHandler.FLOOD;
+    for (int i = 0; i < count; i++) {
+      log("line " + i);
+    }
+    log(Level.WARNING, "last");
+
+    assertTrue(handler.awaitWritten(LONG));
+    assertEquals(count + 1, read.toString(StandardCharsets.UTF_8).lines().count());
+    assertTrue(writes.get() < count / 2, writes + " writes");
   }
 }
