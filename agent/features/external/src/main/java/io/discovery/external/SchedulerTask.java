@@ -50,8 +50,12 @@ final class SchedulerTask implements LeaderTask.Work {
     changes = new TopicWakeup(agent.catalog(), new Topic.Externals(), task);
   }
 
+  /** The thread begins with the first external service. */
   void start() {
-    task.wake();
+    changes.renew();
+    if (agent.state().external().index() > 0) {
+      task.wake();
+    }
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.discovery.backend.PublishedState;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.mirror.Mirror;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.time.Duration;
@@ -60,10 +61,27 @@ public final class ConsulMirror implements LeaderTask.Work, Feature.Running {
     use(values.get(MirrorKeys.SETTINGS).only());
   }
 
-  /** Sets what the files say; null if none has the key. The first call starts the task. */
+  /** Sets what the files say; null if none has the key. */
   public void use(@Nullable MirrorSettings configured) {
+    boolean wasConfigured = settings != null;
     settings = configured;
-    task.wake();
+    if (wasConfigured || configured != null) {
+      task.wake();
+    }
+  }
+
+  @Override
+  public void start(Feature.Serving serving) {
+    awaitEntries();
+  }
+
+  /** Without the key, the thread begins only when the catalog has mirrored entries. */
+  private void awaitEntries() {
+    if (markers() > 0) {
+      task.wake();
+    } else if (!closed) {
+      Scheduler.SYSTEM.after(IDLE, () -> Scheduler.SYSTEM.shared().execute(this::awaitEntries));
+    }
   }
 
   @Override
