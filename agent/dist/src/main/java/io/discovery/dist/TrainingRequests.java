@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The requests of the training run. Each interface is used once, so that its classes are in the
- * cache. Frequent requests are repeated, so that the cache gets useful profiles.
+ * The requests of the training run. Each interface that a plain agent serves is used once, so that
+ * its classes are in the cache. Frequent requests are repeated, so that the cache gets useful
+ * profiles. Optional features get no request: every agent would keep their classes in memory.
  */
 final class TrainingRequests {
   private static final int HOT_ROUNDS = 2_000;
@@ -47,15 +48,10 @@ final class TrainingRequests {
           "/v1/agent/checks",
           "/v1/agent/interventions",
           "/v1/agent/why/web",
-          "/v1/agent/why/training.query.consul",
           "/v1/agent/check/service:api/history",
           "/v1/catalog/datacenters",
-          "/v1/operator/datacenters",
           "/v1/operator/autopilot/state",
           "/v1/operator/usage",
-          "/v1/overview",
-          "/v1/overview/services",
-          "/v1/overview/instances?service=web",
           "/v1/catalog/nodes",
           "/v1/catalog/services",
           "/v1/catalog/services?filter=ServicePort!=0",
@@ -73,24 +69,7 @@ final class TrainingRequests {
           "/v1/coordinate/nodes",
           "/v1/session/list",
           "/v1/session/node/training",
-          "/v1/snapshot/list",
           "/v1/timeline/stored",
-          "/v1/git/status",
-          "/v1/notify/status",
-          "/v1/timeline?since=2h",
-          "/v1/timeline?service=web&since=7d&limit=10",
-          "/v1/timeline/availability/web",
-          "/v1/timeline/last-change?node=training&id=web",
-          "/v1/rolling/status",
-          "/v1/expected/absent",
-          "/v1/fleet/consumers/web",
-          "/v1/fleet/lookups/training",
-          "/v1/fleet/puppet",
-          "/v1/agent/rolling",
-          "/v1/agent/rolling/connect?of=training&id=web",
-          "/v1/agent/templates",
-          "/v1/external/services",
-          "/v1/sd/prometheus",
           "/v1/no/such/path");
 
   private final TrainedAgent agent;
@@ -105,7 +84,6 @@ final class TrainingRequests {
     agent.awaitLeader();
     write();
     lock();
-    preparedQuery();
     members();
     define();
     for (int round = 0; round < WARM_ROUNDS; round++) {
@@ -121,9 +99,6 @@ final class TrainingRequests {
     agent.second().train(agent);
     blockingQuery();
     snapshot();
-    agent
-        .definitions()
-        .write("watch.json", "{\"watches\": [{\"type\": \"nodes\", \"args\": [\"/bin/true\"]}]}");
     agent.command(List.of("reload"), Map.of());
     agent.http("PUT", "/v1/agent/service/deregister/api", "");
     agent.http("DELETE", "/v1/kv/training?recurse", "");
@@ -144,10 +119,6 @@ final class TrainingRequests {
         {"Name": "api", "Port": 9000, "Tags": ["a"], "Check": {"TTL": "60s"}}
         """);
     agent.http("PUT", "/v1/agent/check/pass/service:api?note=well", "");
-    agent.http("PUT", "/v1/notify/silence/service/api?reason=training", "");
-    agent.http("PUT", "/v1/rolling/accept?service=api", "");
-    agent.http("PUT", "/v1/rolling/permit/training?turn=none", "");
-    agent.http("DELETE", "/v1/rolling/permit/training", "");
     agent.http("PUT", "/v1/agent/check/fail/service:api?note=ill", "");
     agent.http("PUT", "/v1/agent/check/pass/service:api?note=well", "");
   }
@@ -178,12 +149,6 @@ final class TrainingRequests {
     agent.http("GET", "/v1/session/info/" + id, "");
   }
 
-  private void preparedQuery() throws IOException {
-    agent.http(
-        "POST", "/v1/query", "{\"Name\": \"training\", \"Service\": {\"Service\": \"web\"}}");
-    agent.http("GET", "/v1/query/training/execute", "");
-  }
-
   private void define() throws IOException {
     String definition =
         """
@@ -210,7 +175,6 @@ final class TrainingRequests {
             query("consul.service.discovery", TYPE_ANY),
             query("training.node.discovery", TYPE_A),
             query("training.node.discovery", TYPE_AAAA),
-            query("training.query.discovery", TYPE_SRV),
             query("nothing.service.discovery", TYPE_A),
             query("1.0.0.127.in-addr.arpa", TYPE_PTR),
             query("discovery", TYPE_SOA));
