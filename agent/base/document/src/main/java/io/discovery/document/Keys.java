@@ -18,16 +18,14 @@ public final class Keys {
 
   /** The normalised key, which is equal for all spellings. */
   public static String fold(String key) {
-    StringBuilder folded = new StringBuilder(key.length());
-    for (int i = 0; i < key.length(); i++) {
-      char c = key.charAt(i);
-      if (c >= 'A' && c <= 'Z') {
-        folded.append((char) (c + ('a' - 'A')));
-      } else if (c != '_') {
-        folded.append(c);
+    char[] folded = key.toCharArray();
+    int length = 0;
+    for (char c : folded) {
+      if (c != '_') {
+        folded[length++] = c >= 'A' && c <= 'Z' ? (char) (c + ('a' - 'A')) : c;
       }
     }
-    return folded.toString();
+    return new String(folded, 0, length);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.NodeEntry;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ public final class Expectations {
 
   /** All absent instances. */
   public static List<Absence> absent(Snapshot state) {
-    return shown(state, state.expected().absences().values().stream());
+    return shown(state, state.expected().absences().values());
   }
 
   /** The absent instances of a service. */
@@ -29,11 +30,13 @@ public final class Expectations {
 
   /** The absent instances of a machine. */
   public static List<Absence> absentOn(Snapshot state, String node) {
-    return shown(state, state.expected().absencesOn(node).stream());
+    return shown(state, state.expected().absencesOn(node));
   }
 
-  private static List<Absence> shown(Snapshot state, Stream<Absence> all) {
-    return all.filter(each -> each.declared() && !isRegistered(state, each.key())).toList();
+  private static List<Absence> shown(Snapshot state, Collection<Absence> all) {
+    return all.isEmpty()
+        ? List.of()
+        : all.stream().filter(each -> each.declared() && !isRegistered(state, each.key())).toList();
   }
 
   /** The registered and the absent instances of a service. */
@@ -56,11 +59,12 @@ public final class Expectations {
 
   /** The same for the instances of a machine. */
   public static List<Absence> stoppedOn(Snapshot state, String node) {
-    return counted(state, state.expected().absencesOn(node).stream());
+    return counted(state, state.expected().absencesOn(node));
   }
 
-  private static List<Absence> counted(Snapshot state, Stream<Absence> all) {
-    return all.filter(
+  private static List<Absence> counted(Snapshot state, List<Absence> all) {
+    return all.stream()
+        .filter(
             each ->
                 each.stopped() && state.clusterTime() - each.sinceMillis() < Absence.STOPPED_MILLIS)
         .toList();

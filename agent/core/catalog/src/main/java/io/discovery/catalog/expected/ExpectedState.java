@@ -4,12 +4,12 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.invariant.Invariant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
 import org.pcollections.TreePMap;
@@ -60,7 +60,7 @@ public record ExpectedState(
   /** Only the absences of a service. */
   public ExpectedState ofService(String service) {
     ExpectedState kept = EMPTY;
-    for (Absence each : absencesOf(service).toList()) {
+    for (Absence each : absencesOf(service)) {
       kept = kept.plus(each);
     }
     return kept;
@@ -91,29 +91,35 @@ public record ExpectedState(
   }
 
   List<Absence> absencesOn(String node) {
-    return onNode(absences, node).toList();
+    return onNode(absences, node);
   }
 
   boolean hasDeclaredAbsence(String node) {
-    return onNode(absences, node).anyMatch(Absence::declared);
+    return absencesOn(node).stream().anyMatch(Absence::declared);
   }
 
-  Stream<Absence> absencesOf(String service) {
-    return byService.getOrDefault(FoldedNames.fold(service), TreePSet.empty()).stream()
-        .map(key -> Invariant.present(absences.get(key), "absence of a service"));
+  List<Absence> absencesOf(String service) {
+    PSortedSet<InstanceKey> keys = byService.get(FoldedNames.fold(service));
+    return keys == null
+        ? List.of()
+        : keys.stream()
+            .map(key -> Invariant.present(absences.get(key), "absence of a service"))
+            .toList();
   }
 
   List<Removal> removalsOn(String node) {
-    return onNode(removals, node).toList();
+    return onNode(removals, node);
   }
 
-  private static <T> Stream<T> onNode(PSortedMap<InstanceKey, T> all, String node) {
+  private static <T> List<T> onNode(PSortedMap<InstanceKey, T> all, String node) {
     String folded = FoldedNames.fold(node);
-    return Stream.iterate(
-            all.ceilingEntry(new InstanceKey(folded, "")),
-            each -> each != null && each.getKey().node().equals(folded),
-            each -> all.higherEntry(each.getKey()))
-        .map(Map.Entry::getValue);
+    List<T> found = new ArrayList<>();
+    Map.Entry<InstanceKey, T> each = all.ceilingEntry(new InstanceKey(folded, ""));
+    while (each != null && each.getKey().node().equals(folded)) {
+      found.add(each.getValue());
+      each = all.higherEntry(each.getKey());
+    }
+    return found;
   }
 
   ExpectedState with(String node, MachinePlan plan) {

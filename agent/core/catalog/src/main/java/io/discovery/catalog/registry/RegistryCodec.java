@@ -10,6 +10,7 @@ import io.discovery.catalog.wire.NodeScoped;
 import io.discovery.catalog.wire.ServiceIndex;
 import io.discovery.catalog.wire.SnapshotHeader;
 import io.discovery.catalog.wire.SnapshotRecord;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -185,11 +186,11 @@ public final class RegistryCodec {
   }
 
   public static Command decode(io.discovery.catalog.wire.Register m) {
-    return new Command.Register(
-        decode(m.getNode()),
-        m.getKeepNode(),
-        m.getServicesList().stream().map(RegistryCodec::decode).toList(),
-        m.getChecksList().stream().map(RegistryCodec::decode).toList());
+    List<Service> services = new ArrayList<>();
+    m.getServicesList().forEach(service -> services.add(decode(service)));
+    List<Check> checks = new ArrayList<>();
+    m.getChecksList().forEach(check -> checks.add(decode(check)));
+    return new Command.Register(decode(m.getNode()), m.getKeepNode(), services, checks);
   }
 
   public static io.discovery.catalog.wire.UpdateCoordinate encode(Command.UpdateCoordinate c) {

@@ -1,16 +1,17 @@
 package io.discovery.timeline.core.derive;
 
 import io.discovery.catalog.AppliedEntry;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclToken;
-import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.expected.Expectations;
-import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** Collects the events of one entry, gives them their position and time, and limits their size. */
 final class EntryEvents {
@@ -54,12 +55,13 @@ final class EntryEvents {
         .token(line(given.token()))
         .version(line(given.version()));
     if (!given.services().isEmpty()) {
-      event.services(
-          given.services().stream()
-              .filter(it -> !name(it).isEmpty())
-              .distinct()
-              .limit(MAX_SERVICES)
-              .toList());
+      Set<String> services = new LinkedHashSet<>();
+      for (String each : given.services()) {
+        if (services.size() < MAX_SERVICES && !name(each).isEmpty()) {
+          services.add(each);
+        }
+      }
+      event.services(List.copyOf(services));
     }
     if (!given.details().isEmpty()) {
       event.details(
@@ -98,14 +100,15 @@ final class EntryEvents {
 
   /** Sets the machine of an event, with the services that it has or had before the entry. */
   Event.Builder onMachine(Event.Builder event, String node) {
-    Stream<Service> registered =
-        Stream.of(entry.before(), entry.after())
-            .flatMap(state -> state.registry().node(node).stream())
-            .flatMap(on -> on.services().values().stream())
-            .map(Versioned::value);
-    Stream<Service> absent =
-        Expectations.absentOn(entry.before(), node).stream().map(Absence::service);
-    return event.node(node).services(Stream.concat(registered, absent).map(Service::name).toList());
+    List<String> services = new ArrayList<>();
+    for (Snapshot state : List.of(entry.before(), entry.after())) {
+      NodeEntry on = state.registry().findNode(node);
+      if (on != null) {
+        on.services().values().forEach(each -> services.add(each.value().name()));
+      }
+    }
+    Expectations.absentOn(entry.before(), node).forEach(it -> services.add(it.service().name()));
+    return event.node(node).services(services);
   }
 
   /** A name that is too long is left out, because a part of it could have other permissions. */

@@ -17,6 +17,7 @@ import io.discovery.timeline.core.EventKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,7 +83,7 @@ final class InstanceEvents {
 
   void add(List<NodeDiff> nodes) {
     Map<String, Set<String>> byNode = new HashMap<>();
-    nodes.forEach(node -> byNode.put(FoldedNames.fold(node.name()), new HashSet<>(node.instances)));
+    nodes.forEach(node -> byNode.put(FoldedNames.fold(node.name()), node.instances));
     if (before.expected().index() != after.expected().index()) {
       addOtherAbsences(before, after, byNode);
       addOtherAbsences(after, before, byNode);
@@ -138,25 +139,27 @@ final class InstanceEvents {
         tallies.computeIfAbsent(
             service, _ -> new Tally(before.registry().instances(service), onlyPassing));
     InstanceSelection was = tally.selection();
-    Counts from = tally.counts(Expectations.absent(before, service).size());
-    long failedBefore = failed(tally, before, service);
+    List<Absence> absent = Expectations.absent(before, service);
+    Counts from = tally.counts(absent.size());
+    long failedBefore = failed(tally, absent);
     changes.values().forEach(it -> tally.replace(it.before.registered(), it.after.registered()));
     InstanceSelection now = tally.selection();
-    Counts to = tally.counts(Expectations.absent(after, service).size());
-    outages.follow(
-        service,
-        new Outages.Step(
-            changes.values().iterator().next().latest().service().value().name(),
-            changes.values().stream()
-                .map(it -> it.latest().node().value().name())
-                .distinct()
-                .toList(),
-            failedBefore,
-            failed(tally, after, service),
-            changes.values().stream().anyMatch(Change::wasExpectedToWork),
-            from,
-            to),
-        events.entry.wallMillis());
+    absent = Expectations.absent(after, service);
+    Counts to = tally.counts(absent.size());
+    long failed = failed(tally, absent);
+    if (failedBefore > 0 || failed > 0 || outages.isOpen(service)) {
+      Set<String> machines = new LinkedHashSet<>();
+      boolean unplanned = false;
+      for (Change change : changes.values()) {
+        machines.add(change.latest().node().value().name());
+        unplanned |= change.wasExpectedToWork();
+      }
+      String name = changes.values().iterator().next().latest().service().value().name();
+      outages.follow(
+          service,
+          new Outages.Step(name, List.copyOf(machines), failedBefore, failed, unplanned, from, to),
+          events.entry.wallMillis());
+    }
     if (tally.isEmpty()) {
       tallies.remove(service);
     }
@@ -176,9 +179,12 @@ final class InstanceEvents {
     }
   }
 
-  private static long failed(Tally tally, Snapshot state, String service) {
-    return tally.failed()
-        + Expectations.absent(state, service).stream().filter(it -> it.state().isDown()).count();
+  private static long failed(Tally tally, List<Absence> absent) {
+    long failed = tally.failed();
+    for (Absence each : absent) {
+      failed += each.state().isDown() ? 1 : 0;
+    }
+    return failed;
   }
 
   private static @Nullable EventKind kind(Change change, boolean wasIn, boolean isIn, Tally tally) {

@@ -90,8 +90,11 @@ final class NodeDiff {
         compareService(
             each.id(), before.services().get(each.id()), after.services().get(each.id()));
       }
-      for (String id : c.checks().stream().map(Check::id).distinct().toList()) {
-        compareCheck(before.checks().get(id), after.checks().get(id));
+      Set<String> seen = new HashSet<>();
+      for (Check each : c.checks()) {
+        if (seen.add(each.id())) {
+          compareCheck(before.checks().get(each.id()), after.checks().get(each.id()));
+        }
       }
     } else {
       MapDiff.between(servicesOf(before), servicesOf(after), this::compareService);
@@ -126,7 +129,7 @@ final class NodeDiff {
 
   /** The instances with these ids that a node has, by id. Looks at its checks only once. */
   static Map<String, Instance> instancesOf(@Nullable NodeEntry node, Set<String> ids) {
-    if (node == null || ids.stream().noneMatch(node.services()::containsKey)) {
+    if (node == null || !hasAny(node, ids)) {
       return Map.of();
     }
     Map<String, List<Versioned<Check>>> byInstance = new HashMap<>();
@@ -146,6 +149,15 @@ final class NodeDiff {
       }
     }
     return found;
+  }
+
+  private static boolean hasAny(NodeEntry node, Set<String> services) {
+    for (String id : services) {
+      if (node.services().containsKey(id)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static SortedMap<String, Versioned<Service>> servicesOf(@Nullable NodeEntry node) {

@@ -37,6 +37,10 @@ final class Outages {
 
   private final List<Event.Builder> found = new ArrayList<>();
 
+  boolean isOpen(String folded) {
+    return starts.containsKey(folded);
+  }
+
   void follow(String folded, Step step, long now) {
     long start = starts.getOrDefault(folded, step.failedBefore() > 0 ? UNKNOWN : NOT_OPEN);
     if (start == NOT_OPEN && step.unplanned() && step.failed() > step.failedBefore()) {
