@@ -14,9 +14,9 @@ import io.discovery.catalog.expected.TimedMaintenance;
 import io.discovery.catalog.leader.AbandonedRestore;
 import io.discovery.catalog.leader.ContactReport;
 import io.discovery.catalog.leader.Doubt;
+import io.discovery.catalog.leader.Evidence;
 import io.discovery.catalog.leader.ExpiryTimer;
 import io.discovery.catalog.leader.HealthTrust;
-import io.discovery.catalog.leader.HealthTrust.Evidence;
 import io.discovery.catalog.leader.Reconciliation;
 import io.discovery.catalog.registry.Node;
 import io.discovery.gossip.Member;
@@ -172,8 +172,8 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
     return Loop.UNTIL_WOKEN;
   }
 
-  private CompletableFuture<Evidence> ask(HealthTrust.Question question) {
-    return question == HealthTrust.Question.CONTACTS
+  private CompletableFuture<Evidence> ask(Evidence.Question question) {
+    return question == Evidence.Question.CONTACTS
         ? contacts.get().thenApply(report -> new Evidence(report, null))
         : isolated
             .get()

@@ -19,6 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +90,10 @@ public final class Reconciliation {
     public Agent(String name, String id, String address, MemberStatus memberStatus) {
       this(name, id, address, memberStatus, false);
     }
+
+    Node node() {
+      return Node.ofAgent(name, id, address);
+    }
   }
 
   /**
@@ -114,22 +121,18 @@ public final class Reconciliation {
     }
   }
 
-  /** What {@link HealthTrust} adds to gossip. Names are folded. */
-  interface Verdicts {
-    /** Returns the state of an agent that gossip reaches. */
-    default SerfHealth ofLiving(String name) {
-      return SerfHealth.ALIVE;
-    }
-
-    /** Whether the agent of a node that gossip has never reached has stopped calling. */
-    default boolean isUnheard(String name) {
-      return false;
-    }
-
-    /** Gets all failed agents, once in a step, and returns those that stay. */
-    default Set<String> kept(Set<String> failed) {
-      return Set.of();
-    }
+  /**
+   * What {@link HealthTrust} adds to gossip. Names are folded.
+   *
+   * @param ofLiving returns the state of an agent that gossip reaches
+   * @param unheard whether the agent of a node that gossip has never reached has stopped calling
+   * @param kept gets all failed agents, once in a step, and returns those that stay
+   */
+  record Verdicts(
+      Function<String, SerfHealth> ofLiving,
+      Predicate<String> unheard,
+      UnaryOperator<Set<String>> kept) {
+    static final Verdicts NONE = new Verdicts(_ -> SerfHealth.ALIVE, _ -> false, _ -> Set.of());
   }
 
   private final long reconnectNanos;
@@ -177,7 +180,7 @@ public final class Reconciliation {
    * @param now by a monotonic clock, ns; never decreases
    */
   public Output step(long now, Input input) {
-    return step(now, input, new Verdicts() {});
+    return step(now, input, Verdicts.NONE);
   }
 
   Output step(long now, Input input, Verdicts verdicts) {
@@ -187,6 +190,11 @@ public final class Reconciliation {
   static @Nullable CheckStatus health(@Nullable NodeEntry node) {
     Versioned<Check> check = node == null ? null : node.checks().get(Check.SERF_HEALTH);
     return check == null ? null : check.value().status();
+  }
+
+  /** Sets only a check of the leader: the agent itself writes everything else about its node. */
+  static Command register(Node node, Check health) {
+    return new Command.Register(node, true, List.of(), List.of(health));
   }
 
   private final class Comparison {
@@ -236,7 +244,7 @@ public final class Reconciliation {
       if (input.all()) {
         registry.nodes().forEach(this::compareAbsent);
       }
-      Set<String> kept = verdicts.kept(failed.keySet());
+      Set<String> kept = verdicts.kept().apply(failed.keySet());
       failed.forEach((name, node) -> judge(name, node, kept.contains(name)));
       seen.keySet()
           .removeIf(name -> !agents.containsKey(name) && !registry.nodes().containsKey(name));
@@ -255,9 +263,9 @@ public final class Reconciliation {
 
     private void judge(String name, Node node, boolean kept) {
       if (kept && !SerfHealth.isWithoutGossip(registry.nodes().get(name))) {
-        propose(new Command.Register(node, true, List.of(), List.of(WITHOUT_GOSSIP)), arrivals);
+        propose(register(node, WITHOUT_GOSSIP), arrivals);
       } else if (!kept && health(name) != CheckStatus.CRITICAL) {
-        propose(new Command.Register(node, true, List.of(), List.of(CRITICAL)), departures);
+        propose(register(node, CRITICAL), departures);
       }
     }
 
@@ -278,16 +286,16 @@ public final class Reconciliation {
             return;
           }
           SerfHealth shown = SerfHealth.of(node);
-          SerfHealth verdict = verdicts.ofLiving(name);
+          SerfHealth verdict = verdicts.ofLiving().apply(name);
           if (shown == null || health(name) == CheckStatus.CRITICAL) {
-            propose(register(agent, verdict.check()), arrivals);
+            propose(register(agent.node(), verdict.check()), arrivals);
           } else if (before != null && !before.equals(agent.id()) && input.leads()) {
             // Another machine has taken the name. Sessions of the previous machine would hold their
             // keys for ever. They end when the check fails; only then is the new id recorded.
             seen.put(name, before);
-            propose(register(agent, CRITICAL), departures);
+            propose(register(agent.node(), CRITICAL), departures);
           } else if (shown != verdict) {
-            propose(register(agent, verdict.check()), arrivals);
+            propose(register(agent.node(), verdict.check()), arrivals);
           }
         }
         case RESTARTING -> {
@@ -358,7 +366,7 @@ public final class Reconciliation {
       if (belongsToAgent(node) && isRenamed(agent)) {
         remove(agent.name());
       } else if (belongsToAgent(node)) {
-        failed.put(name, Node.ofAgent(agent.name(), agent.id(), agent.address()));
+        failed.put(name, agent.node());
       }
     }
 
@@ -395,12 +403,12 @@ public final class Reconciliation {
       }
       CheckStatus health = health(name);
       if (health == null) {
-        if (verdicts.isUnheard(name)) {
-          propose(new Command.Register(known, true, List.of(), List.of(UNHEARD)), departures);
+        if (verdicts.unheard().test(name)) {
+          propose(register(known, UNHEARD), departures);
         }
         return;
       }
-      if (SerfHealth.of(node) == SerfHealth.UNHEARD && !verdicts.isUnheard(name)) {
+      if (SerfHealth.of(node) == SerfHealth.UNHEARD && !verdicts.unheard().test(name)) {
         propose(new Command.DeregisterCheck(known.name(), Check.SERF_HEALTH), arrivals);
         return;
       }
@@ -414,12 +422,6 @@ public final class Reconciliation {
       } else if (health != CheckStatus.CRITICAL) {
         wakeAt = Math.min(wakeAt, certain);
       }
-    }
-
-    /** Registers only the health: the agent itself writes everything else about its node. */
-    private static Command register(Agent agent, Check health) {
-      Node node = Node.ofAgent(agent.name(), agent.id(), agent.address());
-      return new Command.Register(node, true, List.of(), List.of(health));
     }
 
     private void remove(String name) {

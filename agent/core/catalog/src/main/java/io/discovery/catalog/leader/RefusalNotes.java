@@ -37,7 +37,7 @@ final class RefusalNotes {
           && commands.size() < Reconciliation.MAX_AT_ONCE
           && !wanted.equals(shown.value().notes())
           && SerfHealth.isState(shown.value())) {
-        commands.add(new Command.Register(node, true, List.of(), List.of(state.check(wanted))));
+        commands.add(Reconciliation.register(node, state.check(wanted)));
       }
     }
     return commands;

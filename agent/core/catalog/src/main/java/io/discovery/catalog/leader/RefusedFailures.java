@@ -38,8 +38,7 @@ final class RefusedFailures {
             });
     for (RefusedFailure each : missing) {
       NodeEntry node = Objects.requireNonNull(registry.findNode(each.node()));
-      commands.add(
-          new Command.Register(node.node().value(), true, List.of(), List.of(each.check())));
+      commands.add(Reconciliation.register(node.node().value(), each.check()));
     }
     return commands.subList(0, Math.min(commands.size(), Reconciliation.MAX_AT_ONCE));
   }

@@ -64,10 +64,10 @@ class HealthTrustTest {
       refused.forEach((on, it) -> contacts.refused(now, id(on), on, it, "", state.registry()));
       ContactReport report =
           new ContactReport(heard, Map.of(), Set.of()).plus(contacts.report(now, "d", 0));
-      HealthTrust.Output output = trust.step(now, input, HealthTrust.Evidence.NONE);
+      HealthTrust.Output output = trust.step(now, input, Evidence.NONE);
       while (output.question() != null) {
-        Boolean probe = output.question() == HealthTrust.Question.ISOLATION ? isolated : null;
-        output = trust.step(now, input, new HealthTrust.Evidence(report, probe));
+        Boolean probe = output.question() == Evidence.Question.ISOLATION ? isolated : null;
+        output = trust.step(now, input, new Evidence(report, probe));
       }
       wakeAt = output.wakeAt();
       output.commands().forEach(this::apply);
@@ -383,9 +383,7 @@ class HealthTrustTest {
     assertEquals(Map.of("a", Doubt.SILENT), trust.doubts());
     var _ =
         trust.step(
-            now,
-            new Reconciliation.Input(false, state, "d", List.of(), false),
-            HealthTrust.Evidence.NONE);
+            now, new Reconciliation.Input(false, state, "d", List.of(), false), Evidence.NONE);
     assertEquals(Map.of(), trust.doubts());
   }
 

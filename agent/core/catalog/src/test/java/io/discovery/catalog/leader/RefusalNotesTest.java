@@ -37,7 +37,7 @@ class RefusalNotesTest {
         contacts.refused(now, second, "b", update, "no token", state.registry());
       }
       var input = new Reconciliation.Input(true, state, "server", agents, true);
-      var evidence = new HealthTrust.Evidence(contacts.report(now, "server", 0), false);
+      var evidence = new Evidence(contacts.report(now, "server", 0), false);
       for (Command each : trust.step(now, input, evidence).commands()) {
         state = Apply.apply(state, state.index() + 1, 0, each).next();
       }

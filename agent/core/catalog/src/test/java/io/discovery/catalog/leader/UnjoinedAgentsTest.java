@@ -39,9 +39,9 @@ class UnjoinedAgentsTest {
     for (int i = 0; i < seconds; i++) {
       now += HealthTrust.STEP_NANOS;
       Reconciliation.Input input = new Reconciliation.Input(true, state, "d", List.of(), true);
-      HealthTrust.Output output = trust.step(now, input, HealthTrust.Evidence.NONE);
+      HealthTrust.Output output = trust.step(now, input, Evidence.NONE);
       if (output.question() != null) {
-        output = trust.step(now, input, new HealthTrust.Evidence(report, false));
+        output = trust.step(now, input, new Evidence(report, false));
       }
       output.commands().forEach(this::apply);
     }

@@ -4,6 +4,7 @@ import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.leader.ContactReport;
+import io.discovery.catalog.leader.Evidence;
 import io.discovery.catalog.leader.HealthTrust;
 import io.discovery.catalog.leader.Reconciliation;
 import io.discovery.catalog.registry.CheckStatus;
@@ -54,14 +55,14 @@ final class LeaderCatalog {
   void step() {
     List<Reconciliation.Agent> agents = members().stream().map(LeaderCatalog::agent).toList();
     var input = new Reconciliation.Input(true, state, leader.name(), agents, true);
-    HealthTrust.Output output = trust.step(world.now(), input, HealthTrust.Evidence.NONE);
+    HealthTrust.Output output = trust.step(world.now(), input, Evidence.NONE);
     while (output.question() != null) {
-      Boolean probe = output.question() == HealthTrust.Question.ISOLATION ? isIsolated() : null;
+      Boolean probe = output.question() == Evidence.Question.ISOLATION ? isIsolated() : null;
       output =
           trust.step(
               world.now(),
               input,
-              new HealthTrust.Evidence(new ContactReport(callers(), Map.of(), Set.of()), probe));
+              new Evidence(new ContactReport(callers(), Map.of(), Set.of()), probe));
     }
     for (Command each : output.commands()) {
       state = Apply.apply(state, state.index() + 1, 0, each).next();

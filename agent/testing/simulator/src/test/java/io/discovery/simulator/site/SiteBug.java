@@ -72,15 +72,16 @@ public enum SiteBug {
   BELIEVES_A_SILENT_AGENT(
       "SMALL_MTU",
       "outdated health is not reported",
-      Source.TRUST.edit("doubts.put(name, doubt);", "if (!BUG) { doubts.put(name, doubt); }")),
+      Source.SURVEY.edit("doubts.put(name, doubt);", "if (!BUG) { doubts.put(name, doubt); }")),
   BELIEVES_BLOCKED_GOSSIP(
       "NO_GOSSIP",
       "a healthy instance stays unlisted",
-      Source.TRUST.edit("filter(this::runs)", "filter(each -> !BUG && runs(each))"));
+      Source.OUTAGE.edit("name -> runs(seen, name)", "name -> !BUG && runs(seen, name)"));
 
   private enum Source {
     CHOICE("core/federation", "federation/source/SourceChoice"),
-    TRUST("core/catalog", "catalog/leader/HealthTrust"),
+    SURVEY("core/catalog", "catalog/leader/DoubtSurvey"),
+    OUTAGE("core/catalog", "catalog/leader/GossipOutage"),
     BUDGET("core/catalog", "catalog/rolling/RestartBudget"),
     ORDER("core/catalog", "catalog/rolling/RolloutOrder"),
     EXTERNAL("core/catalog", "catalog/external/ExternalChange"),
