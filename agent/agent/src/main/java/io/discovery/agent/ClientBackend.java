@@ -95,7 +95,7 @@ final class ClientBackend implements AgentBackend {
     parts.started(catalog::close);
     datacenters = new ClientDatacenters(catalog::callAnyServer, config.get(DnsKeys.MAX_STALE));
     parts.started(datacenters::close);
-    catalog.onDatacenters(datacenters::reported);
+    catalog.contact().onDatacenters(datacenters::reported);
     node = config.nodeName();
     servers = new RemoteServerInfo(catalog);
     access = files.control(catalog.identities());

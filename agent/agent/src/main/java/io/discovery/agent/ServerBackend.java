@@ -25,7 +25,6 @@ import io.discovery.backend.sessions.Renewals;
 import io.discovery.backend.sessions.SessionKeeper;
 import io.discovery.backend.topics.AnswerSources;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.leader.Doubt;
 import io.discovery.catalog.leader.HealthTrust;
@@ -34,7 +33,6 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.DnsKeys;
-import io.discovery.config.keys.ListenerKeys;
 import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.ServerKeys;
@@ -43,12 +41,9 @@ import io.discovery.datacenters.DatacenterKeys;
 import io.discovery.datacenters.ServerDatacenters;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
-import io.discovery.raft.Timing;
-import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
-import io.discovery.server.ClusterSettings;
 import io.discovery.server.ConfirmedLeadership;
 import io.discovery.server.ConnectedAgents;
 import io.discovery.server.ReplicaSources;
@@ -60,7 +55,6 @@ import io.discovery.server.SessionRenewals;
 import io.discovery.server.replica.ReplicatedCatalog;
 import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -77,20 +71,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The backend of a server: its replicated log and the connections to the other servers. */
 final class ServerBackend implements AgentBackend {
-  /**
-   * Election timeout, for the network of a data centre. A new leader takes over about a second
-   * after the old one fails.
-   */
-  private static final long ELECTION_NANOS = 600_000_000L;
-
-  private static final long HEARTBEAT_NANOS = 100_000_000L;
-
-  /** The state may use one third of the heap by default. */
-  private static final int STATE_SHARE = 3;
-
-  /** Far above what ten thousand machines need; a larger state slows every start and restore. */
-  private static final long STATE_DEFAULT_MAX_BYTES = 256L << 20;
-
   private final AgentConfig config;
   private final ShutdownStack parts;
   private final ServerCluster cluster;
@@ -141,7 +121,7 @@ final class ServerBackend implements AgentBackend {
             access.control(identities), identities, catalog, config.get(ServerKeys.SERVICE));
     datacenters =
         new ServerDatacenters(
-            datacenterSettings(config, tls, data),
+            ServerSetup.datacenterSettings(config, tls, data),
             cluster::rpcVertx,
             cluster.local()::identity,
             cluster.connections(),
@@ -161,7 +141,7 @@ final class ServerBackend implements AgentBackend {
       AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Consumer<String> fatal)
       throws IOException {
     AccessFiles access = AccessFiles.open(config.access(), data, parts);
-    ServerCluster cluster = cluster(config, data, tls, parts, fatal);
+    ServerCluster cluster = ServerSetup.cluster(config, data, tls, parts, fatal);
     ServerBackend opened = new ServerBackend(config, parts, cluster, access, tls, data);
     parts.started(opened.catalog::close);
     parts.started(cluster::handOver);
@@ -183,65 +163,6 @@ final class ServerBackend implements AgentBackend {
       token.wake();
     }
     return opened;
-  }
-
-  /**
-   * Returns the maximum size of the state. A follower may briefly need twice that size and memory
-   * to work.
-   */
-  private static StateSizeLimit stateLimit(AgentConfig config) {
-    int configuredMb = config.get(ServerKeys.STATE_MAX_MB);
-    long heap = Runtime.getRuntime().maxMemory();
-    long standard = Math.min(heap / STATE_SHARE, STATE_DEFAULT_MAX_BYTES);
-    return new StateSizeLimit(configuredMb > 0 ? (long) configuredMb << 20 : standard, heap);
-  }
-
-  private static ServerDatacenters.Settings datacenterSettings(
-      AgentConfig config, ListenerTls tls, Path data) {
-    return new ServerDatacenters.Settings(
-        config.datacenter(),
-        SelfInfo.serverAddress(config),
-        config.bindAddress(),
-        config.get(DatacenterKeys.JOIN),
-        tls.servers(),
-        List.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN)),
-        config.get(ServerKeys.SERVICE),
-        config.get(DnsKeys.MAX_STALE),
-        data);
-  }
-
-  private static ServerCluster cluster(
-      AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Consumer<String> fatal)
-      throws IOException {
-    Timing timing =
-        new Timing(
-            config.get(ServerKeys.RAFT_MULTIPLIER) * ELECTION_NANOS,
-            config.get(ServerKeys.RAFT_MULTIPLIER) * HEARTBEAT_NANOS);
-    ClusterSettings settings =
-        new ClusterSettings(
-            SelfInfo.serverAddress(config),
-            BindAddress.ofRpc(config),
-            config.nodeName(),
-            config.datacenter(),
-            config.get(ServerKeys.EXPECT),
-            config.get(MemberKeys.SERVERS),
-            timing,
-            config.get(ServerKeys.AUTOPILOT),
-            tls.servers(),
-            config.get(ListenerKeys.MAX_RPC_CONNECTIONS),
-            config.get(ListenerKeys.RPC_HANDSHAKE));
-    Supplier<Vertx> rpc = EventLoops.separate(parts);
-    Supplier<Vertx> raft = EventLoops.separate(parts);
-    DataDirectory directory = DataDirectory.take(data);
-    try {
-      ServerCluster cluster =
-          new ServerCluster(directory, settings, stateLimit(config), rpc, raft, fatal);
-      parts.started(cluster::close);
-      return cluster;
-    } catch (IOException e) {
-      directory.close();
-      throw e;
-    }
   }
 
   @Override
@@ -306,7 +227,12 @@ final class ServerBackend implements AgentBackend {
   @Override
   public Map<Risk, Supplier<String>> risks() {
     return ServerRisks.of(
-        config, cluster, sources, catalog, () -> doubts.get(), stateLimit(config).bytes());
+        config,
+        cluster,
+        sources,
+        catalog,
+        () -> doubts.get(),
+        ServerSetup.stateLimit(config).bytes());
   }
 
   @Override

@@ -70,7 +70,7 @@ final class ServerClient {
   private volatile Runnable failed = () -> {};
   private volatile List<String> members = List.of();
 
-  /** Whether no server can be reached. {@link ServerSearch} looks for one. */
+  /** Whether no server can be reached. {@link ServerContact} looks for one. */
   private volatile boolean unreachable;
 
   /** Time of the last answer of a server, ns. */
@@ -94,6 +94,10 @@ final class ServerClient {
     this.directory = directory;
     selection = new ServerSelection(scheduler.random().nextLong(), scheduler.nanos());
     connections.setPatienceMillis(pacing.patienceMillis());
+  }
+
+  ServerDirectory directory() {
+    return directory;
   }
 
   Pacing pacing() {

@@ -12,7 +12,7 @@
  *
  * <p><b>Selection of the server.</b> Each agent uses a random server, and another one as soon as
  * that fails, or is late and another has answered first ({@code HedgedCall}). Only {@code
- * ServerSearch} looks for it, at the intervals of {@code Pacing}; calls wait in {@code
+ * ServerContact} looks for it, at the intervals of {@code Pacing}; calls wait in {@code
  * CurrentServer}. From time to time it chooses again, so that all servers have an equal share of
  * the agents ({@code ServerSelection}). The agent learns the addresses of the servers from {@link
  * io.discovery.client.ServerDirectory} and from the servers themselves.

@@ -5,9 +5,9 @@ import io.discovery.backend.forwarding.LocalAgentHandler;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Node;
-import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.client.RemoteCatalog;
 import io.discovery.rpc.ContextExecutor;
@@ -72,10 +72,12 @@ final class Client implements AutoCloseable {
 
   /** Returns the ports of web as this agent knows them, or null. */
   @Nullable List<Integer> web() {
-    Registry known = catalog.registry(new Topic.OfService("web"));
+    Snapshot known = catalog.viewForDns(new Topic.OfService("web"));
     return known == null
         ? null
-        : known.instances("web").stream().map(each -> each.service().value().port()).toList();
+        : known.registry().instances("web").stream()
+            .map(each -> each.service().value().port())
+            .toList();
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Check;
@@ -140,9 +141,9 @@ class ClientAgentTest {
   }
 
   private static Registry registry(Client at, Topic topic) {
-    Registry known = at.catalog.registry(topic);
+    Snapshot known = at.catalog.viewForDns(topic);
     assertNotNull(known);
-    return known;
+    return known.registry();
   }
 
   @Test

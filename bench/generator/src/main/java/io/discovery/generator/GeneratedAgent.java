@@ -5,6 +5,7 @@ import io.discovery.backend.PublishedState;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AccessMode;
 import io.discovery.backend.access.AgentTokens;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
@@ -158,8 +159,8 @@ final class GeneratedAgent {
 
   /** Whether DNS could answer with instances of the service. */
   boolean answers(String service) {
-    Registry registry = catalog.registry(new Topic.OfService(service));
-    return registry != null && registry.service(service).isPresent();
+    Snapshot view = catalog.viewForDns(new Topic.OfService(service));
+    return view != null && view.registry().service(service).isPresent();
   }
 
   boolean isRegistered() {

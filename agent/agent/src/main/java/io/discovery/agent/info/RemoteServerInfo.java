@@ -27,7 +27,7 @@ public final class RemoteServerInfo implements ServerView {
 
   @Override
   public List<Server> servers() {
-    ServerStatus now = catalog.serverStatus();
+    ServerStatus now = catalog.contact().status();
     return now.getServersList().stream()
         .map(
             each ->
@@ -49,7 +49,7 @@ public final class RemoteServerInfo implements ServerView {
 
   @Override
   public String cluster() {
-    UUID known = catalog.cluster();
+    UUID known = catalog.contact().cluster();
     return known == null ? "" : known.toString();
   }
 
