@@ -1,5 +1,6 @@
 package io.discovery.agent;
 
+import io.discovery.os.vertx.VertxInternals;
 import io.discovery.runtime.Threads;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.internal.logging.InternalLoggerFactory;
@@ -7,8 +8,6 @@ import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
-import io.vertx.core.internal.FutureInternal;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.logging.JULLogDelegateFactory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,8 +44,7 @@ final class EventLoops {
   /** Completes when each event loop of an instance has run a task. */
   static CompletableFuture<?> probe(Vertx vertx) {
     List<CompletableFuture<?>> tasks = new ArrayList<>();
-    ((VertxInternal) vertx)
-        .eventLoopGroup()
+    VertxInternals.eventLoops(vertx)
         .forEach(loop -> tasks.add(CompletableFuture.runAsync(() -> {}, loop)));
     return CompletableFuture.allOf(tasks.toArray(CompletableFuture[]::new));
   }
@@ -76,11 +74,10 @@ final class EventLoops {
                 // The check would wake an idle agent every second.
                 .setBlockedThreadCheckIntervalUnit(TimeUnit.HOURS)
                 .setBlockedThreadCheckInterval(1));
-    // Not public API of Vert.x, which has none that lists its event loops.
-    VertxInternal groups = (VertxInternal) vertx;
-    groups.eventLoopGroup().forEach(EventLoops::suppressIdleWakeups);
-    groups.eventLoopGroup().forEach(loop -> loop.execute(EventLoops::logFailuresOfListeners));
-    groups.acceptorEventLoopGroup().forEach(EventLoops::suppressIdleWakeups);
+    VertxInternals.eventLoops(vertx).forEach(EventLoops::suppressIdleWakeups);
+    VertxInternals.eventLoops(vertx)
+        .forEach(loop -> loop.execute(EventLoops::logFailuresOfListeners));
+    VertxInternals.acceptors(vertx).forEach(EventLoops::suppressIdleWakeups);
     return vertx;
   }
 
@@ -89,8 +86,7 @@ final class EventLoops {
    * thread has a handler. Such an exception is a bug, which must be visible.
    */
   private static void logFailuresOfListeners() {
-    FutureInternal.exceptionHandler(
-        Thread.currentThread(),
+    VertxInternals.onListenerFailure(
         failure -> LOG.log(System.Logger.Level.ERROR, "unhandled exception", failure));
   }
 

@@ -18,11 +18,11 @@ import io.discovery.backend.PublishedState;
 import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.acl.Hidden;
 import io.discovery.os.Failures;
+import io.discovery.os.vertx.NettyChannels;
 import io.discovery.raft.ReadConsistency;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,8 +56,8 @@ final class CatalogReadHandler {
   }
 
   private ReadConsistencyBatcher shared(ReadConsistency guarantee) {
-    // Not public API of Vert.x, which cannot run a task after the next poll without a delay.
-    EventLoop connections = ((ContextInternal) loop).nettyEventLoop();
+    // Vert.x cannot run a task after the next poll without a delay.
+    EventLoop connections = NettyChannels.eventLoop(loop);
     return new ReadConsistencyBatcher(
         () -> catalog.current(guarantee),
         task -> loop.runOnContext(ignored -> task.run()),

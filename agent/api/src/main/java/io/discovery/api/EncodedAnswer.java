@@ -13,6 +13,7 @@ import io.discovery.api.http.ResponseWriter;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.os.vertx.VertxInternals;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -71,7 +72,7 @@ final class EncodedAnswer {
     this.topics = topics;
     this.part = part;
     this.source = new WeakReference<>(source);
-    this.plain = ResponseWriter.wrapped(content.bytes());
+    this.plain = VertxInternals.wrapped(content.bytes());
   }
 
   ResponseContent content() {
@@ -114,7 +115,7 @@ final class EncodedAnswer {
   private Buffer gzipped() {
     Buffer known = gzipped;
     if (known == null) {
-      known = ResponseWriter.wrapped(ResponseWriter.compressed(content.bytes()));
+      known = VertxInternals.wrapped(ResponseWriter.compressed(content.bytes()));
       gzipped = known;
     }
     return known;

@@ -8,6 +8,7 @@ import io.discovery.api.http.ResponseWriter;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.os.vertx.VertxInternals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -109,7 +110,7 @@ final class ForwardedExchange implements Request, Response, ResponsePart.Continu
   @Override
   public void receive(Handler<Buffer> chunks, Runnable all) {
     if (hasBody()) {
-      chunks.handle(ResponseWriter.wrapped(request.body()));
+      chunks.handle(VertxInternals.wrapped(request.body()));
     }
     all.run();
   }
@@ -190,7 +191,7 @@ final class ForwardedExchange implements Request, Response, ResponsePart.Continu
     if (gzip) {
       putHeader(encoding, ResponseWriter.GZIP);
     }
-    return ResponseWriter.wrapped(sent.encode(body.getBytes(), base, this).encoded(gzip));
+    return VertxInternals.wrapped(sent.encode(body.getBytes(), base, this).encoded(gzip));
   }
 
   @Override

@@ -38,6 +38,7 @@ import io.discovery.api.parts.OwnApi;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.os.vertx.VertxInternals;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.discovery.tls.Tls;
 import io.vertx.core.Context;
@@ -48,7 +49,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -114,8 +114,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
       LongSupplier clock,
       Duration sweep,
       int connectionsPerClient) {
-    // Not public API of Vert.x, which gives an event loop context only to a deployed verticle.
-    loop = ((VertxInternal) vertx).createEventLoopContext();
+    loop = VertxInternals.newContext(vertx);
     this.agent = agent;
     connections = new Connections(loop, clock, sweep, connectionsPerClient, counters);
     routes = routes(features);

@@ -11,7 +11,7 @@ import io.discovery.api.http.ResponseWriter;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.document.LogText;
-import io.discovery.os.NettyChannels;
+import io.discovery.os.vertx.NettyChannels;
 import io.netty.channel.Channel;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;

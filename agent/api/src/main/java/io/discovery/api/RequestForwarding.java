@@ -10,7 +10,6 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.ReadOptions;
 import io.discovery.api.http.Request;
 import io.discovery.api.http.Response;
-import io.discovery.api.http.ResponseWriter;
 import io.discovery.api.http.Route;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.access.AccessControl;
@@ -18,6 +17,7 @@ import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.os.vertx.VertxInternals;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -217,8 +217,8 @@ final class RequestForwarding {
     bytesInFlight += size;
     Future<Void> sent =
         rest == null
-            ? response.end(ResponseWriter.wrapped(piece.content()))
-            : response.write(ResponseWriter.wrapped(piece.content()));
+            ? response.end(VertxInternals.wrapped(piece.content()))
+            : response.write(VertxInternals.wrapped(piece.content()));
     sent.onComplete(
         done -> {
           bytesInFlight -= size;

@@ -5,6 +5,7 @@ import io.discovery.localstate.definition.CheckKind;
 import io.discovery.os.ConnectAttempts;
 import io.discovery.os.HostPort;
 import io.discovery.os.Resolver;
+import io.discovery.os.vertx.NettyChannels;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -12,9 +13,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
+import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.internal.VertxInternal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
@@ -34,12 +34,11 @@ final class UdpRunner {
 
   private static final String NO_ANSWER = "no answer in time";
 
-  private final VertxInternal vertx;
+  private final Vertx vertx;
   private final Resolver resolver;
 
   UdpRunner(Vertx vertx, Resolver resolver) {
-    // Not public API of Vert.x, whose sockets cannot connect and so miss ICMP errors.
-    this.vertx = (VertxInternal) vertx;
+    this.vertx = vertx;
     this.resolver = resolver;
   }
 
@@ -76,10 +75,11 @@ final class UdpRunner {
         return;
       }
       InetSocketAddress to = attempts.address();
+      // The sockets of Vert.x cannot connect, and so miss ICMP errors.
       Bootstrap bootstrap =
           new Bootstrap()
-              .group(((ContextInternal) probe.context()).nettyEventLoop())
-              .channelFactory(vertx.transport().datagramChannelFactory())
+              .group(NettyChannels.eventLoop(probe.context()))
+              .channel(NioDatagramChannel.class)
               .handler(new ResponseHandler(this));
       ChannelFuture connected = bootstrap.connect(to);
       Channel channel = connected.channel();

@@ -2,8 +2,8 @@ package io.discovery.rpc;
 
 import io.discovery.acl.Caller;
 import io.discovery.catalog.refusal.RefusalCode;
-import io.discovery.os.NettyChannels;
 import io.discovery.os.RefusalLog;
+import io.discovery.os.vertx.NettyChannels;
 import io.discovery.raft.Message;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Refusal;

@@ -2,8 +2,8 @@ package io.discovery.rpc;
 
 import io.discovery.os.ConnectAttempts;
 import io.discovery.os.HostPort;
-import io.discovery.os.NettyChannels;
 import io.discovery.os.Resolver;
+import io.discovery.os.vertx.NettyChannels;
 import io.discovery.tls.Tls;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package io.discovery.rpc;
 
-import io.discovery.os.NettyChannels;
+import io.discovery.os.vertx.NettyChannels;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;

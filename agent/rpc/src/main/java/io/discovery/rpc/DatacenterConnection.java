@@ -1,6 +1,6 @@
 package io.discovery.rpc;
 
-import io.discovery.os.NettyChannels;
+import io.discovery.os.vertx.NettyChannels;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Request;
 import io.vertx.core.Context;

@@ -4,7 +4,7 @@ import io.discovery.acl.Caller;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.os.Failures;
-import io.discovery.os.NettyChannels;
+import io.discovery.os.vertx.NettyChannels;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Hello;
 import io.discovery.rpc.wire.Refusal;

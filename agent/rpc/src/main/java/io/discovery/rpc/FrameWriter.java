@@ -3,7 +3,7 @@ package io.discovery.rpc;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
-import io.discovery.os.NettyChannels;
+import io.discovery.os.vertx.NettyChannels;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Response;
 import io.netty.buffer.ByteBuf;

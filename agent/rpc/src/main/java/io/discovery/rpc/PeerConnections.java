@@ -1,7 +1,7 @@
 package io.discovery.rpc;
 
 import io.discovery.os.Failures;
-import io.discovery.os.NettyChannels;
+import io.discovery.os.vertx.NettyChannels;
 import io.discovery.raft.Message;
 import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.wire.Frame;

@@ -1,6 +1,6 @@
 package io.discovery.rpc;
 
-import io.discovery.os.NettyChannels;
+import io.discovery.os.vertx.NettyChannels;
 import io.discovery.runtime.retry.Backoff;
 import io.discovery.tls.Tls;
 import io.vertx.core.Context;

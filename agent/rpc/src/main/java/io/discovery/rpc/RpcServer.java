@@ -2,8 +2,8 @@ package io.discovery.rpc;
 
 import io.discovery.acl.Caller;
 import io.discovery.os.AcceptLimit;
-import io.discovery.os.NettyChannels;
 import io.discovery.os.RefusalLog;
+import io.discovery.os.vertx.NettyChannels;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.discovery.tls.Tls;
 import io.netty.channel.Channel;

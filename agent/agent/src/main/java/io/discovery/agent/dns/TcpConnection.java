@@ -1,7 +1,7 @@
 package io.discovery.agent.dns;
 
 import io.discovery.dns.DnsResponder;
-import io.discovery.os.NettyChannels;
+import io.discovery.os.vertx.NettyChannels;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;

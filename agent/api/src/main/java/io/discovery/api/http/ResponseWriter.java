@@ -2,11 +2,9 @@ package io.discovery.api.http;
 
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.refusal.RefusalCode;
-import io.netty.buffer.Unpooled;
+import io.discovery.os.vertx.VertxInternals;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.internal.buffer.BufferInternal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +51,7 @@ public final class ResponseWriter {
       response.putHeader(HttpHeaders.CONTENT_ENCODING, GZIP);
       bytes = compressed(bytes);
     }
-    var _ = response.end(wrapped(bytes));
+    var _ = response.end(VertxInternals.wrapped(bytes));
   }
 
   /**
@@ -120,12 +118,6 @@ public final class ResponseWriter {
   public static boolean wantsGzip(Request request) {
     @Nullable String accepted = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
     return accepted != null && accepted.contains("gzip") && !accepted.contains("gzip;q=0");
-  }
-
-  /** Wraps the bytes without a copy; they must not change any more. */
-  public static Buffer wrapped(byte[] bytes) {
-    // Not public API of Vert.x, which copies them.
-    return BufferInternal.buffer(Unpooled.wrappedBuffer(bytes));
   }
 
   public static byte[] compressed(byte[] bytes) {

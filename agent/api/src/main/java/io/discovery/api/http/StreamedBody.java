@@ -1,6 +1,7 @@
 package io.discovery.api.http;
 
 import io.discovery.api.json.JsonPieces;
+import io.discovery.os.vertx.VertxInternals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -105,7 +106,7 @@ final class StreamedBody {
   }
 
   private Buffer taken() {
-    Buffer bytes = ResponseWriter.wrapped(piece.toByteArray());
+    Buffer bytes = VertxInternals.wrapped(piece.toByteArray());
     piece.reset();
     return bytes;
   }

@@ -1,16 +1,13 @@
 package io.discovery.tls;
 
-import io.vertx.core.net.impl.pkcs1.PrivateKeyParser;
+import io.discovery.os.vertx.VertxInternals;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.interfaces.RSAPublicKey;
-import java.security.spec.KeySpec;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,15 +34,8 @@ final class PrivateKeys {
     if (!block.find()) {
       throw new GeneralSecurityException("no complete PRIVATE KEY block");
     }
-    byte[] der = Base64.getMimeDecoder().decode(block.group(2));
-    // Not public API of Vert.x, which reads keys only together with their certificates. The JDK
-    // reads neither of the formats of OpenSSL.
-    return switch (block.group(1)) {
-      case "RSA PRIVATE KEY" -> key("RSA", PrivateKeyParser.getRSAKeySpec(der));
-      case "EC PRIVATE KEY" -> key("EC", PrivateKeyParser.getECKeySpec(der));
-      default ->
-          key(PrivateKeyParser.getPKCS8EncodedKeyAlgorithm(der), new PKCS8EncodedKeySpec(der));
-    };
+    return VertxInternals.privateKey(
+        block.group(1), Base64.getMimeDecoder().decode(block.group(2)));
   }
 
   /** Returns whether the key can sign for a certificate with this public key. */
@@ -90,9 +80,5 @@ final class PrivateKeys {
     } catch (GeneralSecurityException e) {
       return false;
     }
-  }
-
-  private static PrivateKey key(String algorithm, KeySpec spec) throws GeneralSecurityException {
-    return KeyFactory.getInstance(algorithm).generatePrivate(spec);
   }
 }

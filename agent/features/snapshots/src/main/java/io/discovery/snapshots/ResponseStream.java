@@ -2,7 +2,7 @@ package io.discovery.snapshots;
 
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.Response;
-import io.discovery.api.http.ResponseWriter;
+import io.discovery.os.vertx.VertxInternals;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -60,7 +60,7 @@ final class ResponseStream extends OutputStream {
     exchange.onLoop(
         () -> {
           if (!closed) {
-            response.write(ResponseWriter.wrapped(chunk)).onComplete(ignored -> permits.release());
+            response.write(VertxInternals.wrapped(chunk)).onComplete(ignored -> permits.release());
           }
         });
   }

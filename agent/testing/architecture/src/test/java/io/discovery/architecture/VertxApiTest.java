@@ -13,17 +13,17 @@ class VertxApiTest {
   private static final Pattern NOT_PUBLIC =
       Pattern.compile("import io\\.vertx\\.(\\w+\\.)*(internal|impl)\\.");
 
-  private static final String REASON = "Not public API of Vert.x";
+  private static final String PLACE = "/io/discovery/os/vertx/";
 
   @Test
-  void aFileThatUsesThemSaysWhy() {
-    List<Path> unexplained =
+  void onlyOnePackageUsesThem() {
+    List<Path> elsewhere =
         Project.sources().stream()
             .filter(file -> file.toString().contains("/src/main/"))
-            .filter(file -> lacksTheReason(Project.read(file)))
+            .filter(file -> !file.toString().contains(PLACE))
+            .filter(file -> NOT_PUBLIC.matcher(Project.read(file)).find())
             .toList();
-    assertEquals(
-        List.of(), unexplained, "use public API, or write a comment \"" + REASON + ", which …\"");
+    assertEquals(List.of(), elsewhere, "use public API, or a method of io.discovery.os.vertx");
   }
 
   /** Vert.x names its loggers after internal classes, which a new version may rename. */
@@ -39,9 +39,5 @@ class VertxApiTest {
     for (String name : names) {
       assertEquals(name, Class.forName(name, false, getClass().getClassLoader()).getName());
     }
-  }
-
-  private static boolean lacksTheReason(String source) {
-    return NOT_PUBLIC.matcher(source).find() && !source.contains(REASON);
   }
 }

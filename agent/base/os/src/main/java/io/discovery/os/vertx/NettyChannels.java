@@ -1,4 +1,4 @@
-package io.discovery.os;
+package io.discovery.os.vertx;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -15,9 +15,9 @@ import io.vertx.core.net.NetSocket;
 import java.util.function.Consumer;
 
 /**
- * Gives access to the Netty channel of a Vert.x socket. Not public API of Vert.x, which has none to
- * close a socket with unsent data, to pause a listener, to change the event loop, or to start TLS
- * with a given engine.
+ * Gives access to the Netty channel of a Vert.x socket. Vert.x has no public API to close a socket
+ * with unsent data, to pause a listener, to change the event loop, or to start TLS with a given
+ * engine.
  */
 public final class NettyChannels {
   private NettyChannels() {}
