@@ -26,7 +26,7 @@ public final class AclApi {
                 Set.of(),
                 Set.of(),
                 AccessConfig.MAX_STALE,
-                new AccessConfig.Acl(true, false, false, false, "", Map.of()),
+                new AccessConfig.Acl(true, false, false, false, "", Map.of(), false),
                 null));
     String body = "{\"BootstrapSecret\": \"" + ADMIN + "\"}";
     assertEquals(200, api.put("/v1/acl/bootstrap", body).statusCode());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class CoordinateAccessTest {
   @Test
   void aNodeThatTheTokenMayNotReadIsDeniedRatherThanAbsent() {
-    AccessConfig.Acl deny = new AccessConfig.Acl(true, false, false, false, "", Map.of());
+    AccessConfig.Acl deny = new AccessConfig.Acl(true, false, false, false, "", Map.of(), false);
     try (RunningApi api =
         new RunningApi(
             new AccessConfig(

@@ -131,7 +131,7 @@ public final class FeatureAgent implements AutoCloseable {
             Set.of(),
             Set.of(),
             AccessConfig.MAX_STALE,
-            new AccessConfig.Acl(true, false, false, false, "", Map.of()),
+            new AccessConfig.Acl(true, false, false, false, "", Map.of(), false),
             null);
     FeatureAgent agent = new FeatureAgent(feature, data, Role.CLIENT, access, "");
     agent.put("/v1/acl/bootstrap", "{'BootstrapSecret': '" + AclApi.ADMIN + "'}");

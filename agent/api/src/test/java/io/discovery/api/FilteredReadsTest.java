@@ -34,7 +34,7 @@ class FilteredReadsTest {
               Set.of(),
               Set.of(),
               AccessConfig.MAX_STALE,
-              new AccessConfig.Acl(true, false, false, false, "", Map.of()),
+              new AccessConfig.Acl(true, false, false, false, "", Map.of(), false),
               null));
 
   @BeforeEach

@@ -20,6 +20,7 @@ import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.backend.sessions.Renewals;
 import io.discovery.backend.sessions.SessionKeeper;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
@@ -28,6 +29,7 @@ import io.discovery.catalog.registry.Weights;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.config.keys.HttpConfig;
 import io.discovery.document.FileFormat;
+import io.discovery.federation.Reachability;
 import io.discovery.local.why.ServiceExplainer;
 import io.discovery.localstate.explanation.ExplanationInput;
 import io.discovery.runtime.Scheduler;
@@ -61,6 +63,25 @@ import org.jspecify.annotations.Nullable;
 
 /** The real API on a free loopback port, over the real catalog in memory. */
 public final class RunningApi implements AutoCloseable {
+  /** For an agent that knows no other datacenter. */
+  public static final Datacenters NO_DATACENTERS =
+      new Datacenters() {
+        @Override
+        public List<KnownDatacenter> nearestFirst() {
+          return List.of();
+        }
+
+        @Override
+        public @Nullable Reachability reach(String datacenter) {
+          return null;
+        }
+
+        @Override
+        public @Nullable CatalogAccess catalog(String datacenter) {
+          return null;
+        }
+      };
+
   public static final String NODE = "n1.example.lan";
   static final String NODE_ID = "133f49e8-a419-243c-98e1-76d3b060bafb";
   public static final String LEADER = "127.0.0.1:28300";
@@ -85,7 +106,7 @@ public final class RunningApi implements AutoCloseable {
           Set.of(),
           Set.of(),
           AccessConfig.MAX_STALE,
-          new AccessConfig.Acl(false, true, false, false, "", Map.of()),
+          new AccessConfig.Acl(false, true, false, false, "", Map.of(), false),
           null);
 
   public final AccessControl access;
@@ -250,7 +271,7 @@ public final class RunningApi implements AutoCloseable {
             new AgentParts.Page(true, false, false)),
         new Backend(
             forwarder == null ? catalog : new RemoteOnlyCatalog(catalog),
-            Datacenters.NONE,
+            NO_DATACENTERS,
             access,
             servers,
             sessions,

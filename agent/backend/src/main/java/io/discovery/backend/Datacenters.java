@@ -7,25 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The other datacenters, as this agent knows them. Any thread; all methods return at once. */
 public interface Datacenters {
-  /** For an agent that knows no other datacenter. */
-  Datacenters NONE =
-      new Datacenters() {
-        @Override
-        public List<KnownDatacenter> nearestFirst() {
-          return List.of();
-        }
-
-        @Override
-        public @Nullable Reachability reach(String datacenter) {
-          return null;
-        }
-
-        @Override
-        public @Nullable CatalogAccess catalog(String datacenter) {
-          return null;
-        }
-      };
-
   /** Returns them by round-trip time; the same object until something in it changes. */
   List<KnownDatacenter> nearestFirst();
 

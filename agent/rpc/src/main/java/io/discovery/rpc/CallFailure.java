@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 public final class CallFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  /** Whether a part of the call may have reached the other side, so that its outcome is unknown. */
   private final boolean sent;
+
   private final boolean ownDatacenter;
 
   public CallFailure(boolean sent, String message) {
@@ -28,14 +30,6 @@ public final class CallFailure extends RuntimeException {
   /** Returns whether a connection between datacenters has failed because both are the same. */
   public static boolean isOwnDatacenter(@Nullable Throwable failure) {
     return Failures.cause(failure) instanceof CallFailure call && call.ownDatacenter;
-  }
-
-  /**
-   * Returns whether a part of the call may have reached the other side, so that its outcome is
-   * unknown.
-   */
-  public boolean sent() {
-    return sent;
   }
 
   /** Returns whether a call has failed before it was sent, so that it may be repeated. */

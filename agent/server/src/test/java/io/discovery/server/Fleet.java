@@ -1,5 +1,6 @@
 package io.discovery.server;
 
+import io.discovery.acl.Caller;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.access.AccessConfig;
@@ -18,16 +19,21 @@ import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.client.RemoteCatalog;
+import io.discovery.federation.Reachability;
 import io.discovery.freeports.Ports;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
 import io.discovery.raft.Timing;
 import io.discovery.raft.log.DataDirectory;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerIdentity;
+import io.discovery.rpc.Reply;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.replica.ReplicatedCatalog;
 import io.discovery.tls.Tls;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +82,7 @@ final class Fleet implements AutoCloseable {
           Set.of(),
           Set.of(),
           AccessConfig.MAX_STALE,
-          new AccessConfig.Acl(false, true, false, false, "", Map.of()),
+          new AccessConfig.Acl(false, true, false, false, "", Map.of(), false),
           null);
 
   /** One server. */
@@ -131,7 +137,7 @@ final class Fleet implements AutoCloseable {
       RpcServices services =
           new RpcServices(
               clients,
-              DatacenterService.NONE,
+              new NoDatacenters(),
               _ -> CompletableFuture.failedStage(CommandFailure.noLeader()),
               GossipAdmission.NONE);
       Object _ = get(cluster.listen(port, services).toCompletionStage());
@@ -142,7 +148,7 @@ final class Fleet implements AutoCloseable {
           new ReplicaSources(
               Scheduler.SYSTEM, cluster.connections(), Runnable::run, catalog, Duration.ofDays(1));
       return new ServerStatusReporter(
-          cluster.local(), catalog, sources, DatacenterService.NONE, "consul");
+          cluster.local(), catalog, sources, new NoDatacenters(), "consul");
     }
 
     void put(String key, String value) {
@@ -323,6 +329,23 @@ final class Fleet implements AutoCloseable {
           access.settings(true), new AccessMode(true, root), new AgentTokens(access.acl(), root));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private static final class NoDatacenters implements DatacenterService {
+    @Override
+    public void accept(NetSocket socket, Supplier<Caller> caller) {
+      var _ = socket.close();
+    }
+
+    @Override
+    public CompletionStage<Reply> called(PeerIdentity from, Call call) {
+      return Reply.refused("no other datacenter is known").now();
+    }
+
+    @Override
+    public List<Reachability> reach() {
+      return List.of();
     }
   }
 }

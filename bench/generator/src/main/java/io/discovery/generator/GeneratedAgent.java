@@ -78,7 +78,8 @@ final class GeneratedAgent {
         new RemoteCatalog.Access(
             new AccessSettings(true, true, false, true),
             new AccessMode(true, data),
-            new AgentTokens(new AccessConfig.Acl(false, true, false, false, "", Map.of()), data));
+            new AgentTokens(
+                new AccessConfig.Acl(false, true, false, false, "", Map.of(), false), data));
     catalog =
         new RemoteCatalog(
             Scheduler.SYSTEM,

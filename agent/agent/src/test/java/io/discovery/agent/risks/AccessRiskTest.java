@@ -16,7 +16,6 @@ import io.discovery.api.RunningApi;
 import io.discovery.api.http.EmptyAnswers;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
-import io.discovery.backend.Datacenters;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.access.AgentTokens;
 import io.discovery.backend.access.ServerIdentities;
@@ -150,7 +149,7 @@ class AccessRiskTest {
     AgentDnsCatalog dns =
         new AgentDnsCatalog(
             new Replica(api.catalog, new SourceChoice(0, Source.REPLICA, Duration.ZERO)),
-            Datacenters.NONE,
+            RunningApi.NO_DATACENTERS,
             api.access.identities(),
             () -> Distances.NONE,
             null);

@@ -59,7 +59,7 @@ class FilteringTest {
               Set.of(),
               Set.of(),
               AccessConfig.MAX_STALE,
-              new AccessConfig.Acl(true, false, false, false, "", Map.of()),
+              new AccessConfig.Acl(true, false, false, false, "", Map.of(), false),
               null));
 
   @BeforeEach

@@ -26,7 +26,7 @@ class RequestLogTest {
 
   @Test
   void aRequestIsLoggedAtDebugWithPathStatusLatencyAndClient() {
-    Runnable end = Logging.listen("debug", false, lines::add);
+    Runnable end = Logging.listen("debug", false, _ -> true, lines::add);
     try (RunningApi api = new RunningApi()) {
       api.get("/v1/health/service/of-the-request-log?passing");
       api.get("/v1/of-the-request-log/nothing");
@@ -47,7 +47,7 @@ class RequestLogTest {
 
   @Test
   void tokensValuesAndEncryptionKeysAreNotLogged() {
-    Runnable end = Logging.listen("trace", false, lines::add);
+    Runnable end = Logging.listen("trace", false, _ -> true, lines::add);
     try (RunningApi api = new RunningApi()) {
       api.get("/v1/kv/log/a?token=hush-1&%74oken=hush-2");
       api.send("GET", "/v1/agent/self", "", "X-Consul-Token", "hush-3");
@@ -65,7 +65,7 @@ class RequestLogTest {
 
   @Test
   void controlCharactersInAPathAreEscaped() {
-    Runnable end = Logging.listen("debug", false, lines::add);
+    Runnable end = Logging.listen("debug", false, _ -> true, lines::add);
     try (RunningApi api = new RunningApi()) {
       api.get("/v1/kv/one%0Atwo%1b%5b2J%20status=200");
     } finally {
@@ -84,7 +84,7 @@ class RequestLogTest {
         {"Node":"of-the-log","Address":"10.0.0.9","Service":{"Service":"web","Port":80},
          "Check":{"CheckID":"up","Status":"%s","ServiceID":"web"}}
         """;
-    Runnable end = Logging.listen("info", false, lines::add);
+    Runnable end = Logging.listen("info", false, _ -> true, lines::add);
     try (RunningApi api = new RunningApi()) {
       api.put(REGISTER, web.formatted("passing"));
       api.put(REGISTER, web.formatted("passing"));

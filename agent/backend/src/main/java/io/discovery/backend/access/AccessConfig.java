@@ -50,17 +50,6 @@ public record AccessConfig(
       String initialManagement,
       Map<AgentTokens.Kind, String> tokens,
       boolean downDeny) {
-    /** With the default {@code down_policy}. */
-    public Acl(
-        boolean enabled,
-        boolean defaultAllow,
-        boolean keyList,
-        boolean persistTokens,
-        String initialManagement,
-        Map<AgentTokens.Kind, String> tokens) {
-      this(enabled, defaultAllow, keyList, persistTokens, initialManagement, tokens, false);
-    }
-
     /** Without the secrets. */
     @Override
     public String toString() {

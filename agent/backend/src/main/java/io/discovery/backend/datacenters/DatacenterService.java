@@ -12,21 +12,12 @@ import java.util.function.Supplier;
 
 /** What the server port needs of the other datacenters. Called on its event loop. */
 public interface DatacenterService {
-  /** For a server that connects to no other datacenter. */
-  DatacenterService NONE = new DatacenterService() {};
-
   /** Takes a connection that another datacenter has opened. */
-  default void accept(NetSocket socket, Supplier<Caller> caller) {
-    var _ = socket.close();
-  }
+  void accept(NetSocket socket, Supplier<Caller> caller);
 
   /** Answers a call of an admitted agent of this datacenter. */
-  default CompletionStage<Reply> called(PeerIdentity from, Call call) {
-    return Reply.refused("no other datacenter is known").now();
-  }
+  CompletionStage<Reply> called(PeerIdentity from, Call call);
 
   /** Returns the other datacenters, the nearest first. Any thread. */
-  default List<Reachability> reach() {
-    return List.of();
-  }
+  List<Reachability> reach();
 }

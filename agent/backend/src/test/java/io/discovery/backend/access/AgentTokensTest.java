@@ -18,7 +18,7 @@ class AgentTokensTest {
   private AgentTokens start(String configured) throws IOException {
     return new AgentTokens(
         new AccessConfig.Acl(
-            true, false, false, true, "", Map.of(AgentTokens.Kind.AGENT, configured)),
+            true, false, false, true, "", Map.of(AgentTokens.Kind.AGENT, configured), false),
         data);
   }
 

@@ -33,7 +33,7 @@ class ServerDatacentersTest {
           Set.of(),
           Set.of(),
           AccessConfig.MAX_STALE,
-          new AccessConfig.Acl(false, true, false, false, "", Map.of()),
+          new AccessConfig.Acl(false, true, false, false, "", Map.of(), false),
           null);
 
   @Test

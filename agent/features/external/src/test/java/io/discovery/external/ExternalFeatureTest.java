@@ -39,7 +39,7 @@ class ExternalFeatureTest {
   private final List<String> log = new CopyOnWriteArrayList<>();
 
   @AutoClose("run")
-  final Runnable listener = Logging.listen("warn", false, log::add);
+  final Runnable listener = Logging.listen("warn", false, _ -> true, log::add);
 
   ExternalFeatureTest(@TempDir Path data) {
     this.data = data;

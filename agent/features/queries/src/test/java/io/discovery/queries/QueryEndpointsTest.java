@@ -43,7 +43,7 @@ class QueryEndpointsTest {
               Set.of(),
               Set.of(),
               AccessConfig.MAX_STALE,
-              new AccessConfig.Acl(true, false, false, false, "", Map.of()),
+              new AccessConfig.Acl(true, false, false, false, "", Map.of(), false),
               null),
           (parts, _) -> {
             lookups.complete(parts.lookups());

@@ -130,14 +130,10 @@ public final class Logging {
    * log.
    *
    * @param json whether each line is a JSON object
+   * @param loggers tests the name of the logger
    * @param line called on the thread that logs; must neither block nor log
    * @return removes the listener
    */
-  public static Runnable listen(String level, boolean json, Consumer<String> line) {
-    return listen(level, json, _ -> true, line);
-  }
-
-  /** The same for the loggers whose names pass a test. */
   public static Runnable listen(
       String level, boolean json, Predicate<String> loggers, Consumer<String> line) {
     Listener listener = new Listener(format(json), line);
