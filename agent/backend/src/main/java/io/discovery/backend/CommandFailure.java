@@ -75,8 +75,7 @@ public final class CommandFailure extends RuntimeException {
 
   /** Whether a stage has failed with a failure of that kind. */
   public static boolean is(@Nullable Throwable failure, Kind kind) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof CommandFailure known && known.kind == kind;
+    return Failures.cause(failure) instanceof CommandFailure known && known.kind == kind;
   }
 
   /** Whether the servers work, but do not accept this command. They may accept others. */

@@ -1,11 +1,11 @@
 package io.discovery.backend;
 
+import io.discovery.os.Failures;
 import io.discovery.raft.retry.AttemptResult;
 import io.discovery.raft.retry.RetryPolicy;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ public final class LeaderRetry {
 
   private <T extends @Nullable Object> CompletionStage<T> after(
       Throwable failure, RetryPolicy policy, Attempt<T> attempt) {
-    Throwable why = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable why = Failures.cause(failure);
     double random = scheduler.random().nextDouble();
     long pause = policy.pause(scheduler.nanos(), result(why), random);
     if (pause == RetryPolicy.NO_MORE || ended) {

@@ -14,6 +14,7 @@ import io.discovery.rpc.CallFailure;
 import io.discovery.rpc.Reply;
 import io.discovery.rpc.ServerConnections;
 import io.discovery.rpc.wire.AgentStatus;
+import io.discovery.runtime.Futures;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -289,10 +290,7 @@ final class ServerClient {
 
   /** Sends a call that may be repeated to any server. Cancelling the result cancels the call. */
   CompletableFuture<Reply> callAny(Call call) {
-    CompletableFuture<Answer> answer = call(call, /* idempotent= */ true, Wait.ONE_SEARCH);
-    CompletableFuture<Reply> reply = answer.thenApply(Answer::reply);
-    var _ = reply.whenComplete((_, _) -> answer.cancel(false));
-    return reply;
+    return Futures.map(call(call, /* idempotent= */ true, Wait.ONE_SEARCH), Answer::reply);
   }
 
   /** Forwards an HTTP request. The caller cancels the result if it no longer waits for it. */
@@ -302,18 +300,15 @@ final class ServerClient {
     // A renewal may wait for the new leader for longer than a stopping server can.
     boolean idempotent =
         request.method().equals("GET") || request.target().startsWith("/v1/session/renew/");
-    CompletableFuture<Answer> call = call(calls, millis, idempotent, Wait.BRIEFLY);
-    CompletableFuture<ForwardedResponse> response =
-        call.thenApply(
-            answer -> {
-              if (!answer.reply().isDone()) {
-                throw new CommandFailure(CommandFailure.Kind.BUSY, answer.reply());
-              }
-              return ForwardingCodec.decodeResponse(
-                  answer.reply().body(), ticket -> rest(answer.server(), ticket));
-            });
-    var _ = response.whenComplete((_, _) -> call.cancel(false));
-    return response;
+    return Futures.map(
+        call(calls, millis, idempotent, Wait.BRIEFLY),
+        answer -> {
+          if (!answer.reply().isDone()) {
+            throw new CommandFailure(CommandFailure.Kind.BUSY, answer.reply());
+          }
+          return ForwardingCodec.decodeResponse(
+              answer.reply().body(), ticket -> rest(answer.server(), ticket));
+        });
   }
 
   static CommandFailure noServer() {

@@ -1,5 +1,6 @@
 package io.discovery.checks;
 
+import com.google.protobuf.StringValue;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.os.HostPort;
@@ -7,7 +8,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -60,20 +60,10 @@ final class GrpcRunner {
         .onFailure(e -> probe.end(failed(what, e.getMessage())));
   }
 
-  /** {@code message HealthCheckRequest { string service = 1; }} */
+  /** {@code message HealthCheckRequest { string service = 1; }} has the form of a StringValue. */
   private static Buffer question(String service) {
-    Buffer message = Buffer.buffer();
-    if (!service.isEmpty()) {
-      byte[] name = service.getBytes(StandardCharsets.UTF_8);
-      message.appendByte((byte) 0x0a);
-      int rest = name.length;
-      while (rest > 0x7f) {
-        message.appendByte((byte) ((rest & 0x7f) | 0x80));
-        rest >>>= 7;
-      }
-      message.appendByte((byte) rest).appendBytes(name);
-    }
-    return Buffer.buffer().appendByte((byte) 0).appendInt(message.length()).appendBuffer(message);
+    byte[] message = StringValue.of(service).toByteArray();
+    return Buffer.buffer().appendByte((byte) 0).appendInt(message.length).appendBytes(message);
   }
 
   private static void receive(
@@ -104,15 +94,10 @@ final class GrpcRunner {
     if (response.statusCode() != 200) {
       return failed(what, "HTTP " + response.statusCode() + " instead of gRPC");
     }
-    // In a response without a message the status is among the headers.
-    String trailer = response.getTrailer("grpc-status");
-    String code = trailer == null ? response.getHeader("grpc-status") : trailer;
+    String code = trailer(response, "grpc-status");
     if (!"0".equals(code)) {
-      String trailingMessage = response.getTrailer("grpc-message");
-      String message =
-          trailingMessage == null ? response.getHeader("grpc-message") : trailingMessage;
-      String detail = message == null ? "" : ", " + message;
-      return failed(what, "rpc error: code " + code + detail);
+      String message = trailer(response, "grpc-message");
+      return failed(what, "rpc error: code " + code + (message == null ? "" : ", " + message));
     }
     int status = status(body);
     if (status == SERVING) {
@@ -120,6 +105,12 @@ final class GrpcRunner {
     }
     String name = status < STATUSES.size() ? STATUSES.get(status) : String.valueOf(status);
     return CheckResult.critical("gRPC " + what + " serving status: " + name);
+  }
+
+  /** In a response without a message, the trailers are among the headers. */
+  private static @Nullable String trailer(HttpClientResponse response, String name) {
+    String trailer = response.getTrailer(name);
+    return trailer == null ? response.getHeader(name) : trailer;
   }
 
   /** {@code message HealthCheckResponse { ServingStatus status = 1; }}; an absent status is 0. */

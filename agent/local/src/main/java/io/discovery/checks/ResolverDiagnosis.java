@@ -12,7 +12,6 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -84,7 +83,7 @@ final class ResolverDiagnosis {
     }
     boolean changed =
         !kind.sha256().isEmpty()
-            && read(file).filter(content -> !sha256(content).equals(kind.sha256())).isPresent();
+            && read(file).filter(content -> !Sha256.hex(content).equals(kind.sha256())).isPresent();
     return changed ? file + " was changed" + remedy : "";
   }
 
@@ -125,9 +124,5 @@ final class ResolverDiagnosis {
     } catch (IOException e) {
       return Optional.empty();
     }
-  }
-
-  private static String sha256(byte[] content) {
-    return HexFormat.of().formatHex(Sha256.of(content));
   }
 }

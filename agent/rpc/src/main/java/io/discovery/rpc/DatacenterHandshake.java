@@ -10,7 +10,6 @@ import io.discovery.rpc.wire.Hello;
 import io.discovery.rpc.wire.Refusal;
 import io.discovery.rpc.wire.TlsOffer;
 import io.discovery.tls.Tls;
-import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -152,7 +151,7 @@ final class DatacenterHandshake {
     if (tls != null) {
       secured = true;
       tls.secureForAnyName(
-          channel(),
+          NettyChannels.of(socket),
           !dialed.isEmpty(),
           why ->
               fail(
@@ -183,7 +182,7 @@ final class DatacenterHandshake {
                 said.server(), said.cluster(), datacenter, said.principal(), false, caller.get()),
             InetAddress.ofLiteral(socket.remoteAddress().hostAddress()),
             dialed,
-            secured ? Tls.names(channel()) : null);
+            secured ? Tls.names(NettyChannels.of(socket)) : null);
     String refusal =
         FoldedNames.fold(said.datacenter()).equals(datacenter)
             ? handler.refusal(peer)
@@ -200,10 +199,6 @@ final class DatacenterHandshake {
     connection = opened;
     handler.connected(opened);
     result.complete(opened);
-  }
-
-  private Channel channel() {
-    return NettyChannels.of(socket);
   }
 
   private void refuse(String why) {
@@ -229,7 +224,7 @@ final class DatacenterHandshake {
     if (connection != null) {
       connection.end(why);
     } else {
-      channel().unsafe().close(channel().voidPromise());
+      NettyChannels.abort(socket);
     }
   }
 }

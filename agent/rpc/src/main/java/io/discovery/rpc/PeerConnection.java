@@ -375,20 +375,16 @@ final class PeerConnection {
     }
   }
 
+  /**
+   * Fails all calls after the connection was lost. Calls that were sent may have been received; the
+   * others are not sent any more.
+   */
   private void lost(String why) {
     OutgoingConnection last = connection;
     connection = null;
     if (last != null) {
       last.end();
     }
-    failed(why);
-  }
-
-  /**
-   * Fails all calls after the connection was lost. Calls that were sent may have been received; the
-   * others are not sent any more.
-   */
-  private void failed(String why) {
     lastFailure = why + negotiation.end();
     dialer.failed();
     waiting.clear();

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * Consul, and the addresses of other members. Its methods block; one thread at a time may use it.
  */
 final class GossipStore {
+  private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
+
   private static final String KEYRING = "local.keyring";
   private static final String HISTORY = "keyring-history";
   private static final String MEMBERS = "members.json";
@@ -125,12 +127,11 @@ final class GossipStore {
             fields.textList("former_servers"));
       }
     } catch (IOException | DocumentException | IllegalArgumentException e) {
-      System.getLogger("io.discovery.gossip")
-          .log(
-              System.Logger.Level.WARNING,
-              ("cannot read the saved addresses of members from %s (%s); if this agent does not"
-                      + " rejoin, put a member's address in retry_join")
-                  .formatted(file, FileFailure.why(e)));
+      LOG.log(
+          System.Logger.Level.WARNING,
+          ("cannot read the saved addresses of members from %s (%s); if this agent does not"
+                  + " rejoin, put a member's address in retry_join")
+              .formatted(file, FileFailure.why(e)));
     }
     return StoredMembers.NOTHING;
   }
@@ -172,10 +173,9 @@ final class GossipStore {
   }
 
   private static void warnUnreadable(Path file, String consequence) {
-    System.getLogger("io.discovery.gossip")
-        .log(
-            System.Logger.Level.WARNING,
-            "the file %s is damaged or unreadable, so %s".formatted(file, consequence));
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "the file %s is damaged or unreadable, so %s".formatted(file, consequence));
   }
 
   private static Value read(Path file) throws IOException, DocumentException {

@@ -12,6 +12,7 @@ import io.discovery.catalog.leader.SessionTimers.Answer;
 import io.discovery.catalog.leader.SessionTimers.Expiry;
 import io.discovery.catalog.leader.SessionTimers.Input;
 import io.discovery.catalog.sessions.Session;
+import io.discovery.os.Failures;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.WarnOnChange;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionKeeper implements Renewals {
   private static final Logger LOG = System.getLogger("io.discovery.sessions");
-  private static final CommandFailure.Kind NO_LEADER = CommandFailure.Kind.NO_LEADER;
-  private static final String NO_LEADER_TEXT = "No cluster leader";
 
   /** Maximum number of waiting renewals of all sessions. */
   private static final int MAX_WAITING = 4096;
@@ -94,7 +92,9 @@ public final class SessionKeeper implements Renewals {
     for (Runnable next = events.poll(); next != null; next = events.poll()) {
       next.run();
     }
-    waiting.values().forEach(each -> each.fail(NO_LEADER, NO_LEADER_TEXT));
+    waiting
+        .values()
+        .forEach(each -> each.answer().completeExceptionally(CommandFailure.noLeader()));
     waiting.clear();
   }
 
@@ -158,7 +158,7 @@ public final class SessionKeeper implements Renewals {
       case RENEWED ->
           renewal.answer().complete(catalog.published().snapshot().sessions().get(renewal.id()));
       case GONE -> renewal.answer().complete(Optional.empty());
-      case NOT_LEADING -> renewal.fail(NO_LEADER, NO_LEADER_TEXT);
+      case NOT_LEADING -> renewal.answer().completeExceptionally(CommandFailure.noLeader());
       case UNDECIDED ->
           renewal.fail(
               CommandFailure.Kind.INDETERMINATE,
@@ -186,11 +186,7 @@ public final class SessionKeeper implements Renewals {
   }
 
   private static SessionTimers.End end(@Nullable Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    return switch (cause) {
+    return switch (Failures.cause(failure)) {
       case null -> SessionTimers.End.APPLIED;
       case CommandFailure f when f.kind() != CommandFailure.Kind.INDETERMINATE ->
           SessionTimers.End.REFUSED;

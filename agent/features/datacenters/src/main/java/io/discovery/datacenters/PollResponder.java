@@ -133,7 +133,7 @@ final class PollResponder {
     Identity dns = identities.dns();
     if (since == null || id == null || dns == null) {
       // The subscriber would take an outdated or empty catalog for the real one.
-      throw new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
+      throw CommandFailure.noLeader();
     }
     Permissions visible = identities.settings().acls() ? dns.withAcls() : Permissions.BuiltIn.ALL;
     boolean filters = !visible.readsRegistry();

@@ -6,6 +6,7 @@ import io.discovery.federation.Poll;
 import io.discovery.federation.Update;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Futures;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,15 +21,13 @@ final class Polls {
 
   /** Decodes a reply. Cancelling the result cancels the call. */
   static CompletableFuture<List<Update>> updates(CompletableFuture<Reply> call) {
-    CompletableFuture<List<Update>> updates =
-        call.thenApply(
-            reply -> {
-              if (!reply.isDone()) {
-                throw new CommandFailure(CommandFailure.Kind.NO_SERVER, reply);
-              }
-              return PollCodec.decodeAnswer(reply.body()).updates();
-            });
-    var _ = updates.whenComplete((_, _) -> call.cancel(false));
-    return updates;
+    return Futures.map(
+        call,
+        reply -> {
+          if (!reply.isDone()) {
+            throw new CommandFailure(CommandFailure.Kind.NO_SERVER, reply);
+          }
+          return PollCodec.decodeAnswer(reply.body()).updates();
+        });
   }
 }

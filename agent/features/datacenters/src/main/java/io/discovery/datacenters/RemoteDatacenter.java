@@ -15,6 +15,7 @@ import io.discovery.rpc.Call;
 import io.discovery.rpc.CallFailure;
 import io.discovery.rpc.DatacenterConnection;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Futures;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.SerialExecutor;
 import java.time.Duration;
@@ -138,9 +139,7 @@ final class RemoteDatacenter {
   private CompletableFuture<List<Update>> poll(Poll poll) {
     Call encoded = Polls.call(name, poll);
     CompletableFuture<Answer> call = call(() -> encoded, true);
-    CompletableFuture<Reply> reply = call.thenApply(Answer::reply);
-    var _ = reply.whenComplete((_, _) -> call.cancel(false));
-    CompletableFuture<List<Update>> updates = Polls.updates(reply);
+    CompletableFuture<List<Update>> updates = Polls.updates(Futures.map(call, Answer::reply));
     var _ =
         updates.thenAcceptAsync(all -> connections.answered(call.resultNow().from(), all), thread);
     return updates;
@@ -156,14 +155,12 @@ final class RemoteDatacenter {
         call(
             ForwardingCodec.attempts(request, millis, Scheduler.SYSTEM::nanos),
             request.method().equals("GET"));
-    CompletableFuture<ForwardedResponse> response =
-        call.thenApply(
-            answer ->
-                ForwardingCodec.decodeResponse(
-                    ForwardingCodec.body(answer.reply()),
-                    ticket -> new RemoteResponse(answer.from()::call, REQUEST_MILLIS, ticket)));
-    var _ = response.whenComplete((_, _) -> call.cancel(false));
-    return response;
+    return Futures.map(
+        call,
+        answer ->
+            ForwardingCodec.decodeResponse(
+                ForwardingCodec.body(answer.reply()),
+                ticket -> new RemoteResponse(answer.from()::call, REQUEST_MILLIS, ticket)));
   }
 
   private record Answer(DatacenterConnection from, Reply reply) {}

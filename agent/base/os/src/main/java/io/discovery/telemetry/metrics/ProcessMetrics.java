@@ -1,14 +1,16 @@
 package io.discovery.telemetry.metrics;
 
+import io.discovery.os.ProcFiles;
 import io.discovery.telemetry.log.Logging;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryUsage;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * CPU, memory, files and threads of the process, under the names of Prometheus' own client
@@ -22,9 +24,6 @@ public final class ProcessMetrics implements MetricValues.Source {
   private static final int USER_TIME = 11;
 
   private static final int SYSTEM_TIME = 12;
-  private static final int START_TIME = 19;
-
-  private static final Path PROC = Path.of("/proc/self");
 
   private static final int KIB = 1 << 10;
 
@@ -32,10 +31,11 @@ public final class ProcessMetrics implements MetricValues.Source {
   public void collect(MetricValues values) {
     values.add(Metric.LOGGING_DROPPED, Logging.dropped());
     try {
-      values.add(Metric.RESIDENT, number(PROC.resolve("status"), "VmRSS:") * KIB);
+      values.add(
+          Metric.RESIDENT, Long.parseLong(ProcFiles.row("/proc/self/status", "VmRSS:")) * KIB);
       values.add(Metric.OPEN_FILES, openFiles());
       times(values);
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       // Some containers hide these files; the other values are still useful.
     }
     MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
@@ -56,31 +56,18 @@ public final class ProcessMetrics implements MetricValues.Source {
 
   /** Not from {@link ProcessHandle}, which also looks up the user's name, and so may block. */
   private static void times(MetricValues values) throws IOException {
-    String stat = Files.readString(PROC.resolve("stat"));
-    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+    String[] fields = ProcFiles.stat("self");
     long ticks = Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]);
     values.add(Metric.CPU, ticks / TICKS_PER_SECOND);
-    long boot = number(Path.of("/proc/stat"), "btime");
-    values.add(Metric.START, boot + Long.parseLong(fields[START_TIME]) / TICKS_PER_SECOND);
+    long boot = Long.parseLong(ProcFiles.row("/proc/stat", "btime"));
+    values.add(
+        Metric.START, boot + Long.parseLong(fields[ProcFiles.START_TIME]) / TICKS_PER_SECOND);
   }
 
-  private static long number(Path file, String name) throws IOException {
-    for (String line : Files.readAllLines(file)) {
-      if (line.startsWith(name)) {
-        return Long.parseLong(line.replaceAll("[^0-9]", ""));
-      }
+  private static long openFiles() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("/proc/self/fd"))) {
+      // One of them is the directory that is being read.
+      return files.count() - 1;
     }
-    throw new IOException("no " + name + " in " + file);
-  }
-
-  private static int openFiles() throws IOException {
-    int open = 0;
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(PROC.resolve("fd"))) {
-      for (Path _ : files) {
-        open++;
-      }
-    }
-    // One of them is the directory that is being read.
-    return open - 1;
   }
 }
