@@ -201,8 +201,7 @@ public final class RemoteCatalog
 
   @Override
   public CompletionStage<@Nullable Void> current(ReadConsistency guarantee) {
-    return CompletableFuture.failedStage(
-        new CommandFailure(CommandFailure.Kind.NO_SERVER, ServerClient.NO_SERVER));
+    return CompletableFuture.failedStage(ServerClient.noServer());
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.discovery.rpc.CallFailure;
 import io.discovery.rpc.Reply;
 import io.discovery.rpc.ServerConnections;
 import io.discovery.rpc.wire.AgentStatus;
+import io.discovery.rpc.wire.ServerStatus;
 import io.discovery.runtime.Futures;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
@@ -105,9 +106,17 @@ final class ServerClient {
     return pacing;
   }
 
-  void setPacing(Pacing now) {
-    pacing = now;
-    connections.setPatienceMillis(now.patienceMillis());
+  /** Takes the state of a server that has answered. */
+  void reached(ServerStatus status) {
+    unreachable = false;
+    if (status.getServersCount() > 0) {
+      members = status.getServersList();
+    }
+    // A server that has just started does not know all nodes.
+    if (!status.getLeader().isEmpty()) {
+      pacing = new Pacing(status.getNodes());
+      connections.setPatienceMillis(pacing.patienceMillis());
+    }
   }
 
   /** Sets what runs when a call to the current server has failed; it must lead to {@link #use}. */
@@ -147,13 +156,6 @@ final class ServerClient {
         : new Call(call.method(), call.token() + "\n" + own, call.timeoutMillis(), call.body());
   }
 
-  /** Sets the addresses of the servers, as a server reported them. */
-  void setMembers(List<String> all) {
-    if (!all.isEmpty()) {
-      members = all;
-    }
-  }
-
   /** Returns the servers in the order in which they are tried. */
   List<String> order() {
     boolean mayMove = mayMove();
@@ -181,9 +183,9 @@ final class ServerClient {
     return pollDiverted.getAndSet(false);
   }
 
-  /** Sets whether no server can be reached. */
-  void unreachable(boolean all) {
-    unreachable = all;
+  /** No server can be reached until {@link #reached}. */
+  void unreachable() {
+    unreachable = true;
   }
 
   /**

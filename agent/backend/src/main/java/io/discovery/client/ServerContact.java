@@ -155,12 +155,7 @@ public final class ServerContact {
     // In this order, so that an agent that has joined knows the datacenters.
     datacenters.accept(ForwardingCodec.datacenters(status));
     contact = new Contact(status, cluster);
-    servers.unreachable(false);
-    servers.setMembers(status.getServersList());
-    if (!status.getLeader().isEmpty()) {
-      // A server that has just started does not know all nodes.
-      servers.setPacing(new Pacing(status.getNodes()));
-    }
+    servers.reached(status);
     choice.reported(scheduler.nanos(), report(status));
     if (status.getLeader().isEmpty() && hadNoLeader && servers.mayMove()) {
       // No mere election, which must not make all agents move. Another server may know the leader.
@@ -202,7 +197,7 @@ public final class ServerContact {
 
   private void unreachable(String why) {
     datacenters.accept(null);
-    servers.unreachable(true);
+    servers.unreachable();
     if (choice.isReachable()) {
       LOG.log(
           System.Logger.Level.WARNING,

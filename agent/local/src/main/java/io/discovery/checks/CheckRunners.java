@@ -28,12 +28,10 @@ public final class CheckRunners {
   private final Vertx vertx;
   private final ProcessRunner processes = new ProcessRunner();
   private final Resolver resolver = new Resolver("check-names");
-  private final ScriptRunner scripts = new ScriptRunner(processes);
   private final Dialer dialer;
   private final PuppetRunner puppet;
   private final UdpRunner udp;
   private final DockerRunner docker;
-  private final OsServiceRunner services = new OsServiceRunner(processes);
   private final String domain;
   private final String address;
 
@@ -71,7 +69,7 @@ public final class CheckRunners {
     Duration timeout = check.timeout();
     CheckRun inner =
         switch (check.kind()) {
-          case CheckKind.Script script -> scripts.run(check, script, once);
+          case CheckKind.Script script -> ScriptRunner.run(processes, check, script, once);
           case CheckKind.Tcp kind ->
               probe(timeout, once, probe -> TcpRunner.run(dialer, kind, probe));
           case CheckKind.Http kind ->
@@ -88,7 +86,7 @@ public final class CheckRunners {
           case CheckKind.Udp kind -> probe(timeout, once, probe -> udp.run(kind, probe));
           case CheckKind.Docker kind ->
               probe(timeout, once, probe -> docker.run(kind, maxOutput, probe));
-          case CheckKind.OsService kind -> services.run(check, kind, once);
+          case CheckKind.OsService kind -> OsServiceRunner.run(processes, check, kind, once);
           case CheckKind.Resolver kind ->
               new ResolverRunner(processes, kind, timeout, domain, address, once).start();
           case CheckKind.Ttl _, CheckKind.Alias _, CheckKind.Refused _ ->

@@ -21,13 +21,13 @@ final class OsServiceRunner {
   private static final List<String> SHOW =
       List.of("systemctl", "show", "--property=LoadState,ActiveState,SubState,Result", "--");
 
-  private final ProcessRunner processes;
+  private OsServiceRunner() {}
 
-  OsServiceRunner(ProcessRunner processes) {
-    this.processes = processes;
-  }
-
-  CheckRun run(CheckDefinition check, CheckKind.OsService service, Consumer<CheckResult> done) {
+  static CheckRun run(
+      ProcessRunner processes,
+      CheckDefinition check,
+      CheckKind.OsService service,
+      Consumer<CheckResult> done) {
     List<String> command = new ArrayList<>(SHOW);
     command.add(service.unit());
     Runnable kill =

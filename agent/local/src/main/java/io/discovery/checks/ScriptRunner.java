@@ -15,13 +15,13 @@ import java.util.function.Consumer;
  * anything else is critical.
  */
 final class ScriptRunner {
-  private final ProcessRunner processes;
+  private ScriptRunner() {}
 
-  ScriptRunner(ProcessRunner processes) {
-    this.processes = processes;
-  }
-
-  CheckRun run(CheckDefinition check, CheckKind.Script script, Consumer<CheckResult> done) {
+  static CheckRun run(
+      ProcessRunner processes,
+      CheckDefinition check,
+      CheckKind.Script script,
+      Consumer<CheckResult> done) {
     int maxOutput = check.handling().outputMaxSize();
     Runnable kill =
         processes.run(
