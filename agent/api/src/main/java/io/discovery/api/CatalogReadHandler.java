@@ -1,6 +1,5 @@
 package io.discovery.api;
 
-import io.discovery.acl.Emptied;
 import io.discovery.acl.Grant;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
@@ -15,7 +14,6 @@ import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.ResponseWriter;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
-import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.acl.Hidden;
 import io.discovery.os.Failures;
 import io.discovery.os.vertx.NettyChannels;
@@ -246,7 +244,8 @@ final class CatalogReadHandler {
     // A server has all data, so its first answer to a request counts as the miss.
     boolean hit = cached && (answer != null || cachesCatalog());
     if (answer == null || !answer.isValidFor(published.snapshot())) {
-      answer = encode(exchange, read, options, published);
+      List<Requirement> unfiltered = read.unfiltered(keyList(exchange));
+      answer = new EncodedAnswer(read, options, published.snapshot(), permissions, unfiltered);
       cache.put(target, permissions, answer);
     }
     if (!hasCapacityFor(answer.content())) {
@@ -282,29 +281,6 @@ final class CatalogReadHandler {
       bytesInFlight += size;
       received.onComplete(ignored -> bytesInFlight -= size);
     }
-  }
-
-  private static EncodedAnswer encode(
-      HttpExchange exchange, CatalogRead read, ReadOptions options, PublishedState published) {
-    Permissions permissions = exchange.grant().effective();
-    List<Requirement> unfiltered = read.unfiltered(keyList(exchange));
-    FilteredState visible =
-        permissions.allowsAll(unfiltered)
-            ? new FilteredState(published.snapshot(), false)
-            : read.visible(published.snapshot(), permissions);
-    ResponseContent content = read.content(visible.snapshot(), options.pretty());
-    return new EncodedAnswer(
-        content,
-        read.index(published.snapshot(), permissions),
-        options.consistency(),
-        read.topics(),
-        read.part(),
-        read.part().in(published.snapshot()),
-        unfiltered,
-        visible.filtered(),
-        visible.filtered()
-            ? Emptied.of(published.snapshot(), read.topics().getFirst(), permissions)
-            : null);
   }
 
   /** A read may meet an election after its confirmation, above all at the end of a long wait. */

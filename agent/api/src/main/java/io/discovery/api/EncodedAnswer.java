@@ -11,6 +11,7 @@ import io.discovery.api.http.Response;
 import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.ResponseWriter;
 import io.discovery.backend.PublishedState;
+import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.os.vertx.VertxInternals;
@@ -49,40 +50,42 @@ final class EncodedAnswer {
   private boolean visibleToChecked;
 
   /**
+   * Encodes what a client with these permissions gets of a read.
+   *
    * @param unfiltered see {@link CatalogRead#unfiltered}
-   * @param filtered whether something was left out for lack of permissions
-   * @param emptied null unless everything was
    */
   EncodedAnswer(
-      ResponseContent content,
-      long index,
-      ReadOptions.Consistency consistency,
-      List<Topic> topics,
-      CatalogRead.Part part,
-      Object source,
-      List<Requirement> unfiltered,
-      boolean filtered,
-      @Nullable Emptied emptied) {
-    this.emptied = emptied;
+      CatalogRead read,
+      ReadOptions options,
+      Snapshot state,
+      Permissions permissions,
+      List<Requirement> unfiltered) {
     this.unfiltered = unfiltered;
-    this.filtered = filtered;
-    this.content = content;
-    this.index = Long.toString(index);
-    this.consistency = consistency;
-    this.topics = topics;
-    this.part = part;
-    this.source = new WeakReference<>(source);
-    this.plain = VertxInternals.wrapped(content.bytes());
+    FilteredState visible =
+        permissions.allowsAll(unfiltered)
+            ? new FilteredState(state, false)
+            : read.visible(state, permissions);
+    content = read.content(visible.snapshot(), options.pretty());
+    plain = VertxInternals.wrapped(content.bytes());
+    index = Long.toString(read.index(state, permissions));
+    consistency = options.consistency();
+    topics = read.topics();
+    part = read.part();
+    source = new WeakReference<>(part.in(state));
+    filtered = visible.filtered();
+    emptied = filtered ? Emptied.of(state, topics.getFirst(), permissions) : null;
   }
 
   ResponseContent content() {
     return content;
   }
 
+  /** Null unless everything was left out for lack of permissions. */
   @Nullable Emptied emptied() {
     return emptied;
   }
 
+  /** Whether something was left out for lack of permissions. */
   boolean isFiltered() {
     return filtered;
   }

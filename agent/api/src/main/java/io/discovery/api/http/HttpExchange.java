@@ -377,6 +377,12 @@ public final class HttpExchange {
     after(submit(catalog, command), done -> answer(ResponseContent.of(done.result(), whenRefused)));
   }
 
+  /** The author that the client names in at most so many characters, or else the client. */
+  public String author(int longest) {
+    String given = query.line("author", longest);
+    return given.isBlank() ? request.caller().toString() : given;
+  }
+
   /** Sets whether the answer is recorded in the audit log. */
   public void setAudited(boolean wanted) {
     audit.pending = wanted;

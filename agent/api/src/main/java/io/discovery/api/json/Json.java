@@ -55,7 +55,7 @@ public final class Json {
   /** A value that is JSON already. */
   public record Raw(String text) {}
 
-  private static final JsonFactory FACTORY =
+  static final JsonFactory FACTORY =
       JsonFactory.builder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
 
   private Json() {}
@@ -108,12 +108,12 @@ public final class Json {
    * @throws IllegalArgumentException if the text is not JSON of that type
    */
   public static <T> T read(byte[] json, Class<T> type) {
-    return type.cast(JsonReader.read(FACTORY, json, reader -> reader.required(type)));
+    return type.cast(JsonReader.read(json, reader -> reader.required(type)));
   }
 
   /** Like {@link #read}, for a list; null is an empty one. */
   public static <T> List<T> readList(byte[] json, Class<T> element) {
-    return JsonReader.read(FACTORY, json, reader -> reader.list(element)).stream()
+    return JsonReader.read(json, reader -> reader.list(element)).stream()
         .map(element::cast)
         .toList();
   }
@@ -125,13 +125,13 @@ public final class Json {
    */
   public static <T> void readEach(InputStream json, Class<T> element, Consumer<T> each)
       throws IOException {
-    JsonReader.readEach(FACTORY, json, element, each);
+    JsonReader.readEach(json, element, each);
   }
 
   /** Like {@link #read}, for a map or another generic type. */
   @SuppressWarnings("unchecked") // the reader follows the type
   public static <T> T read(byte[] json, TypeReference<T> type) {
-    return (T) JsonReader.read(FACTORY, json, reader -> reader.required(type.getType()));
+    return (T) JsonReader.read(json, reader -> reader.required(type.getType()));
   }
 
   /** Returns the members of a record, as if the one with this name were {@link NullIfEmpty}. */

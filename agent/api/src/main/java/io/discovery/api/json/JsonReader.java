@@ -1,6 +1,5 @@
 package io.discovery.api.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -49,7 +48,6 @@ final class JsonReader {
           Optional.class,
           Optional.empty());
 
-  private final JsonFactory factory;
   private final JsonParser parser;
 
   /** Reads the value at the parser's current token. */
@@ -57,14 +55,14 @@ final class JsonReader {
     T read(JsonReader reader) throws IOException;
   }
 
-  private JsonReader(JsonFactory factory, JsonParser parser) {
-    this.factory = factory;
+  private JsonReader(JsonParser parser) {
+
     this.parser = parser;
   }
 
-  static <T> T read(JsonFactory factory, byte[] json, Root<T> root) {
-    try (JsonParser parser = factory.createParser(json)) {
-      JsonReader reader = new JsonReader(factory, parser);
+  static <T> T read(byte[] json, Root<T> root) {
+    try (JsonParser parser = Json.FACTORY.createParser(json)) {
+      JsonReader reader = new JsonReader(parser);
       reader.expect(parser.nextToken() != null, "JSON");
       T value = root.read(reader);
       reader.expect(parser.nextToken() == null, "the end");
@@ -74,10 +72,9 @@ final class JsonReader {
     }
   }
 
-  static <T> void readEach(JsonFactory factory, InputStream json, Class<T> type, Consumer<T> each)
-      throws IOException {
-    try (JsonParser parser = factory.createParser(json)) {
-      JsonReader reader = new JsonReader(factory, parser);
+  static <T> void readEach(InputStream json, Class<T> type, Consumer<T> each) throws IOException {
+    try (JsonParser parser = Json.FACTORY.createParser(json)) {
+      JsonReader reader = new JsonReader(parser);
       if (parser.nextToken() != JsonToken.VALUE_NULL) {
         reader.expect(parser.hasToken(JsonToken.START_ARRAY), "a list");
         while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -200,7 +197,7 @@ final class JsonReader {
 
   private Json.Raw raw() throws IOException {
     StringWriter text = new StringWriter();
-    try (JsonGenerator out = factory.createGenerator(text)) {
+    try (JsonGenerator out = Json.FACTORY.createGenerator(text)) {
       out.setCharacterEscapes(HtmlSafe.ESCAPES).copyCurrentStructureExact(parser);
     }
     return new Json.Raw(text.toString());

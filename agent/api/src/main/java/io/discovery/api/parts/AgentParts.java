@@ -1,5 +1,7 @@
 package io.discovery.api.parts;
 
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.ReadOptions;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
 import io.discovery.backend.RecentLookups;
@@ -115,6 +117,11 @@ public record AgentParts(
   /** The newest state of the catalog on this agent. */
   public Snapshot state() {
     return catalog().published().snapshot();
+  }
+
+  /** Runs the step once {@link #state} is as new as the client requires. */
+  public void whenCurrent(HttpExchange exchange, Runnable then) {
+    ReadOptions.of(exchange.query()).whenCurrent(exchange, catalog(), then);
   }
 
   public ServerView servers() {

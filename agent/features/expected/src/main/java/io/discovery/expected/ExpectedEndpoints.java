@@ -48,8 +48,7 @@ record ExpectedEndpoints(AgentParts agent) implements Endpoints {
 
   private void retire(HttpExchange exchange) {
     String node = exchange.tail("Missing node name");
-    String given = exchange.query().line("author", ExpectedCommands.Retire.MAX_AUTHOR);
-    String author = given.isBlank() ? exchange.request().caller().toString() : given;
+    String author = exchange.author(ExpectedCommands.Retire.MAX_AUTHOR);
     exchange.after(
         exchange.submit(agent.catalog(), new ExpectedCommands.Retire(node, author)),
         applied -> {

@@ -6,7 +6,6 @@ import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Permission;
-import io.discovery.api.http.ReadOptions;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.http.TopicWait;
@@ -61,8 +60,7 @@ record ExternalEndpoints(
 
   private void services(HttpExchange exchange) {
     exchange.requireWholeRegistry();
-    ReadOptions.of(exchange.query())
-        .whenCurrent(exchange, agent.catalog(), () -> exchange.json(listed.get().toList()));
+    agent.whenCurrent(exchange, () -> exchange.json(listed.get().toList()));
   }
 
   /** The definitions may contain secrets. */

@@ -15,6 +15,7 @@ import io.discovery.external.ExternalJson.ServiceJson;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.FeatureMetric;
+import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,18 @@ import org.jspecify.annotations.Nullable;
  * External services, in an agent. A client agent runs nothing for them until the leader probes it.
  */
 public final class ExternalFeature implements Feature {
+  static final FeatureMetric CHECKS =
+      FeatureMetric.gauge(
+          Metric.TEMPLATE_STUCK,
+          "discovery_external_checks",
+          "Checks that this agent runs for external services.");
+
+  static final FeatureMetric UNCHECKED =
+      FeatureMetric.gauge(
+          Metric.TEMPLATE_STUCK,
+          "discovery_external_unchecked",
+          "On servers: external services that no machine is checking.");
+
   @Override
   public List<ConfigSection> sections() {
     return List.of(ExternalKeys.SECTION);
@@ -41,7 +54,7 @@ public final class ExternalFeature implements Feature {
 
   @Override
   public List<FeatureMetric> metrics() {
-    return ExternalMetrics.ALL;
+    return List.of(CHECKS, UNCHECKED);
   }
 
   @Override
@@ -212,10 +225,9 @@ public final class ExternalFeature implements Feature {
     @Override
     public void collect(MetricValues values) {
       RunnerLoop running = runner;
-      values.add(ExternalMetrics.CHECKS, running == null ? 0 : running.count());
+      values.add(CHECKS, running == null ? 0 : running.count());
       if (declarations != null) {
-        values.add(
-            ExternalMetrics.UNCHECKED, listed().filter(each -> !each.problem().isEmpty()).count());
+        values.add(UNCHECKED, listed().filter(each -> !each.problem().isEmpty()).count());
       }
     }
 

@@ -116,8 +116,8 @@ class ExternalFeatureTest {
       declare(
           "db.json", "%s, 'run_on': ['%s'], 'check': {%s}".formatted(DB, RunningApi.NODE, check));
       awaitInstances("db", "db1.example.lan passing");
-      assertEquals(Map.of("", 1.0), server.metric(ExternalMetrics.CHECKS));
-      assertEquals(Map.of("", 0.0), server.metric(ExternalMetrics.UNCHECKED));
+      assertEquals(Map.of("", 1.0), server.metric(ExternalFeature.CHECKS));
+      assertEquals(Map.of("", 0.0), server.metric(ExternalFeature.UNCHECKED));
       assertEquals(List.of(), server.feature().faults().getFirst().names());
       String shown = external("-format=json").succeeds() + server.get("/v1/health/service/db");
       assertFalse(shown.contains("s3cr3t"), shown);
@@ -125,7 +125,7 @@ class ExternalFeatureTest {
       status.set(500);
       awaitInstances("db", "db1.example.lan critical");
       server.removeFile("db.json");
-      Polling.awaitEquals(Map.of("", 0.0), () -> server.metric(ExternalMetrics.CHECKS));
+      Polling.awaitEquals(Map.of("", 0.0), () -> server.metric(ExternalFeature.CHECKS));
     } finally {
       target.stop(0);
     }
@@ -161,7 +161,7 @@ class ExternalFeatureTest {
             "no answer from any candidate (dmz)",
             "its own files");
     assertTrue(server.get("/v1/agent/why/db").contains("on db1.example.lan is not checked"));
-    assertEquals(Map.of("", 1.0), server.metric(ExternalMetrics.UNCHECKED));
+    assertEquals(Map.of("", 1.0), server.metric(ExternalFeature.UNCHECKED));
     assertEquals(List.of("db1.example.lan"), server.feature().faults().getFirst().names());
   }
 

@@ -6,7 +6,6 @@ import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.http.Permission;
-import io.discovery.api.http.ReadOptions;
 import io.discovery.api.http.Request;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
@@ -63,20 +62,17 @@ record ConsumersEndpoint(AgentParts agent, CompletableFuture<OwnApi> api, Schedu
     String node = exchange.tail("Missing node name");
     exchange.require(Requirement.read(Resource.NODE, node));
     Predicate<String> shows = name -> exchange.shows(Requirement.read(Resource.SERVICE, name));
-    ReadOptions.of(exchange.query())
-        .whenCurrent(
-            exchange,
-            agent.catalog(),
-            () ->
-                exchange.json(
-                    new Consumers(agent.state(), agent.datacenter(), _ -> true).by(node, shows)));
+    agent.whenCurrent(
+        exchange,
+        () ->
+            exchange.json(
+                new Consumers(agent.state(), agent.datacenter(), _ -> true).by(node, shows)));
   }
 
   private void consumers(HttpExchange exchange) {
     String service = exchange.tail("Missing service name");
     exchange.require(Requirement.read(Resource.SERVICE, service));
-    ReadOptions.of(exchange.query())
-        .whenCurrent(exchange, agent.catalog(), () -> answer(exchange, service));
+    agent.whenCurrent(exchange, () -> answer(exchange, service));
   }
 
   private void answer(HttpExchange exchange, String service) {

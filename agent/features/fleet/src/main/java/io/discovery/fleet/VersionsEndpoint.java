@@ -5,7 +5,6 @@ import io.discovery.acl.Requirement;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.Permission;
-import io.discovery.api.http.ReadOptions;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
@@ -34,7 +33,7 @@ record VersionsEndpoint(AgentParts agent, Scheduler scheduler) implements Endpoi
   }
 
   private void versions(HttpExchange exchange) {
-    ReadOptions.of(exchange.query()).whenCurrent(exchange, agent.catalog(), () -> answer(exchange));
+    agent.whenCurrent(exchange, () -> answer(exchange));
   }
 
   private void answer(HttpExchange exchange) {

@@ -6,7 +6,6 @@ import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Permission;
 import io.discovery.api.http.Query;
-import io.discovery.api.http.ReadOptions;
 import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
@@ -42,11 +41,8 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
 
   private void status(HttpExchange exchange) {
     exchange.requireWholeRegistry();
-    ReadOptions.of(exchange.query())
-        .whenCurrent(
-            exchange,
-            agent.catalog(),
-            () -> exchange.json(new Rollouts(agent).status(System.currentTimeMillis())));
+    agent.whenCurrent(
+        exchange, () -> exchange.json(new Rollouts(agent).status(System.currentTimeMillis())));
   }
 
   private void node(HttpExchange exchange) {
@@ -144,7 +140,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
     Query query = exchange.query();
     return new Decision(
         query.line("service", RollingState.MAX_TEXT),
-        TurnEndpoints.author(exchange),
+        exchange.author(RollingState.MAX_TEXT),
         query.line("reason", RollingState.MAX_TEXT));
   }
 

@@ -10,6 +10,7 @@ import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.RunPermits;
 import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.FeatureMetric;
+import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,20 @@ import java.util.function.BiConsumer;
 
 /** Rolling restarts, in an agent. */
 public final class RollingFeature implements Feature {
+  static final FeatureMetric TURN_PENDING =
+      FeatureMetric.gauge(
+          Metric.SYNC_PENDING,
+          "discovery_turn_pending_seconds",
+          "How long a change or restart of an instance has been held.",
+          "service");
+
+  static final FeatureMetric TURN_FAILED =
+      FeatureMetric.gauge(
+          Metric.SYNC_PENDING,
+          "discovery_turn_failed",
+          "Is 1 while an instance has a failed turn in a rollout.",
+          "service");
+
   @Override
   public List<ConfigSection> sections() {
     return List.of(RollingKeys.SECTION);
@@ -33,7 +48,7 @@ public final class RollingFeature implements Feature {
 
   @Override
   public List<FeatureMetric> metrics() {
-    return RollingMetrics.ALL;
+    return List.of(TURN_PENDING, TURN_FAILED);
   }
 
   @Override
@@ -83,8 +98,8 @@ public final class RollingFeature implements Feature {
           failed.merge(id, turn.phase() == LocalTurn.Phase.FAILED, Boolean::logicalOr);
         }
       }
-      pending.forEach((id, millis) -> values.add(RollingMetrics.TURN_PENDING, millis / 1000.0, id));
-      failed.forEach((id, has) -> values.add(RollingMetrics.TURN_FAILED, has, id));
+      pending.forEach((id, millis) -> values.add(TURN_PENDING, millis / 1000.0, id));
+      failed.forEach((id, has) -> values.add(TURN_FAILED, has, id));
     }
 
     @Override

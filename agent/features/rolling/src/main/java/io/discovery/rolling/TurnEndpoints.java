@@ -64,12 +64,6 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
             "Moves a turn to its next step, or waits for the turn to make progress.");
   }
 
-  /** The author that the client names, or else the client. */
-  static String author(HttpExchange exchange) {
-    String given = exchange.query().line("author", RollingState.MAX_TEXT);
-    return given.isBlank() ? exchange.request().caller().toString() : given;
-  }
-
   private void list(HttpExchange exchange) {
     exchange.json(
         turns.current().stream()
@@ -135,7 +129,7 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
 
   private void withdraw(HttpExchange exchange) {
     List<String> ids = namedIds(exchange);
-    String author = author(exchange);
+    String author = exchange.author(RollingState.MAX_TEXT);
     exchange.after(
         turns.run((core, now) -> core.withdraw(ids, author, now)), _ -> exchange.json(true));
   }
@@ -172,7 +166,7 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
       Supplier<Order.@Nullable PuppetRun> run) {
     Query query = exchange.query();
     String id = UUID.randomUUID().toString();
-    String author = author(exchange);
+    String author = exchange.author(RollingState.MAX_TEXT);
     String reason = query.line("reason", RollingState.MAX_TEXT);
     long grace = millis(query, "grace");
     long timeout = millis(query, "timeout");

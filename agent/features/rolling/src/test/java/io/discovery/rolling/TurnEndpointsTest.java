@@ -142,11 +142,11 @@ class TurnEndpointsTest {
     assertTrue(await(id, Phase.FAILED).problem().contains("has no new result"));
     report(CheckStatus.WARNING);
     assertEquals(Phase.FAILED, step(id, "await").phase());
-    assertEquals(Map.of("web", 1.0), agent.metric(RollingMetrics.TURN_FAILED));
+    assertEquals(Map.of("web", 1.0), agent.metric(RollingFeature.TURN_FAILED));
     assertTrue(agent.get("/v1/agent/why/web").contains("has not come back from its restart"));
     report(CheckStatus.PASSING);
     var _ = await(id, Phase.DONE);
-    assertEquals(Map.of(), agent.metric(RollingMetrics.TURN_FAILED));
+    assertEquals(Map.of(), agent.metric(RollingFeature.TURN_FAILED));
   }
 
   @Test
@@ -165,7 +165,7 @@ class TurnEndpointsTest {
     assertTrue(
         await(id, Phase.PENDING).problem().contains("another instance has become unavailable"));
     assertEquals(List.of(), weight());
-    assertEquals(Set.of("web"), agent.metric(RollingMetrics.TURN_PENDING).keySet());
+    assertEquals(Set.of("web"), agent.metric(RollingFeature.TURN_PENDING).keySet());
     assertTrue(agent.get("/v1/agent/why/web").contains("has been pending since"));
   }
 

@@ -8,10 +8,9 @@ import io.discovery.catalog.expected.PuppetDeclarations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
-import io.discovery.catalog.rolling.RollingState;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.document.Phrases;
 import io.discovery.document.shell.ShellWords;
+import io.discovery.notify.core.OpenTurn;
 import io.discovery.web.HealthSummary.Cause;
 import io.discovery.web.HealthSummary.Status;
 import java.util.ArrayList;
@@ -120,57 +119,36 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
     }
   }
 
-  private record Open(String node, Turn turn) {
-    /** One machine may be given another role, as long as that holds up no other. */
-    boolean hasFailed(List<Open> all) {
-      return turn.state() == Turn.State.FAILED
-          && (!turn.isRemoval() || all.stream().anyMatch(each -> each.turn.isHeldBy(turn)));
-    }
-
-    long since() {
-      return turn.state().holds() ? turn.sinceMillis() : turn.admission().dueMillis();
-    }
-  }
-
   /**
    * One entry for the services that wait for the same machines.
    *
    * @param failed whether those with a failed turn are wanted, or those that are only held
    */
   List<Entry> rollouts(boolean failed) {
-    Map<String, List<Open>> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    for (RollingState.NodeTurns own : state.rolling().nodes().values()) {
-      for (Turn turn : own.turns()) {
-        if (turn.state().isOpen()) {
-          Open open = new Open(own.node(), turn);
-          turn.instances().values().stream()
-              .distinct()
-              .forEach(each -> byService.computeIfAbsent(each, _ -> new ArrayList<>()).add(open));
-        }
-      }
-    }
-    Map<List<Open>, List<String>> byCause = new LinkedHashMap<>();
-    byService.forEach(
-        (service, open) -> {
-          // A failed turn is the cause of those that wait.
-          List<Open> stuck = open.stream().filter(each -> each.hasFailed(open)).toList();
-          if (!failed) {
-            stuck =
-                stuck.isEmpty()
-                    ? open.stream().filter(each -> each.turn().isOverdue(now)).toList()
-                    : List.of();
-          }
-          if (!stuck.isEmpty()) {
-            byCause.computeIfAbsent(stuck, _ -> new ArrayList<>()).add(service);
-          }
-        });
+
+    Map<List<OpenTurn>, List<String>> byCause = new LinkedHashMap<>();
+    OpenTurn.byService(state)
+        .forEach(
+            (service, open) -> {
+              // A failed turn is the cause of those that wait.
+              List<OpenTurn> stuck = open.stream().filter(each -> each.hasFailed(open)).toList();
+              if (!failed) {
+                stuck =
+                    stuck.isEmpty()
+                        ? open.stream().filter(each -> each.turn().isOverdue(now)).toList()
+                        : List.of();
+              }
+              if (!stuck.isEmpty()) {
+                byCause.computeIfAbsent(stuck, _ -> new ArrayList<>()).add(service);
+              }
+            });
     return byCause.entrySet().stream()
         .map(it -> rollout(it.getValue(), it.getKey(), failed))
         .toList();
   }
 
-  private Entry rollout(List<String> services, List<Open> stuck, boolean failed) {
-    List<String> nodes = stuck.stream().map(Open::node).distinct().toList();
+  private Entry rollout(List<String> services, List<OpenTurn> stuck, boolean failed) {
+    List<String> nodes = stuck.stream().map(OpenTurn::node).distinct().toList();
     String summary =
         failed ? failedTurn(nodes) : "changes on " + Phrases.list(nodes, Entry.NAMED) + " are held";
     List<String> details =
@@ -189,7 +167,9 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
         Entry.Affected.of(
             services,
             nodes,
-            timeline.wallTimes().of(stuck.stream().mapToLong(Open::since).min().orElseThrow())));
+            timeline
+                .wallTimes()
+                .of(stuck.stream().mapToLong(OpenTurn::since).min().orElseThrow())));
   }
 
   static String failedTurn(List<String> nodes) {

@@ -103,11 +103,6 @@ public record Order(
     public PuppetRun {
       served = List.copyOf(served);
     }
-
-    /** A run that may remove instances. */
-    public PuppetRun(List<String> served, long catalogAgeMillis) {
-      this(served, catalogAgeMillis, false);
-    }
   }
 
   /** Whether Puppet makes changes in this turn. */

@@ -195,7 +195,7 @@ final class Pool {
               .filter(id -> instances.get(id) != CheckStatus.CRITICAL)
               .toList();
       ask(
-          new Order.PuppetRun(served, catalogAge * MILLIS),
+          new Order.PuppetRun(served, catalogAge * MILLIS, false),
           ids.length == 0 ? List.of("web") : List.of(ids));
     }
 

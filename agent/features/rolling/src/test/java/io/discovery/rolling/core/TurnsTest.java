@@ -198,7 +198,7 @@ class TurnsTest {
   void anInstanceThatFailsDuringItsRunIsNotExempt() {
     failOn(a);
     b.set(CRITICAL);
-    b.ask(new Order.PuppetRun(WEB, 0), WEB);
+    b.ask(new Order.PuppetRun(WEB, 0, false), WEB);
     assertEquals(Phase.WAITING, b.phase());
     b.postpone();
     b.ask(0);
