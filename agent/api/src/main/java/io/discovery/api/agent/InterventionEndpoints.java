@@ -10,7 +10,7 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.model.AgentJson.InterventionJson;
 import io.discovery.catalog.registry.Service;
 import io.discovery.document.Durations;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.intervention.Intervention;
 import java.time.Duration;

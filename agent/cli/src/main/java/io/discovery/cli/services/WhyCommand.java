@@ -14,7 +14,7 @@ import io.discovery.command.MachineSummary;
 import io.discovery.command.MachineSummary.Machine;
 import io.discovery.command.Response;
 import io.discovery.command.StatusText;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.NotifyCommand;
 import io.discovery.notify.NotifyJson.StatusJson;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.discovery.expected;
 import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.Service;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import java.util.List;
 
 /**

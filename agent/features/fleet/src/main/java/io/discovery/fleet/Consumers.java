@@ -12,7 +12,7 @@ import io.discovery.catalog.fleet.LookupHistory;
 import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.fleet.FleetJson.ServiceConsumer;
 import io.discovery.fleet.FleetJson.ServiceConsumers;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.discovery.notify;
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.ExactNames;
 import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.LatestMessages;
 import java.time.Duration;
 import java.util.ArrayList;

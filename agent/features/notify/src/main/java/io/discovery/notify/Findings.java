@@ -7,7 +7,7 @@ import io.discovery.api.model.ExplanationJson;
 import io.discovery.api.model.LastChangeJson;
 import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.registry.Check;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.MessageText;
 import io.discovery.notify.core.Notification;
 import io.discovery.notify.core.Notification.Item;

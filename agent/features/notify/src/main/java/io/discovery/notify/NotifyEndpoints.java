@@ -15,7 +15,7 @@ import io.discovery.catalog.alerts.Silence;
 import io.discovery.catalog.alerts.Silences;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.expected.Expectations;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.NotifyJson.Acknowledged;
 import io.discovery.notify.NotifyJson.FailureJson;
 import io.discovery.notify.NotifyJson.IncidentJson;

@@ -2,8 +2,8 @@ package io.discovery.notify;
 
 import io.discovery.api.json.Json;
 import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.document.Phrases;
 import io.discovery.document.secret.Secret;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.MessageText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

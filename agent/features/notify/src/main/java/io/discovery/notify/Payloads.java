@@ -3,7 +3,7 @@ package io.discovery.notify;
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.OmitEmpty;
 import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import java.util.List;
 
 /** The JSON for webhooks and programs. */

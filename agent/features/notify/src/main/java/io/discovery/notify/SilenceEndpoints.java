@@ -15,7 +15,7 @@ import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.Silence;
 import io.discovery.document.Durations;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.MessageText;
 import java.time.DateTimeException;
 import java.time.Duration;

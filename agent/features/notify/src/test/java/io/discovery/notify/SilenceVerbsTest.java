@@ -8,7 +8,7 @@ import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.command.VerbRun;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package io.discovery.rolling;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.rolling.core.CatalogTurns;
 import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.Order;

@@ -15,7 +15,7 @@ import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.rolling.Standby;
 import io.discovery.catalog.rolling.Turn;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.rolling.RollingJson.PauseJson;
 import io.discovery.rolling.RollingJson.RolloutJson;
 import io.discovery.rolling.RollingJson.StatusJson;

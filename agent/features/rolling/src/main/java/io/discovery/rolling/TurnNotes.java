@@ -3,7 +3,7 @@ package io.discovery.rolling;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.rolling.Turn;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.core.LocalTurn;
 import java.time.Duration;

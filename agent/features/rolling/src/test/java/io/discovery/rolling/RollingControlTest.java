@@ -13,7 +13,7 @@ import io.discovery.api.FeatureAgent;
 import io.discovery.catalog.rolling.Doubt;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.VerbRun;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

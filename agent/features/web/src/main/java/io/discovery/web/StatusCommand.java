@@ -6,7 +6,7 @@ import io.discovery.command.ApiVerb;
 import io.discovery.command.FormatOption;
 import io.discovery.command.Response;
 import io.discovery.command.StatusText;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.web.OverviewJson.ProblemReport;
 import io.discovery.web.OverviewJson.ReportEntry;
 import java.time.Duration;

@@ -86,12 +86,13 @@ class DependencyTest {
   }
 
   @Test
-  void theCoreOfNotificationsDependsOnlyOnTheCatalogRetriesAndShellWords() {
+  void theCoreOfNotificationsDependsOnlyOnTheCatalogRetriesAndTexts() {
     dependsOnlyOn(
         ModuleClasses.NOTIFY,
         ModuleClasses.CATALOG,
         ModuleClasses.RETRY,
-        "io.discovery.document.shell");
+        "io.discovery.document.shell",
+        "io.discovery.document.text");
   }
 
   @Test

@@ -10,7 +10,7 @@ import io.discovery.catalog.alerts.Silences;
 import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.expected.Removal;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.discovery.notify.core;
 
 import io.discovery.catalog.alerts.Incident;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Notification.Event;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import static io.discovery.notify.core.MachineReport.SERVICES_LISTED;
 
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Item;
 import java.util.ArrayList;

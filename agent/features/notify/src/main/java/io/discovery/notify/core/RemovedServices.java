@@ -5,7 +5,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.expected.Removal;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

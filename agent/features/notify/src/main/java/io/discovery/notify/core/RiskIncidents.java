@@ -10,7 +10,7 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

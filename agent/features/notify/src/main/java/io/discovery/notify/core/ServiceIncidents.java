@@ -8,7 +8,7 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.ServiceEntry;
 import io.discovery.catalog.rolling.Turn;
-import io.discovery.document.Phrases;
+import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;

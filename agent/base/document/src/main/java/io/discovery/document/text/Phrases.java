@@ -1,4 +1,4 @@
-package io.discovery.document;
+package io.discovery.document.text;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
