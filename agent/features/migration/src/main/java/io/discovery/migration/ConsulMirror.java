@@ -35,6 +35,7 @@ public final class ConsulMirror implements LeaderTask.Work, Feature.Running {
   private final CatalogAccess catalog;
   private final Leadership leadership;
   private final String datacenter;
+  private final Scheduler scheduler;
   private final LeaderTask task;
   private volatile @Nullable MirrorSettings settings;
   private volatile @Nullable MirrorTerm term;
@@ -46,7 +47,9 @@ public final class ConsulMirror implements LeaderTask.Work, Feature.Running {
   private @Nullable MirrorSettings used;
   private long due;
 
-  public ConsulMirror(CatalogAccess catalog, Leadership leadership, String datacenter) {
+  public ConsulMirror(
+      CatalogAccess catalog, Leadership leadership, String datacenter, Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.catalog = catalog;
     this.leadership = leadership;
     this.datacenter = datacenter;
@@ -80,7 +83,7 @@ public final class ConsulMirror implements LeaderTask.Work, Feature.Running {
     if (markers() > 0) {
       task.wake();
     } else if (!closed) {
-      Scheduler.SYSTEM.after(IDLE, () -> Scheduler.SYSTEM.shared().execute(this::awaitEntries));
+      scheduler.after(IDLE, () -> scheduler.shared().execute(this::awaitEntries));
     }
   }
 

@@ -4,6 +4,7 @@ import io.discovery.api.parts.Feature;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.migration.verbs.CompareCommand;
 import io.discovery.migration.verbs.ImportCommand;
+import io.discovery.runtime.Scheduler;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +25,10 @@ public final class MigrationFeature implements Feature {
     Server server = host.server();
     return server == null
         ? _ -> {}
-        : new ConsulMirror(host.parts().catalog(), server.leadership(), host.parts().datacenter());
+        : new ConsulMirror(
+            host.parts().catalog(),
+            server.leadership(),
+            host.parts().datacenter(),
+            Scheduler.SYSTEM);
   }
 }
