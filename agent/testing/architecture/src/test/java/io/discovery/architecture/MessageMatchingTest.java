@@ -29,7 +29,6 @@ class MessageMatchingTest {
   private static final Map<String, String> FOREIGN =
       Map.ofEntries(
           entry("ClientListeners.withPortHolder", "the OS"),
-          entry("OpenFiles.readLimit", "the OS"),
           entry("StorageFull.or", "the OS"),
           entry("Output.loss", "the OS"),
           entry("CheckSteps.isConnectionRefused", "the OS"),
