@@ -7,6 +7,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.config.AgentConfig;
+import io.discovery.document.text.Phrases;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.LocalView;
 import io.discovery.os.ServiceManager;
@@ -114,8 +115,8 @@ final class StatusReport {
     StringBuilder line = new StringBuilder(role).append(", ");
     line.append(
         leader.isEmpty() ? "no leader" : leader.equals(self) ? "leader" : "led by " + leader);
-    line.append("; ").append(count(view.services().size(), "service"));
-    line.append(", ").append(count(view.checks().size(), "check"));
+    line.append("; ").append(Phrases.count(view.services().size(), "service"));
+    line.append(", ").append(Phrases.count(view.checks().size(), "check"));
     long critical = countOf(CheckStatus.CRITICAL, view.checks().values());
     long warning = countOf(CheckStatus.WARNING, view.checks().values());
     if (critical + warning > 0) {
@@ -124,16 +125,14 @@ final class StatusReport {
       line.append(warning > 0 ? warning + " warning" : "").append(')');
     }
     if (quarantined > 0) {
-      line.append(", ").append(count(quarantined, "definition file")).append(" quarantined");
+      line.append(", ")
+          .append(Phrases.count(quarantined, "definition file"))
+          .append(" quarantined");
     }
     return line.toString();
   }
 
   private static long countOf(CheckStatus status, Collection<Check> checks) {
     return checks.stream().filter(check -> check.status() == status).count();
-  }
-
-  private static String count(int n, String what) {
-    return n + " " + what + (n == 1 ? "" : "s");
   }
 }

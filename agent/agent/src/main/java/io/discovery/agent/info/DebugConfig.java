@@ -49,14 +49,11 @@ final class DebugConfig {
     settings.put("DNSAltDomain", config.get(DnsKeys.ALT_DOMAIN));
     settings.put("DNSDomain", config.get(DnsKeys.DOMAIN));
     settings.put("DNSOnlyPassing", config.get(DnsKeys.ONLY_PASSING));
-    settings.put("DNSPort", config.get(DnsKeys.PORT));
+    int port = config.get(DnsKeys.PORT);
+    settings.put("DNSPort", port);
+    List<String> hosts = port < 0 ? List.of() : config.get(DnsKeys.ADDRESSES);
     List<String> dns = new ArrayList<>();
-    for (String protocol :
-        config.get(DnsKeys.PORT) < 0 ? List.<String>of() : List.of("tcp", "udp")) {
-      config
-          .get(DnsKeys.ADDRESSES)
-          .forEach(host -> dns.add(url(protocol, host, config.get(DnsKeys.PORT))));
-    }
+    List.of("tcp", "udp").forEach(over -> hosts.forEach(host -> dns.add(url(over, host, port))));
     settings.put("DNSAddrs", dns);
     settings.put("HTTPAddrs", urls(config.get(ListenerKeys.ADDRESSES)));
     settings.put("HTTPPort", config.get(ListenerKeys.PORT));
@@ -84,19 +81,14 @@ final class DebugConfig {
   private void members(AgentConfig config) {
     settings.put("AdvertiseAddrLAN", config.advertiseAddress());
     settings.put("BindAddr", config.bindAddress());
-    settings.put(
-        "RPCAdvertiseAddr",
-        url("tcp", config.advertiseAddress(), config.get(NetworkKeys.SERVER_PORT)));
-    settings.put(
-        "RPCBindAddr", url("tcp", config.bindAddress(), config.get(NetworkKeys.SERVER_PORT)));
-    settings.put("ServerPort", config.get(NetworkKeys.SERVER_PORT));
-    settings.put(
-        "SerfAdvertiseAddrLAN",
-        url("tcp", config.advertiseAddress(), config.get(NetworkKeys.GOSSIP_PORT)));
-    settings.put(
-        "SerfBindAddrLAN",
-        url("tcp", config.get(MemberKeys.BIND), config.get(NetworkKeys.GOSSIP_PORT)));
-    settings.put("SerfPortLAN", config.get(NetworkKeys.GOSSIP_PORT));
+    int server = config.get(NetworkKeys.SERVER_PORT);
+    settings.put("RPCAdvertiseAddr", url("tcp", config.advertiseAddress(), server));
+    settings.put("RPCBindAddr", url("tcp", config.bindAddress(), server));
+    settings.put("ServerPort", server);
+    int gossip = config.get(NetworkKeys.GOSSIP_PORT);
+    settings.put("SerfAdvertiseAddrLAN", url("tcp", config.advertiseAddress(), gossip));
+    settings.put("SerfBindAddrLAN", url("tcp", config.get(MemberKeys.BIND), gossip));
+    settings.put("SerfPortLAN", gossip);
     settings.put("RetryJoinLAN", config.get(MemberKeys.RETRY_JOIN));
     settings.put("LeaveOnTerm", config.get(MemberKeys.LEAVE_ON_TERMINATE));
     settings.put("SkipLeaveOnInt", config.get(MemberKeys.SKIP_LEAVE_ON_INTERRUPT));

@@ -9,6 +9,7 @@ import io.discovery.catalog.registry.Instance;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.ServerKeys;
+import io.discovery.document.text.Phrases;
 import io.discovery.os.HostPort;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.ReplicaSources;
@@ -123,8 +124,7 @@ public final class ServerRisks {
   }
 
   static String named(List<String> nodes) {
-    String first = nodes.stream().limit(NAMED).collect(Collectors.joining(", "));
-    return nodes.size() <= NAMED ? first : first + " and " + (nodes.size() - NAMED) + " more";
+    return Phrases.list(nodes, NAMED);
   }
 
   /**

@@ -31,7 +31,6 @@ public final class PolicyFiles implements DeclarationKind<Entry, PolicyFiles.Dec
    * @param brokenPaths files and directories whose policies are unknown and must stay as they are
    */
   public record Declared(List<AclPolicy> policies, Set<String> brokenPaths) {
-    public static final Declared NOTHING = new Declared(List.of(), Set.of());
 
     /** Missing directories are reported as unreadable, but their policies count as removed. */
     public Declared without(Set<String> missingDirectories) {

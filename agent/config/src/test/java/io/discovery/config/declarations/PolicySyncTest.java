@@ -94,7 +94,7 @@ class PolicySyncTest implements CatalogAccess {
     sync.use(files("db"));
     assertInEffect("db");
     sync.use(files("db"));
-    sync.use(PolicyFiles.Declared.NOTHING);
+    sync.use(new PolicyFiles.Declared(List.of(), Set.of()));
     assertInEffect();
     assertEquals(3, submitted);
   }
@@ -117,7 +117,7 @@ class PolicySyncTest implements CatalogAccess {
     assertInEffect("web");
     sync.use(new PolicyFiles.Declared(List.of(), Set.of(broken)));
     assertInEffect("web");
-    sync.use(PolicyFiles.Declared.NOTHING);
+    sync.use(new PolicyFiles.Declared(List.of(), Set.of()));
     assertInEffect();
   }
 

@@ -96,30 +96,25 @@ final class CatalogResolver {
       return empty(ResponseCode.NOTIMP);
     }
     Answer answer =
-        switch (inside) {
-          case QueryName.Apex apex -> zones.apex(question, apex.zone());
-          case QueryName.NameServers servers -> zones.nameServers(question, servers.zone());
-          case QueryName.Service service ->
-              exists(service.datacenter(), question.lookup())
-                  ? certain(services.answer(question, service), service.datacenter(), question)
-                  : ofUnknownDatacenter(question);
-          case QueryName.Node node ->
-              exists(node.datacenter(), question.lookup())
-                  ? certain(nodes.answer(question, node), node.datacenter(), question)
-                  : ofUnknownDatacenter(question);
-          case QueryName.Address address -> ofLiteral(question, address);
-          case QueryName.Branch branch ->
-              exists(branch.datacenter(), question.lookup())
-                  ? empty(ResponseCode.NOERROR)
-                  : ofUnknownDatacenter(question);
-          // A query that exists has been answered before.
-          case QueryName.Query query ->
-              exists(query.datacenter(), question.lookup())
-                  ? certain(empty(ResponseCode.NXDOMAIN), query.datacenter(), question)
-                  : ofUnknownDatacenter(question);
-          case QueryName.Unknown _ -> empty(ResponseCode.NXDOMAIN);
-        };
+        inside instanceof QueryName.InDatacenter named
+                && !exists(named.datacenter(), question.lookup())
+            ? ofUnknownDatacenter(question)
+            : inKnownDatacenter(question, inside);
     return answer.choices().isEmpty() ? negative(answer, inside.zone(), question) : answer;
+  }
+
+  private Answer inKnownDatacenter(Question question, QueryName.Inside inside) {
+    return switch (inside) {
+      case QueryName.Apex apex -> zones.apex(question, apex.zone());
+      case QueryName.NameServers servers -> zones.nameServers(question, servers.zone());
+      case QueryName.Service s -> certain(services.answer(question, s), s.datacenter(), question);
+      case QueryName.Node n -> certain(nodes.answer(question, n), n.datacenter(), question);
+      case QueryName.Address address -> ofLiteral(question, address);
+      case QueryName.Branch _ -> empty(ResponseCode.NOERROR);
+      // A query that exists has been answered before.
+      case QueryName.Query q -> certain(empty(ResponseCode.NXDOMAIN), q.datacenter(), question);
+      case QueryName.Unknown _ -> empty(ResponseCode.NXDOMAIN);
+    };
   }
 
   private static boolean isTransfer(int type) {

@@ -16,6 +16,11 @@ sealed interface QueryName {
     Zone zone();
   }
 
+  /** A name that exists only if its datacenter does. */
+  sealed interface InDatacenter extends Inside {
+    String datacenter();
+  }
+
   /** {@code DOMAIN}. */
   record Apex(Zone zone) implements Inside {}
 
@@ -28,7 +33,8 @@ sealed interface QueryName {
    * @param tag a tag that the instances must have, or empty
    * @param datacenter empty: the local one
    */
-  record Service(Zone zone, String service, String tag, String datacenter) implements Inside {}
+  record Service(Zone zone, String service, String tag, String datacenter)
+      implements InDatacenter {}
 
   /**
    * {@code NODE.node[.DC].DOMAIN}.
@@ -36,7 +42,7 @@ sealed interface QueryName {
    * @param node may contain dots
    * @param datacenter empty: the local one
    */
-  record Node(Zone zone, String node, String datacenter) implements Inside {}
+  record Node(Zone zone, String node, String datacenter) implements InDatacenter {}
 
   /**
    * {@code LABELS.query[.DC].DOMAIN}: a prepared query.
@@ -44,7 +50,7 @@ sealed interface QueryName {
    * @param labels may contain dots
    * @param datacenter empty: the local one
    */
-  record Query(Zone zone, String labels, String datacenter) implements Inside {}
+  record Query(Zone zone, String labels, String datacenter) implements InDatacenter {}
 
   /** {@code HEX.addr[.DC].DOMAIN}: an address as a name, so that an SRV record can refer to it. */
   record Address(Zone zone, InetAddress address) implements Inside {}
@@ -56,7 +62,7 @@ sealed interface QueryName {
    *
    * @param datacenter empty: the local one
    */
-  record Branch(Zone zone, String datacenter) implements Inside {}
+  record Branch(Zone zone, String datacenter) implements InDatacenter {}
 
   /** A name that does not match the grammar. */
   record Unknown(Zone zone) implements Inside {}

@@ -5,6 +5,7 @@ import io.discovery.catalog.git.GitRevision;
 import io.discovery.catalog.git.GitSource;
 import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.kv.KvStore;
+import io.discovery.document.text.Phrases;
 import io.discovery.git.FileKeys.Found;
 import io.discovery.git.GitRepository.Difference;
 import java.io.IOException;
@@ -103,8 +104,7 @@ public record CommitPlan(
 
   /** The first of these names, for a message. */
   static String examples(Collection<String> names) {
-    String first = String.join(", ", names.stream().limit(EXAMPLES).toList());
-    return names.size() > EXAMPLES ? first + " and " + (names.size() - EXAMPLES) + " more" : first;
+    return Phrases.list(names, EXAMPLES);
   }
 
   /** The beginning of a commit's id, for a message. */

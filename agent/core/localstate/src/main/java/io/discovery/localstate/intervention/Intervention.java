@@ -3,7 +3,7 @@ package io.discovery.localstate.intervention;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
-import java.time.Instant;
+import io.discovery.document.text.Phrases;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +24,6 @@ public record Intervention(
     Key key, int weight, String reason, String author, long since, long until) {
   /** The intervention has no end time. */
   public static final long NO_EXPIRY = Long.MAX_VALUE;
-
-  private static final long MILLIS_PER_SECOND = 1000;
 
   /** The kinds of interventions. */
   public enum Kind {
@@ -116,11 +114,6 @@ public record Intervention(
   /** Author and end: {@code by alice until 2026-12-17T14:30:00Z}. */
   public String authorAndExpiry() {
     String by = author.isEmpty() ? "" : "by " + author + " ";
-    return by + (until == NO_EXPIRY ? "until it is ended" : "until " + time(until));
-  }
-
-  /** The time as text, to the second. */
-  private static String time(long millis) {
-    return Instant.ofEpochSecond(millis / MILLIS_PER_SECOND).toString();
+    return by + (until == NO_EXPIRY ? "until it is ended" : "until " + Phrases.time(until));
   }
 }
