@@ -138,7 +138,7 @@ public final class ConfigReader {
     try {
       reader.readFile(file, true);
     } catch (ConfigException e) {
-      reader.problems.add(Problem.of(file, e.reason(), ""));
+      reader.problems.add(new Problem(file.toString(), Position.START, "", "", e.reason(), ""));
     }
     return reader.findings("");
   }

@@ -1,7 +1,5 @@
 package io.discovery.document;
 
-import java.nio.file.Path;
-
 /**
  * An error message in three parts: what was refused, why, and the remedy.
  *
@@ -30,11 +28,6 @@ public record Problem(
   public Problem(
       String source, Position at, String key, String value, String reason, String remedy) {
     this(source, at, key, value, reason, remedy, Kind.OTHER);
-  }
-
-  /** A problem of a whole file or directory. */
-  public static Problem of(Path source, String reason, String remedy) {
-    return new Problem(source.toString(), Position.START, "", "", reason, remedy);
   }
 
   /** The same for a caller that shows the remedy separately. */

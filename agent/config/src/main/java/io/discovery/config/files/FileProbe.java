@@ -1,6 +1,7 @@
 package io.discovery.config.files;
 
 import io.discovery.document.JsonDocument;
+import io.discovery.document.Position;
 import io.discovery.document.Problem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -97,25 +98,30 @@ final class FileProbe {
   static @Nullable Problem problemOf(Path path, IOException failure) {
     boolean link = Files.isSymbolicLink(path);
     return switch (failure) {
-      case Unusable it -> Problem.of(path, reason(it), it.remedy);
+      case Unusable it -> problem(path, reason(it), it.remedy);
       case NoSuchFileException _ when !link -> null;
       case NoSuchFileException _ ->
-          Problem.of(
+          problem(
               path, "is a link to a missing file", "remove the link, or create what it points to");
       case AccessDeniedException _ ->
-          Problem.of(
+          problem(
               path,
               "cannot be read by the agent's user",
               "use chmod or chown to let that user read the file and enter the directories above"
                   + " it");
       case IOException _ when link && loops(path) ->
-          Problem.of(path, "is a link that leads back to itself", "remove the link");
+          problem(path, "is a link that leads back to itself", "remove the link");
       default ->
-          Problem.of(
+          problem(
               path,
               "could not be read: " + reason(failure),
               "check the file, its path and its disk");
     };
+  }
+
+  /** A problem of a whole file or directory. */
+  static Problem problem(Path path, String reason, String remedy) {
+    return new Problem(path.toString(), Position.START, "", "", reason, remedy);
   }
 
   private static boolean loops(Path path) {

@@ -48,7 +48,8 @@ final class UnreadFiles {
                 "contains more ignored files; only the first " + MAX_FILES + " are reported";
             found.put(
                 root.path(),
-                Problem.of(root.path(), reason, "move the ignored files to another directory"));
+                FileProbe.problem(
+                    root.path(), reason, "move the ignored files to another directory"));
             return found;
           }
           // A definition is read, or refused with a reason.
@@ -70,21 +71,21 @@ final class UnreadFiles {
 
   private static Problem whyUnread(Path path, String name) {
     if (Files.isDirectory(path)) {
-      return Problem.of(
+      return FileProbe.problem(
           path,
           "is a directory, and subdirectories are not read",
           "pass it with another -config-dir");
     }
     if (name.startsWith(".")) {
-      return Problem.of(
+      return FileProbe.problem(
           path,
           "is hidden, so no definitions are read from it",
           "rename the file if it contains definitions");
     }
     return name.endsWith("~")
-        ? Problem.of(
+        ? FileProbe.problem(
             path, "has the name of a backup file, so it is not read", "remove it, or rename it")
-        : Problem.of(
+        : FileProbe.problem(
             path,
             "is not read because of its extension",
             "rename it to end in .json, .yaml, .yml or .hcl if it holds definitions");

@@ -88,7 +88,7 @@ public final class Validator {
   private static List<Problem> onlyDefinitions(Path path, Value.Obj top) {
     String reason = "contains definitions, but no configuration of the agent";
     return SourceKind.DEFINITION_KEYS.stream().anyMatch(top::has)
-        ? List.of(Problem.of(path, reason, "move it to a directory of definitions"))
+        ? List.of(FileProbe.problem(path, reason, "move it to a directory of definitions"))
         : List.of();
   }
 
@@ -117,7 +117,7 @@ public final class Validator {
   }
 
   private static Problem missing(Path path) {
-    return Problem.of(path, "does not exist", "check the name");
+    return FileProbe.problem(path, "does not exist", "check the name");
   }
 
   private static List<Problem> configurationIn(

@@ -111,7 +111,7 @@ record WatchedPath(Path path, boolean single, FileFormat format) {
       return new Listing.Missing();
     } catch (NotDirectoryException e) {
       return new Listing.Unlistable(
-          Problem.of(
+          FileProbe.problem(
               path, "is no longer a directory", "make it a directory, or restart the agent"));
     } catch (DirectoryIteratorException e) {
       return unlistable(Objects.requireNonNull(e.getCause()));
@@ -121,7 +121,7 @@ record WatchedPath(Path path, boolean single, FileFormat format) {
   }
 
   private Problem tooMany() {
-    return Problem.of(
+    return FileProbe.problem(
         path,
         "contains more than "
             + MAX_FILES
@@ -136,7 +136,7 @@ record WatchedPath(Path path, boolean single, FileFormat format) {
 
   /** The problem that is reported if the directory remains missing. */
   Problem missing() {
-    return Problem.of(
+    return FileProbe.problem(
         path, "does not exist", "create the directory, or remove it from -config-dir");
   }
 }
