@@ -2,7 +2,6 @@
 
 require 'ipaddr'
 require 'json'
-require 'net/http'
 require 'timeout'
 
 # The agent on this host. The fact `discovery` contains only values that change with the configuration, because
@@ -38,6 +37,10 @@ time_limit = 5
 # The limit for one response, in bytes; a usual one has some thousand.
 longest = 1024 * 1024
 
+# The class gets its own namespace, because the module `discovery` may have loaded another version of it.
+library = File.expand_path('../puppet_x/discovery_facts/http.rb', __dir__)
+client = Module.new.tap { |root| root.module_eval(File.read(library, encoding: 'UTF-8'), library, 1) }::PuppetX::Discovery::Http
+
 # Returns the first IP address, or else 127.0.0.1. Names are not resolved, and the wildcard addresses
 # 0.0.0.0 and :: are replaced by loopback addresses.
 reachable = lambda do |words|
@@ -64,29 +67,14 @@ configured = lambda do
   [reachable.call([section.call('addresses') || settings['client_addr']].flatten), port]
 end
 
-# A URL as in the agent's command, which may lack its scheme. HTTPS is not supported.
-url = %r{\A(?:http://)?(?:[^/?#]*@)?(?:\[(?<ip>[^\]]+)\]|(?<name>[^:/?#\[\]\s]+))(?::(?<port>\d*))?(?:[/?#].*)?\z}i
-
 address = lambda do
-  named = ENV[variable].to_s.strip.match(url)
-  next configured.call unless named
-
-  [reachable.call([named[:ip] || named[:name]]), named[:port].to_s.empty? ? 80 : named[:port].to_i]
+  host, port = client.server(ENV[variable].to_s.strip)
+  host ? [reachable.call([host]), port] : configured.call
 end
 
 get = lambda do |http, path|
-  body = String.new
-  status = nil
-  token = ENV['DISCOVERY_HTTP_TOKEN'].to_s[/\S+/] || 'local'
-  http.request(Net::HTTP::Get.new(path, 'Accept-Encoding' => 'identity', 'X-Consul-Token' => token)) do |answer|
-    status = answer['X-Consul-Results-Filtered-By-ACLs'] == 'true' ? '403' : answer.code
-    answer.read_body do |part|
-      body << part
-      raise IOError, 'the response is too long' if body.bytesize > longest
-    end
-    # Net::HTTP accepts a body that is shorter than its Content-Length.
-    raise EOFError, 'the response is incomplete' if answer.content_length && body.bytesize < answer.content_length
-  end
+  head, body = http.call(path)
+  status = head['X-Consul-Results-Filtered-By-ACLs'] == 'true' ? '403' : head.code
   next JSON.parse(body) if status == '200'
   next unless status == '403'
 
@@ -105,28 +93,20 @@ summary = lambda do |http|
   end
 end
 
-# Runs the requests of the block, and returns whether the agent was too slow for them. The timeouts of
-# Net::HTTP apply to single reads, so a server that sends byte by byte would block the run: Timeout.timeout
-# limits all requests together. There is no proxy.
+# Gives the block a function that sends a request, and returns whether the agent was too slow for all of them together.
 too_slow = lambda do |&requests|
-  connected = false
-  Timeout.timeout(time_limit) do
-    http = Net::HTTP.new(*address.call, nil)
-    # Longer than the timeout around it: if both expired at once, the second would not be rescued.
-    http.open_timeout = http.read_timeout = 2 * time_limit
-    http.max_retries = 0
-    http.start do
-      connected = true
-      requests.call(http)
-    end
-  end
+  deadline = Process.clock_gettime(Process::CLOCK_MONOTONIC) + time_limit
+  http = client.new(*address.call, { 'X-Consul-Token' => ENV['DISCOVERY_HTTP_TOKEN'].to_s[/\S+/] || 'local' })
+  requests.call(lambda do |path|
+    left = deadline - Process.clock_gettime(Process::CLOCK_MONOTONIC)
+    (http.fetch('GET', path, left, limit: longest) if left.positive?) || raise(Timeout::Error)
+  end)
   false
 rescue Timeout::Error
   Facter.warn("discovery: the agent did not answer within #{time_limit} s: run 'discovery info'")
-  connected
-rescue SystemCallError, IOError, SocketError, JSON::ParserError, Net::ProtocolError, Net::HTTPBadResponse,
-       Net::HTTPHeaderSyntaxError => e
-  Facter.debug("discovery: the agent did not answer: #{e.message}")
+  http.connected
+rescue *client::ERRORS, JSON::ParserError => e
+  Facter.debug("discovery: the agent did not answer: #{e.is_a?(client::TooLong) ? 'the response is too long' : e.message}")
   false
 end
 

@@ -2,7 +2,6 @@
 
 require 'digest'
 require 'fileutils'
-require 'ipaddr'
 require 'json'
 require 'shellwords'
 require 'yaml'
@@ -65,6 +64,13 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     param 'Puppet::LookupContext', :context
   end
 
+  # Each environment gets its own classes: `require` would keep the first version that a Puppet server has loaded.
+  loaded = %w[http client tls lookup].each_with_object(Module.new) do |name, root|
+    path = File.expand_path("../../puppet_x/discovery_hiera/#{name}.rb", __dir__)
+    root.module_eval(File.read(path, encoding: 'UTF-8'), path, 1)
+  end
+  define_method(:library) { loaded::PuppetX::Discovery }
+
   def lookup_key(scope, key, options, context)
     # Options are checked once for each URI and catalog, because a catalog looks up thousands of keys.
     context.cache('checked', check(options)) unless context.cache_has_key('checked')
@@ -112,8 +118,20 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
           compiler.instance_variable_set(:@discovery_hiera_requests, {})
     # A certificate that the agent refuses or accepts says nothing about those of other levels.
     tls = options.slice('tls', 'tls_server_name', 'ca_file', 'crl_file', 'cert_file', 'key_file').select { |_name, value| value }
-    all[[agent(options), tls]] ||= { answers: {}, problems: {}, waited: Hash.new(0.0), outages: {}, warned: {},
-                                     tls: (call_function('discovery_hiera::tls', tls) unless tls.empty?) }
+    all[[agent(options), tls]] ||= { answers: {}, problems: {}, waited: Hash.new(0.0), outages: {}, warned: {}, tls: certificates(tls) }
+  end
+
+  # Returns nil for plain HTTP.
+  def certificates(options)
+    return credentials { |user| library::Tls.new(options, user) } if options['tls']
+
+    refuse("the option '#{options.keys.first}'", 'has no effect without HTTPS', "set 'tls: true'") unless options.empty?
+  end
+
+  def credentials
+    yield 'the user that compiles catalogs'
+  rescue ArgumentError => e
+    raise Puppet::DataBinding::LookupError, "discovery_hiera: #{e.message}"
   end
 
   # Returns the agent's answer for a path; nil if the path does not exist.
@@ -122,7 +140,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     # Levels with different tokens may get different answers.
     id = [path, options['token'], options['token_file']]
     unless requests[:answers].key?(id)
-      request(requests, id, token_header(options).merge(user_agent(scope)), options) unless known_problem(requests, id, options)
+      request(requests, id, lookup(scope, requests[:tls], options), options) unless known_problem(requests, id, options)
       return fallback(requests, what, id, options, context) unless requests[:answers].key?(id)
 
       context.explain { "Requested #{what} from the agent at #{agent(options)}" }
@@ -134,47 +152,42 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   # unless the agent itself is silent.
   def known_problem(requests, id, options)
     own = requests[:outages][nil]
-    requests[:problems][id] || requests[:outages][options['datacenter']] || (own unless own&.key?('status'))
+    requests[:problems][id] || requests[:outages][options['datacenter']] || (own unless own&.response.is_a?(library::Client::Answer))
   end
 
-  # The agent lists the machine of the catalog as the consumer of a service. A plan has no such machine.
-  def user_agent(scope)
-    certname = scope.compiler.node.name if scope.compiler.respond_to?(:node)
-    { 'User-Agent' => "discovery-puppet/#{escape(certname.to_s)}" }
-  end
-
-  # Returns the header with the token of the options, if there is one. No message contains the token.
-  def token_header(options)
-    file = options['token_file']
-    # 4 KiB; a token has 36 characters.
-    token = file ? File.binread(file, 4096).to_s : options['token']
-    return {} if token.nil?
-
-    token = token.unwrap if token.respond_to?(:unwrap)
-    return { 'X-Consul-Token' => token.strip } if token.is_a?(String) && token.match?(/\A\s*[!-~]+\s*\z/)
-
-    refuse(file || "the option 'token'", 'has no valid token', 'use the secret of one token')
-  rescue SystemCallError => e
-    refuse("the token_file #{file}", "cannot be read (#{e.class.new.message})", 'give read access to the user that compiles catalogs')
-  end
-
-  def request(requests, id, headers, options)
-    begun = now
-    datacenter = options['datacenter']
-    request = { 'address' => options.fetch('address', '127.0.0.1'), 'port' => port(options),
-                'path' => id.first, 'headers' => headers, 'tls' => requests[:tls] }
+  def lookup(scope, tls, options)
+    token = credentials { |user| library::Client.token(options, "the option 'token'", user) }
+    server = [options.fetch('address', '127.0.0.1'), port(options)]
+    client = library::Client.new(*server, token: token, tls: tls, certname: library::Lookup.certname(scope))
     # The default covers a restart of the agent on a saturated host, and an election.
-    result = call_function('discovery_hiera::get', request, options.fetch('timeout', 30), requests[:waited][datacenter])
-    requests[:waited][datacenter] += now - begun
-    if result.key?('answer')
-      requests[:answers][id] = result['answer']
-      warn_of_hidden(id.first, options) if result['hidden']
-      store(id.first, result['answer'], options) if options['on_error'] == 'stale'
-    elsif result['denial'] || (result['status'] && !result['transient'])
+    library::Lookup.new(client, :@discovery_hiera_outages, [*server, options['datacenter']], options.fetch('timeout', 30))
+  end
+
+  def request(requests, id, lookup, options)
+    begun = library::Client.now
+    datacenter = options['datacenter']
+    result = lookup.get(id.first, requests[:waited][datacenter])
+    requests[:waited][datacenter] += library::Client.now - begun
+    response = result.response
+    if response.is_a?(library::Client::Answer) && !response.transient?
+      take(requests, id, result, options)
+    elsif response.is_a?(library::Client::Failure) && response.error.is_a?(library::Http::TooLong)
       requests[:problems][id] = result
     else
       requests[:outages][datacenter] = result
     end
+  end
+
+  # Notes the agent's final answer to one request.
+  def take(requests, id, result, options)
+    answer = result.response
+    missing = answer.status == 404 && answer.indexed?
+    result.problem = 'sent text that is not valid UTF-8' unless result.denied || answer.body.valid_encoding?
+    return requests[:problems][id] = result if result.denied || (result.problem && !missing)
+
+    requests[:answers][id] = (answer.body unless missing)
+    warn_of_hidden(id.first, options) if answer.hidden?
+    store(id.first, requests[:answers][id], options) if options['on_error'] == 'stale'
   end
 
   # No failure, because the empty answer is right if nothing exists there, or if it is hidden on purpose.
@@ -188,9 +201,9 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   def fallback(requests, what, id, options, context)
     policy = options.fetch('on_error', 'fail')
     stored = stored_answer(id.first, options) if policy == 'stale'
-    denial, failure = known_problem(requests, id, options).values_at('denial', 'failure')
-    problem = "the agent at #{agent(options)} #{denial || failure}"
-    remedy = "grant this machine read access with discovery::policy, or set the option 'token_file'" if denial
+    result = known_problem(requests, id, options)
+    problem = "the agent at #{agent(options)} #{result.problem}"
+    remedy = "grant this machine read access with discovery::policy, or set the option 'token_file'" if result.denied
     remedy ||= "run 'discovery info' on its machine" if options['required']
     unless stored || (policy == 'default' && !options['required'])
       raise Puppet::DataBinding::LookupError,
@@ -198,9 +211,9 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
             "#{remedy || "run 'discovery info' on its machine, or set 'on_error: default' to continue without data"}"
     end
     data = stored ? "the answer stored at #{stored[:at].strftime('%F %T')}" : 'no data from this Hiera level'
-    single = denial || options['datacenter']
-    warning = "discovery_hiera: #{problem}; this catalog uses #{data}#{" for #{what}" if single}#{": #{remedy}" if denial}"
-    subject = single ? id : failure
+    single = result.denied || options['datacenter']
+    warning = "discovery_hiera: #{problem}; this catalog uses #{data}#{" for #{what}" if single}#{": #{remedy}" if result.denied}"
+    subject = single ? id : result.problem
     Puppet.warning(warning) unless requests[:warned][subject]
     requests[:warned][subject] = true
     context.explain { "#{problem.sub('the', 'The')}, so this catalog uses #{data} (on_error: #{policy})" }
@@ -289,33 +302,16 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   end
 
   def endpoints(scope, key, service, options, context)
-    query = { 'dc' => service['datacenter'], 'tag' => service['tag'] }.compact.map { |name, value| "#{name}=#{escape(value)}" }
-    query << (service.fetch('passing', true) ? 'passing' : 'include-absent')
-    path = "/v1/health/service/#{escape(service['service'])}#{'?' unless query.empty?}#{query.join('&')}"
+    selection = service.fetch('passing', true) ? 'passing' : 'include-absent'
+    path = library::Lookup.health_path(*service.values_at('service', 'datacenter', 'tag'), [selection])
     # A minimum protects a pool, so the service is not treated as missing if the agent does not answer.
     settings = options.merge('required' => service.key?('min'), 'datacenter' => service['datacenter'])
     what = ["the service '#{service['service']}'", service['datacenter']].compact.join(' in ')
     text = ask(scope, what, path, settings, context)
-    instances(text && JSON.parse(text)) ||
+    library::Lookup.endpoints(text && JSON.parse(text)) ||
       refuse("the agent at #{agent(options)}", "sent an unexpected response to #{path} (key #{key})", 'correct its address')
   rescue JSON::ParserError
     refuse("the agent at #{agent(options)}", "sent a response to #{path} (key #{key}) that is not JSON", 'correct its address')
-  end
-
-  def instances(entries)
-    return unless entries.is_a?(Array) && entries.all? { |entry| health?(entry) }
-
-    found = entries.map do |entry|
-      node, service = entry.values_at('Node', 'Service')
-      own = service['Address'].to_s
-      { 'node' => node['Node'], 'address' => own.empty? ? node['Address'] : own, 'port' => service['Port'],
-        'id' => service['ID'], 'tags' => service['Tags'] || [], 'datacenter' => node['Datacenter'] }
-    end
-    found.sort_by { |endpoint| [endpoint['datacenter'], endpoint['node'], endpoint['id']].map(&:to_s) }
-  end
-
-  def health?(entry)
-    entry.is_a?(Hash) && entry['Node'].is_a?(Hash) && entry['Service'].is_a?(Hash)
   end
 
   def check(options)
@@ -330,13 +326,9 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
 
   def check_each(given, forms, what)
     given.each do |name, value|
-      form, fits = forms[name]
-      refuse("#{what} '#{name}'", 'is unknown', "use one of #{(forms.keys - ['uri']).join(', ')}#{hint(name)}") if form.nil?
-      next if fits.call(value)
-
-      # Users write a token or a key in place of its file, and a URL with a login as the address.
-      shown = name.end_with?('_file') || value.inspect.include?('@') ? '<hidden>' : value.inspect
-      refuse("#{what} '#{name}'", "is #{shown}, which is invalid", "use #{form}")
+      refuse("#{what} '#{name}'", 'is unknown', "use one of #{(forms.keys - ['uri']).join(', ')}#{hint(name)}") unless forms[name]
+      complaint = library::Lookup.complaint(name, value, forms[name])
+      raise Puppet::DataBinding::LookupError, "discovery_hiera: #{what} '#{name}' #{complaint}" if complaint
     end
   end
 
@@ -345,36 +337,18 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   end
 
   def forms
-    path = ['an absolute path', ->(value) { value.is_a?(String) && value.start_with?('/') }]
-    {
-      'uri' => ['a string', ->(value) { value.is_a?(String) }],
-      'services' => ["a hash with 'service: NAME' for each Hiera key",
-                     ->(value) { value.is_a?(Hash) && value.values.all?(Hash) }],
-      'timeout' => ['a number of seconds, more than 0 and at most 30',
-                    ->(value) { value.is_a?(Numeric) && value.positive? && value <= 30 }],
-      'on_error' => ["'fail', 'stale' or 'default'", ->(value) { %w[fail stale default].include?(value) }],
-      'address' => ['an IP address, because host names are not resolved', ->(value) { literal?(value) }],
-      'port' => ['a number from 1 to 65535', ->(value) { value.is_a?(Integer) && value.between?(1, 65_535) }],
-      'token' => ['a string', ->(_value) { true }], # token_header checks it without showing it.
-      'token_file' => path,
-      'tls' => ["true, false or 'puppet'", ->(value) { [true, false, 'puppet'].include?(value) }],
-      'tls_server_name' => ['a host name', ->(value) { value.is_a?(String) && !value.empty? }],
-      'ca_file' => path, 'crl_file' => path, 'cert_file' => path, 'key_file' => path,
-      'nested' => ['true or false', ->(value) { [true, false].include?(value) }]
-    }
+    shared = library::Lookup
+    { 'uri' => ['a string', ->(value) { value.is_a?(String) }],
+      'services' => ["a hash with 'service: NAME' for each Hiera key", ->(value) { value.is_a?(Hash) && value.values.all?(Hash) }],
+      'timeout' => shared::TIMEOUT,
+      'on_error' => ["'fail', 'stale' or 'default'", ->(value) { %w[fail stale default].include?(value) }] }
+      .merge(shared::CONNECTION, 'tls_server_name' => ['a host name', shared::STRING.last], 'nested' => shared::BOOLEAN)
   end
 
   def service_forms
-    string = ['a non-empty string', ->(value) { value.is_a?(String) && !value.empty? }]
-    { 'service' => string, 'tag' => string, 'datacenter' => string,
-      'passing' => ['true or false', ->(value) { [true, false].include?(value) }],
-      'min' => ['a whole number, 0 or more', ->(value) { value.is_a?(Integer) && value >= 0 }] }
-  end
-
-  def literal?(value)
-    value.is_a?(String) && !value.include?('/') && IPAddr.new(value).is_a?(IPAddr)
-  rescue IPAddr::Error
-    false
+    shared = library::Lookup
+    { 'service' => shared::STRING, 'tag' => shared::STRING, 'datacenter' => shared::STRING,
+      'passing' => shared::BOOLEAN, 'min' => shared::COUNT }
   end
 
   def refuse(what, why, remedy)
@@ -387,13 +361,5 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
 
   def port(options)
     options.fetch('port', options['tls'] ? 8501 : 8500)
-  end
-
-  def escape(text)
-    text.encode(Encoding::UTF_8).b.gsub(/[^A-Za-z0-9._~-]/n) { |byte| format('%%%02X', byte.ord) }
-  end
-
-  def now
-    Process.clock_gettime(Process::CLOCK_MONOTONIC)
   end
 end

@@ -16,7 +16,7 @@ Puppet::Reports.register_report(:discovery) do
     DISCOVERY_HTTP_TOKEN; without one, the permissions of the local user apply.
   TEXT
 
-  extend PuppetX::Discovery::Isolated.load("#{__dir__}/../..", 'http', 'report_client')::ReportClient
+  extend PuppetX::Discovery::Isolated.load("#{__dir__}/../..", 'http', 'client', 'report_client')::ReportClient
 
   def process; end
 

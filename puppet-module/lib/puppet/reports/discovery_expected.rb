@@ -13,7 +13,7 @@ Puppet::Reports.register_report(:discovery_expected) do
     processor `discovery`. The user of the Puppet server must be allowed to write it.
   TEXT
 
-  extend PuppetX::Discovery::Isolated.load("#{__dir__}/../..", 'http', 'report_client')::ReportClient
+  extend PuppetX::Discovery::Isolated.load("#{__dir__}/../..", 'http', 'client', 'report_client')::ReportClient
 
   def process
     # A run that had no catalog or was aborted has not reached all services, and one with --noop has declared none.

@@ -2,6 +2,7 @@
 
 require 'json'
 require_relative 'http'
+require_relative 'client'
 require_relative 'tls'
 
 module PuppetX
@@ -11,6 +12,9 @@ module PuppetX
     #
     # @api private
     class Agent
+      # An answer that is longer than its caller allows.
+      class TooLong < Puppet::Error; end
+
       # Seconds between two attempts; an agent starts in about one.
       PAUSE = 0.2
 
@@ -21,7 +25,7 @@ module PuppetX
         @address = options['address'].delete('[]')
         @port = options.fetch('port', tls ? 8501 : 8500)
         @timeout, @datacenter = options.values_at('timeout', 'datacenter')
-        @http = Http.new(@address, @port, token: Http.token(options, 'the parameter token'), tls: tls)
+        @client = Client.new(@address, @port, token: Client.token(options, 'the parameter token'), tls: tls)
         @outages = outages
       rescue ArgumentError => e
         raise Puppet::Error, e.message
@@ -37,8 +41,6 @@ module PuppetX
         return answer if expected.include?(answer.status)
 
         raise answer.status == 403 ? denial(answer.body) : error(answer.problem)
-      rescue Http::TooLong
-        raise Http::TooLong, error("sent more than #{limit >> 20} MiB: use a smaller folder").message
       end
 
       def json(answer)
@@ -62,7 +64,7 @@ module PuppetX
 
       # The slashes of a key stay.
       def self.escape(text)
-        Http.escape(text).gsub('%2F', '/')
+        Client.escape(text).gsub('%2F', '/')
       end
 
       def inspect
@@ -75,18 +77,22 @@ module PuppetX
       def repeat(method, path, **options)
         id = [@address, @port, @datacenter]
         known = @outages[id]
-        result, = @http.repeat(method, path, @timeout, pause: PAUSE, **options) { !known } unless known && known[:stalled]
-        return answer_of(result).tap { @outages.delete(id) } if result && !result.transient?
+        result, = @client.repeat(method, path, @timeout, pause: PAUSE, **options) { !known } unless known && known[:stalled]
+        return answer_of(result, options[:limit]).tap { @outages.delete(id) } if result && !result.transient?
 
         failure = result&.problem || (known ? known[:failure] : "did not answer within #{@timeout} s")
         @outages[id] = { failure: failure, stalled: result.nil? }
         raise error("#{failure}: run 'discovery info' on its machine, or raise the parameter 'timeout'")
       end
 
-      def answer_of(result)
-        return result if result.is_a?(Http::Answer)
+      def answer_of(result, limit)
+        return result if result.is_a?(Client::Answer)
 
-        raise result.malformed? ? unexpected : error(result.problem)
+        case result.error
+        when Http::TooLong then raise TooLong, error("sent more than #{limit >> 20} MiB: use a smaller folder").message
+        when *Http::MALFORMED then raise unexpected
+        else raise error(result.problem)
+        end
       end
     end
   end

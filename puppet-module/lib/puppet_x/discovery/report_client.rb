@@ -4,7 +4,7 @@ require 'timeout'
 
 module PuppetX
   module Discovery
-    # The requests of the report processors, which extend this module. It needs {Http}.
+    # The requests of the report processors, which extend this module. It needs {Client}.
     #
     # @api private
     module ReportClient
@@ -14,30 +14,25 @@ module PuppetX
       end
 
       def escape(text)
-        Http.escape(text)
+        Client.escape(text)
       end
 
       # Returns the answer to a single attempt, or raises why there is none.
       def request(agent, method, path, body = nil)
-        client = Http.new(*server(agent), token: ENV.fetch('DISCOVERY_HTTP_TOKEN', '')[/\S+/] || 'local')
+        client = Client.new(*server(agent), token: ENV.fetch('DISCOVERY_HTTP_TOKEN', '')[/\S+/] || 'local')
         result = client.request(method, path, 5, body: body)
         raise Timeout::Error, 'execution expired' unless result
-        raise result.error if result.is_a?(Http::Failure)
+        raise result.error if result.is_a?(Client::Failure)
 
         result
       end
 
       private
 
-      # Returns host and port of a URL, which may lack its scheme, as in the agent's command.
       def server(agent)
         raise ArgumentError, 'HTTPS is not supported here: set DISCOVERY_HTTP_ADDR to an HTTP address' if agent.match?(%r{\Ahttps://}i)
 
-        url = %r{\A(?:http://)?(?:[^/?#]*@)?(?:\[([^\]]+)\]|([^:/?#\[\]\s]+))(?::(\d*))?(?:[/?#].*)?\z}i
-        ip, name, port = agent.match(url)&.captures
-        raise ArgumentError, 'the address is invalid: set DISCOVERY_HTTP_ADDR to HOST:PORT' unless ip || name
-
-        [ip || name, port.to_s.empty? ? 80 : port.to_i]
+        Http.server(agent) || raise(ArgumentError, 'the address is invalid: set DISCOVERY_HTTP_ADDR to HOST:PORT')
       end
     end
   end

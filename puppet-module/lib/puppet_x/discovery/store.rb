@@ -90,7 +90,7 @@ module PuppetX
       def try_folder(folder)
         answer = @agent.request('GET', "#{path(folder)}?recurse", [200, 403, 404])
         [entries_of(answer), answer.filtered?] unless answer.status == 403
-      rescue Http::TooLong
+      rescue Agent::TooLong
         nil
       end
 

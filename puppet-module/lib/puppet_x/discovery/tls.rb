@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+# The source of this file is in puppet-module. The other modules have generated copies; see CONTRIBUTING.md.
+
 require 'net/http'
 require 'openssl'
 
@@ -11,10 +13,12 @@ module PuppetX
     # @api private
     class Tls
       # @param options `tls`, `tls_server_name`, `ca_file`, `crl_file`, `cert_file` and `key_file`
-      def initialize(options)
+      # @param user how a message names the user who reads the files
+      def initialize(options, user = 'the user that runs Puppet')
         given = (options['tls'] == 'puppet' ? of_puppet(options) : {}).merge(options)
         raise ArgumentError, 'only one of cert_file and key_file is set: set both' if given.key?('cert_file') != given.key?('key_file')
 
+        @user = user
         @server_name = given['tls_server_name']
         @store = store(given)
         return unless given.key?('cert_file')
@@ -37,15 +41,6 @@ module PuppetX
         http.key = @key
         http.extra_chain_cert = @chain if @chain&.any? && http.respond_to?(:extra_chain_cert=)
         http
-      end
-
-      # Whether the connection only broke, as it does when the agent stops.
-      def self.transient?(error)
-        error.message.match?(/\beof\b|SYSCALL|reset|closed/i)
-      end
-
-      def self.failure(error)
-        "failed the TLS handshake (#{error.message}; check port, tls_server_name, ca_file and cert_file)"
       end
 
       def inspect
@@ -83,8 +78,7 @@ module PuppetX
       rescue OpenSSL::OpenSSLError
         raise ArgumentError, "the #{option} #{given[option]} has no valid #{label}: use a PEM file without a passphrase"
       rescue SystemCallError => e
-        raise ArgumentError, "the #{option} #{given[option]} cannot be read (#{e.class.new.message}): " \
-                             'give read access to the user that runs Puppet'
+        raise ArgumentError, "the #{option} #{given[option]} cannot be read (#{e.class.new.message}): give read access to #{@user}"
       end
     end
   end

@@ -1,6 +1,5 @@
 # frozen_string_literal: true
 
-require 'ipaddr'
 require 'json'
 require 'shellwords'
 require_relative '../../../puppet_x/discovery/isolated'
@@ -61,21 +60,20 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     optional_param 'Hash[Variant[Default, String[1]], Any]', :options
   end
 
-  loaded = PuppetX::Discovery::Isolated.load("#{__dir__}/../../..", 'http', 'tls')
+  loaded = PuppetX::Discovery::Isolated.load("#{__dir__}/../../..", 'http', 'client', 'tls', 'lookup')
   define_method(:library) { loaded }
 
   def endpoints(scope, name, options = {})
     settings = validated(options)
-    settings['client'] = client(settings, certname(scope))
-    begin
-      found = instances(JSON.parse(ask(scope, name, settings)))
-    rescue JSON::ParserError
-      return failed(name, settings, 'sent a response that is not JSON')
-    rescue Puppet::Error => e
-      remedy = "grant read access to the service and its nodes in a policy, or set the option 'token'"
-      return failed(name, settings, e.message, (remedy if e.is_a?(library::Http::Denied)))
-    end
-    at_least(name, settings, found)
+    result = ask(scope, name, settings, client(scope, settings))
+    remedy = "grant read access to the service and its nodes in a policy, or set the option 'token'" if result.denied
+    return failed(name, settings, result.problem, remedy) if result.problem
+
+    warn_of_doubts(name, result.response)
+    found = library::Lookup.endpoints(JSON.parse(result.response.body))
+    found ? at_least(name, settings, found) : failed(name, settings, 'sent an unexpected response')
+  rescue JSON::ParserError
+    failed(name, settings, 'sent a response that is not JSON')
   end
 
   def at_least(name, settings, found)
@@ -88,36 +86,26 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
 
   def validated(options)
     # `default` without quotes is not a string in Puppet code; it is accepted as one.
-    given = options.map { |key, value| [key == :default ? 'default' : key, value] }.to_h
+    given = options.transform_keys { |key| key == :default ? 'default' : key }
     given['on_error'] = 'default' if given['on_error'] == :default
     given.each do |key, value|
-      form, fits = forms.fetch(key) do
-        raise ArgumentError, "discovery::endpoints: unknown option '#{key}': use one of #{forms.keys.join(', ')}"
-      end
-      next if fits.call(value)
-
-      # Users write a token or a key in place of its file, and a URL with a login as the address.
-      shown = key.end_with?('_file') || value.inspect.include?('@') ? '<hidden>' : value.inspect
-      raise ArgumentError, "discovery::endpoints: the option '#{key}' is #{shown}, which is invalid: " \
-                           "use #{form}"
+      form = forms[key] || raise(ArgumentError, "discovery::endpoints: unknown option '#{key}': use one of #{forms.keys.join(', ')}")
+      complaint = library::Lookup.complaint(key, value, form)
+      raise ArgumentError, "discovery::endpoints: the option '#{key}' #{complaint}" if complaint
     end
     if given['passing'] && given['include_absent']
       raise ArgumentError, "discovery::endpoints: an absent instance is never passing: remove the option 'passing' or 'include_absent'"
     end
 
     # The timeout covers a restart of the agent on a saturated host, and an election.
-    { 'passing' => !given['include_absent'], 'on_error' => given.key?('default') ? 'default' : 'fail',
+    { 'passing' => !given['include_absent'], 'on_error' => given.key?('default') ? 'default' : 'fail', 'datacenter' => given['dc'],
       'timeout' => 30, 'address' => '127.0.0.1', 'port' => given['tls'] ? 8501 : 8500 }.merge(given)
   end
 
-  # A deferred call and a plan have no node; they ask for the machine on which they run.
-  def certname(scope)
-    scope.compiler.respond_to?(:node) ? scope.compiler.node.name.to_s : ''
-  end
-
-  def client(settings, certname)
-    token = library::Http.token(settings, "the option 'token'")
-    library::Http.new(settings['address'], settings['port'], token: token, tls: certificates(settings), certname: certname)
+  def client(scope, settings)
+    token = library::Client.token(settings, "the option 'token'")
+    certname = library::Lookup.certname(scope)
+    library::Client.new(settings['address'], settings['port'], token: token, tls: certificates(settings), certname: certname)
   rescue ArgumentError => e
     raise ArgumentError, "discovery::endpoints: #{e.message}"
   end
@@ -131,151 +119,46 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
   end
 
   def forms
-    string = ['a non-empty string', ->(value) { value.is_a?(String) && !value.empty? }]
-    path = ['an absolute path', ->(value) { value.is_a?(String) && value.start_with?('/') }]
-    {
-      'passing' => ['true or false', ->(value) { [true, false].include?(value) }],
-      'tag' => string,
-      'include_absent' => ['true or false', ->(value) { [true, false].include?(value) }],
-      'datacenter' => string,
-      'dc' => string,
-      'min' => ['a whole number, 0 or more', ->(value) { value.is_a?(Integer) && value >= 0 }],
+    shared = library::Lookup
+    { 'passing' => shared::BOOLEAN, 'tag' => shared::STRING, 'include_absent' => shared::BOOLEAN,
+      'datacenter' => shared::STRING, 'dc' => shared::STRING, 'min' => shared::COUNT,
       'default' => ['any value', ->(_value) { true }],
       'on_error' => ["'default' or 'fail'", ->(value) { %w[default fail].include?(value) }],
-      'timeout' => ['a number of seconds, more than 0 and at most 30',
-                    ->(value) { value.is_a?(Numeric) && value.positive? && value <= 30 }],
-      'address' => ['an IP address, because host names are not resolved', ->(value) { literal?(value) }],
-      'port' => ['a number from 1 to 65535', ->(value) { value.is_a?(Integer) && value.between?(1, 65_535) }],
-      'token' => ['a string', ->(_value) { true }], # The client checks it without showing it.
-      'token_file' => path,
-      'tls' => ["true, false or 'puppet'", ->(value) { [true, false, 'puppet'].include?(value) }],
-      'tls_server_name' => string, 'ca_file' => path, 'crl_file' => path, 'cert_file' => path, 'key_file' => path
-    }
+      'timeout' => shared::TIMEOUT }.merge(shared::CONNECTION)
   end
 
-  def literal?(value)
-    value.is_a?(String) && !value.include?('/') && IPAddr.new(value).is_a?(IPAddr)
-  rescue IPAddr::Error
-    false
-  end
-
-  # Returns the text of the response. The compiler of the catalog stores which agents timed out. A request
-  # for another datacenter may time out although the agent works.
-  def ask(scope, name, settings)
-    agent = settings.values_at('address', 'port')
-    source = [*agent, settings['datacenter'] || settings['dc']].compact
+  # The compiler of the catalog stores which agents timed out. A request for another datacenter may time out although
+  # the agent works.
+  def ask(scope, name, settings, client)
+    source = settings.values_at('address', 'port', 'datacenter')
     compiler = scope.compiler
     stalls = compiler.instance_variable_get(:@discovery_endpoints_stalls) ||
              compiler.instance_variable_set(:@discovery_endpoints_stalls, {})
-    stall = stalls.values_at(agent, source).compact.find { |each| now < each[:until] }
-    raise Puppet::Error, stall[:problem] if stall
+    stall = stalls.values_at(source.take(2), source.compact).compact.find { |each| library::Client.now < each[:until] }
+    return stall[:result] if stall
 
-    result = get(settings, path(name, settings))
+    result = library::Lookup.new(client, :@discovery_endpoints_outages, source, settings['timeout']).get(path(name, settings))
     # Half a minute: a catalog with many calls waits once, and later calls of a run still reach an agent
     # that starts during the run.
-    stalls[source] = { problem: result[:failure], until: now + 30 } if result[:timed_out]
-    warn_of_age(name, result[:age]) if result[:age]
-    warn_of_hidden(name) if result[:hidden]
-    result.fetch(:answer) { raise result[:denied] ? library::Http::Denied : Puppet::Error, result[:failure] }
-  end
-
-  # No failure, because the empty list is right if the service does not exist, or is hidden on purpose.
-  def warn_of_hidden(name)
-    Puppet.warning("discovery::endpoints('#{name}'): the agent denied access, so the list is empty: " \
-                   "grant read access to the service and its nodes in a policy, or set the option 'token'")
-  end
-
-  def warn_of_age(name, seconds)
-    Puppet.warning("discovery::endpoints('#{name}'): the datacenter is unreachable or has no leader, so the endpoints are those of " \
-                   "#{seconds} s ago: run 'discovery operator datacenters'")
-  end
-
-  # A waiting catalog occupies one of the few JRuby instances of a Puppet server. So the process remembers
-  # an outage that outlasted the timeout, and further calls do not wait for the same outage again.
-  def get(settings, path)
-    id = [settings['address'], settings['port'], settings['datacenter'] || settings['dc'], settings['timeout']]
-    outage = outages.fetch(id, {})
-    seconds = outage[:slow] ? [settings['timeout'], slow_seconds].min : settings['timeout']
-    result, attempts = repeat(settings['client'], path, seconds, outage[:failure])
-    if result && !result[:transient]
-      remember(id, nil)
-    elsif attempts.positive? && !outage[:slow]
-      # A slow outage is not renewed, so that an agent that is only busy gets the whole timeout again.
-      known = result && kind(result[:failure]) == kind(outage[:failure])
-      remember(id, failure: result&.fetch(:failure), slow: !known && seconds.fdiv(attempts) > slow_seconds)
-    end
-    result || { failure: "did not answer within #{seconds} s", timed_out: true }
-  end
-
-  # Returns the last result, nil if there was none in time, and the number of attempts.
-  def repeat(client, path, seconds, known_failure)
-    # The pause is short, because a restart takes about a second and a refused connection costs almost nothing.
-    # 4 MiB are enough for some thousand instances.
-    last, attempts = client.repeat('GET', path, seconds, pause: 0.1, limit: 4 << 20) do |each|
-      kind(outcome(each)[:failure]) != kind(known_failure)
-    end
-    [last && outcome(last), attempts]
-  end
-
-  # The cause of a lost datacenter names the server that was tried last, and so changes during one outage.
-  def kind(failure)
-    failure&.sub(/(No path to datacenter).*/m, '\1')
-  end
-
-  # The time for a request to an agent that is known to stall.
-  def slow_seconds
-    1.0
-  end
-
-  # Puppet loads this file again for each environment, so its module stores the outages of the process.
-  def outages
-    (Puppet.instance_variable_get(:@discovery_endpoints_outages) || {}).select { |_id, outage| now < outage[:until] }
-  end
-
-  # The hash is replaced and never changed, because catalogs may be compiled by several threads.
-  def remember(id, outage)
-    others = outages.reject { |other, _outage| other == id }
-    # A minute: a server that compiles fewer catalogs has the time to wait.
-    Puppet.instance_variable_set(:@discovery_endpoints_outages, outage ? others.merge(id => outage.merge(until: now + 60)) : others)
+    stalls[source.compact] = { result: result, until: library::Client.now + 30 } unless result.response
+    result
   end
 
   def path(name, settings)
-    datacenter = settings['datacenter'] || settings['dc']
-    query = { 'dc' => datacenter, 'tag' => settings['tag'] }.compact.map { |key, value| "#{key}=#{escape(value)}" }
-    query << 'passing' if settings['passing']
-    query << 'include-absent' if settings['include_absent']
-    query << 'cached' if datacenter
-    "/v1/health/service/#{escape(name)}#{'?' unless query.empty?}#{query.join('&')}"
+    flags = { 'passing' => settings['passing'], 'include-absent' => settings['include_absent'], 'cached' => settings['datacenter'] }
+    library::Lookup.health_path(name, settings['datacenter'], settings['tag'], flags.select { |_flag, set| set }.keys)
   end
 
-  def escape(text)
-    library::Http.escape(text.encode(Encoding::UTF_8))
-  end
-
-  def outcome(result)
-    return { failure: result.problem, transient: result.transient? } if result.is_a?(library::Http::Failure)
-    return { failure: "denied access (#{result.excerpt})", denied: true } if result.status == 403
-    return { failure: 'denied access to a part of the answer', denied: true } if result.filtered?
-    return { answer: result.body, age: result.age, hidden: result.hidden? } if result.status == 200
-
-    { failure: result.problem(200), transient: result.transient? }
-  end
-
-  def instances(entries)
-    unless entries.is_a?(Array) && entries.all? { |entry| health?(entry) }
-      raise Puppet::Error, 'sent an unexpected response'
+  def warn_of_doubts(name, answer)
+    if answer.head['X-Consul-KnownLeader'] == 'false'
+      Puppet.warning("discovery::endpoints('#{name}'): the datacenter is unreachable or has no leader, so the endpoints are those of " \
+                     "#{answer.head['X-Consul-LastContact'].to_i / 1000} s ago: run 'discovery operator datacenters'")
     end
-    found = entries.map do |entry|
-      node, service = entry.values_at('Node', 'Service')
-      own = service['Address'].to_s
-      { 'node' => node['Node'], 'address' => own.empty? ? node['Address'] : own, 'port' => service['Port'],
-        'id' => service['ID'], 'tags' => service['Tags'] || [], 'datacenter' => node['Datacenter'] }
-    end
-    found.sort_by { |endpoint| [endpoint['datacenter'], endpoint['node'], endpoint['id']].map(&:to_s) }
-  end
+    return unless answer.hidden?
 
-  def health?(entry)
-    entry.is_a?(Hash) && entry['Node'].is_a?(Hash) && entry['Service'].is_a?(Hash)
+    # No failure, because the empty list is right if the service does not exist, or is hidden on purpose.
+    Puppet.warning("discovery::endpoints('#{name}'): the agent denied access, so the list is empty: " \
+                   "grant read access to the service and its nodes in a policy, or set the option 'token'")
   end
 
   def failed(name, settings, problem, remedy = nil)
@@ -287,9 +170,5 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     end
     Puppet.warning("discovery::endpoints('#{name}'): #{agent}; the default is used#{": #{remedy}" if remedy}")
     settings.fetch('default', [])
-  end
-
-  def now
-    Process.clock_gettime(Process::CLOCK_MONOTONIC)
   end
 end

@@ -62,6 +62,7 @@ class FactTest {
     assertTrue(text.contains(timeLimit), "the fact has no " + TIME_LIMIT);
     Path facts = Files.createDirectories(home.resolve("facts"));
     Files.writeString(facts.resolve("discovery.rb"), text);
+    SpecPaths.link(home.resolve("puppet_x"), SpecPaths.FACTS.resolve("lib/puppet_x"));
     String output =
         Ruby.command(version, home, "facter", "--custom-dir", facts.toString(), "--json", name)
             .with("DISCOVERY_HTTP_ADDR", address)

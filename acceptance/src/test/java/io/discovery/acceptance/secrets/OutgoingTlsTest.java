@@ -54,7 +54,6 @@ class OutgoingTlsTest {
           "Mailer.java",
           "RevocationSource.java",
           "TcpRunner.java",
-          "get.rb",
           "tls.rb");
 
   /** The right one is the last, because a client with a list of addresses stays with it. */

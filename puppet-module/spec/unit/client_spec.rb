@@ -3,8 +3,9 @@
 require 'spec_helper'
 require 'socket'
 require_relative '../../lib/puppet_x/discovery/http'
+require_relative '../../lib/puppet_x/discovery/client'
 
-describe PuppetX::Discovery::Http do
+describe PuppetX::Discovery::Client do
   let(:server) { TCPServer.new('127.0.0.1', 0) }
   let(:client) { described_class.new('127.0.0.1', server.addr[1], token: 's3cr3t') }
 
