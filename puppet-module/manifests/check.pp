@@ -199,56 +199,8 @@ define discovery::check (
   include discovery
 
   if $ensure == 'present' {
-    $parameters = {
-      'id'                                => $id,
-      'name'                              => $name,
-      'notes'                             => $notes,
-      'status'                            => $status,
-      'args'                              => $args,
-      'script'                            => $script,
-      'http'                              => $http,
-      'method'                            => $method,
-      'header'                            => $header,
-      'body'                              => $body,
-      'disable_redirects'                 => $disable_redirects,
-      'expect_status'                     => $expect_status,
-      'expect_body'                       => $expect_body,
-      'tls_skip_verify'                   => $tls_skip_verify,
-      'tls_server_name'                   => $tls_server_name,
-      'tls_expiry_warning'                => $tls_expiry_warning,
-      'tcp'                               => $tcp,
-      'tcp_use_tls'                       => $tcp_use_tls,
-      'grpc'                              => $grpc,
-      'grpc_use_tls'                      => $grpc_use_tls,
-      'h2ping'                            => $h2ping,
-      'h2ping_use_tls'                    => $h2ping_use_tls,
-      'udp'                               => $udp,
-      'udp_send'                          => $udp_send,
-      'docker_container_id'               => $docker_container_id,
-      'shell'                             => $shell,
-      'os_service'                        => $os_service,
-      'alias_service'                     => $alias_service,
-      'alias_node'                        => $alias_node,
-      'ttl'                               => $ttl,
-      'puppet'                            => $puppet,
-      'resolver'                          => $resolver,
-      'interval'                          => $interval,
-      'timeout'                           => $timeout,
-      'token'                             => $token,
-      'success_before_passing'            => $success_before_passing,
-      'failures_before_warning'           => $failures_before_warning,
-      'failures_before_critical'          => $failures_before_critical,
-      'retry_interval'                    => $retry_interval,
-      'deregister_critical_service_after' => $deregister_critical_service_after,
-      'output_max_size'                   => $output_max_size,
-      'low_flap_threshold'                => $low_flap_threshold,
-      'high_flap_threshold'               => $high_flap_threshold,
-      'hold_while_flapping'               => $hold_while_flapping,
-    }.discovery::without_undef
-    $of_service = $service_id ? {
-      undef   => {},
-      default => { 'service_id' => $service_id },
-    }
+    $parameters = discovery::parameters(Discovery::Check_definition) + { 'name' => $name }
+    $of_service = { 'service_id' => $service_id }.discovery::without_undef
     $check = discovery::check_definition($parameters, "Discovery::Check['${title}']") + $of_service
     $content = discovery::content({ 'check' => $check })
   } else {

@@ -44,13 +44,9 @@ class discovery::config {
 
   # The package copies Puppet's key for the agent only if this directory exists and belongs to root.
   if $discovery::uses_puppet_certificate {
-    $owner = $discovery::packaged ? {
-      true  => 'root',
-      false => $chosen['owner'],
-    }
     file {
       default:
-        owner => $owner,
+        owner => if $discovery::packaged { 'root' } else { $chosen['owner'] },
         group => $chosen['group'],
         ;
       $discovery::certificates:
@@ -81,31 +77,20 @@ class discovery::config {
     }
   }
 
-  if $chosen['manage_data_dir'] {
-    unless 'data_dir' in $discovery::config {
-      fail('discovery: manage_data_dir is true and data_dir is missing: set data_dir')
-    }
-    file { $discovery::config['data_dir']:
-      ensure => directory,
-      owner  => $chosen['data_owner'],
-      group  => $chosen['data_group'],
-      mode   => $discovery::data_dir_mode,
-    }
+  if $chosen['manage_data_dir'] and !('data_dir' in $discovery::config) {
+    fail('discovery: manage_data_dir is true and data_dir is missing: set data_dir')
   }
-
   $manage_snapshots_dir = $discovery::snapshots_dir ? {
-    undef                                   => false,
     # The package's unit creates this directory.
     /\A\/var\/lib\/discovery-snapshots\z/ => false,
     default                                 => $discovery::packaged and $discovery::manage_data_dir != false,
   }
-  if $manage_snapshots_dir {
-    file { $discovery::snapshots_dir:
-      ensure => directory,
-      owner  => $chosen['data_owner'],
-      group  => $chosen['data_group'],
-      mode   => $discovery::data_dir_mode,
-    }
+  $data_dirs = [if $chosen['manage_data_dir'] { $discovery::config['data_dir'] }, if $manage_snapshots_dir { $discovery::snapshots_dir }]
+  file { $data_dirs - [undef]:
+    ensure => directory,
+    owner  => $chosen['data_owner'],
+    group  => $chosen['data_group'],
+    mode   => $discovery::data_dir_mode,
   }
 
   # The fact looks for this file, whatever config_dir is.

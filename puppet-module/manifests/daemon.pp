@@ -7,9 +7,6 @@
 # @api private
 class discovery::daemon {
   $drop_ins = "/etc/systemd/system/${discovery::service_name}.service.d"
-  $hardened = "${drop_ins}/hardened.conf"
-  $protected_key = "${drop_ins}/protected-key.conf"
-  $places = "${drop_ins}/places.conf"
   $config_file = "${discovery::config_dir}/${discovery::config_name}"
   $text = discovery::places(
     $discovery::config_dir,
@@ -49,48 +46,38 @@ class discovery::daemon {
     file { $proxy_file: ensure => absent }
   }
 
-  if $discovery::packaged or $discovery::hardened {
-    $links = $discovery::hardened ? {
-      true  => { 'ensure' => 'link', 'target' => '/usr/share/discovery/hardened.conf' },
-      false => { 'ensure' => 'absent' },
-    }
-    $protection = $discovery::protects_key ? {
-      true  => { 'ensure' => 'link', 'target' => '/usr/share/discovery/protected-key.conf' },
-      false => { 'ensure' => 'absent' },
-    }
-    $texts = $text ? {
-      undef   => { 'ensure' => 'absent' },
-      default => { 'ensure' => 'file', 'content' => $text, 'mode' => '0644' },
-    }
-    if $discovery::hardened or $discovery::protects_key or $text =~ NotUndef {
+  $contents = {
+    "${drop_ins}/hardened.conf"      => if $discovery::hardened {
+      { 'ensure' => 'link', 'target' => '/usr/share/discovery/hardened.conf' }
+    },
+    "${drop_ins}/protected-key.conf" => if $discovery::protects_key {
+      { 'ensure' => 'link', 'target' => '/usr/share/discovery/protected-key.conf' }
+    },
+    "${drop_ins}/places.conf"        => if $text { { 'ensure' => 'file', 'content' => $text, 'mode' => '0644' } },
+  }
+  $has_drop_ins = $discovery::packaged or $discovery::hardened
+  if $has_drop_ins {
+    if $contents.any |$_path, $wanted| { $wanted } {
       discovery::directory { $drop_ins:
-        before => File[$hardened, $protected_key, $places],
+        before => File[$contents.keys],
       }
       discovery::default_directory($drop_ins)
       exec { 'discovery: systemd reads new units':
         command     => '/usr/bin/systemctl daemon-reload',
         onlyif      => '/usr/bin/test -d /run/systemd/system',
         refreshonly => true,
-        subscribe   => File[$hardened, $protected_key, $places],
+        subscribe   => File[$contents.keys],
       }
       if $discovery::chosen['manage_service'] {
         Exec['discovery: systemd reads new units'] -> Service[$discovery::service_name]
       }
     }
-    file {
-      default:
+    $contents.each |$path, $wanted| {
+      file { $path:
         owner => 'root',
         group => 'root',
-        ;
-      $hardened:
-        * => $links,
-        ;
-      $protected_key:
-        * => $protection,
-        ;
-      $places:
-        * => $texts,
-        ;
+        *     => $wanted.lest || { { 'ensure' => 'absent' } },
+      }
     }
   }
 
@@ -108,35 +95,20 @@ class discovery::daemon {
   if $discovery::chosen['manage_service'] {
     # Puppet often refreshes several servers at the same time. They restart one by one, and a run waits
     # for its turn for a minute at most; after that, systemd completes the restart.
-    $restart = $discovery::packaged ? {
-      true  => { 'restart' => discovery::restart($discovery::command, $discovery::service_name, $discovery::config) },
-      false => {},
-    }
+    $restart = if $discovery::packaged { discovery::restart($discovery::command, $discovery::service_name, $discovery::config) }
     service { $discovery::service_name:
       ensure => $discovery::service_ensure,
       enable => $discovery::service_enable,
-      *      => $restart,
+      *      => { 'restart' => $restart }.discovery::without_undef,
     }
-    if $discovery::packaged or $discovery::hardened {
-      File[$hardened, $protected_key, $places] -> Service[$discovery::service_name]
-    }
-    if $discovery::has_unit {
-      File[$proxy_file] -> Service[$discovery::service_name]
-    }
+
+    $unit_files = [if $has_drop_ins { File[$contents.keys] }, if $discovery::has_unit { File[$proxy_file] }] - [undef]
+    $unit_files -> Service[$discovery::service_name]
     if $discovery::restart_on_change {
-      if $discovery::has_unit {
-        File[$proxy_file] ~> Service[$discovery::service_name]
-      }
-      File[$config_file] ~> Service[$discovery::service_name]
-      if $discovery::packaged {
-        Package[$discovery::package_name] ~> Service[$discovery::service_name]
-      }
-      if $discovery::extra_groups {
-        User['discovery'] ~> Service[$discovery::service_name]
-      }
-      if $discovery::packaged or $discovery::hardened {
-        File[$hardened, $protected_key, $places] ~> Service[$discovery::service_name]
-      }
+      $package = if $discovery::packaged { Package[$discovery::package_name] }
+      $user = if $discovery::extra_groups { User['discovery'] }
+      $inputs = [$unit_files, File[$config_file], $package, $user] - [undef]
+      $inputs ~> Service[$discovery::service_name]
     }
   }
 }

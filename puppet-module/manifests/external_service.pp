@@ -69,18 +69,7 @@ define discovery::external_service (
     if $confirm and $run_on.length == 1 {
       fail("discovery: ${what} needs a second machine to confirm a failure: name two agents in run_on")
     }
-    $parameters = {
-      'id'                => $id,
-      'name'              => $service_name,
-      'port'              => $port,
-      'address'           => $address,
-      'tags'              => $tags,
-      'meta'              => $meta,
-      'weights'           => $weights,
-      'protect_threshold' => $protect_threshold,
-      'contact'           => $contact,
-      'checks'            => $checks,
-    }.discovery::without_undef
+    $parameters = { 'name' => $service_name } + discovery::parameters(Discovery::Service_definition)
     $placement = { 'node' => $node, 'run_on' => $run_on, 'confirm' => $confirm }.filter |$_key, $value| { $value and $value != [] }
     $content = discovery::content({ 'external_services' => [discovery::service_definition($parameters, $what) + $placement] })
   }

@@ -91,22 +91,10 @@ define discovery::git_sync (
     $secrets = Hash($given.map |$key, $value| { [$key, Sensitive($value.unwrap)] })
     # A query may have a token. The agent refuses a password in the URL, but only after Puppet has shown the change.
     $url = if $source =~ /\?|\Ahttps?:.*@|:\/\/.*:.*@/ { Sensitive($source) } else { $source }
-    $settings = {
-      'name'               => $title,
-      'source'             => $url,
-      'branch'             => $branch,
-      'prefix'             => $prefix,
-      'path'               => $path,
-      'exclude'            => $exclude,
-      'expand'             => $expand,
-      'validate'           => $validate,
-      'hiera'              => $hiera,
-      'interval'           => $interval.then |$length| { discovery::duration($length) },
-      'edits'              => $edits,
-      'max_delete_percent' => $max_delete_percent,
-      'ssh_key_file'       => $ssh_key_file,
-      'known_hosts_file'   => $known_hosts_file,
-      'username'           => $username,
+    $settings = discovery::parameters() - ['ensure'] + {
+      'name'     => $title,
+      'source'   => $url,
+      'interval' => $interval.then |$length| { discovery::duration($length) },
     }.discovery::without_undef
     $content = discovery::content({ 'git_sync' => [$settings + $secrets] })
   }

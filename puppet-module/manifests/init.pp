@@ -330,43 +330,10 @@ class discovery (
   Optional[Boolean]                                              $enable_local_script_checks = undef,
   Boolean                                                        $config_fallback            = true,
 ) {
-  $parameters = {
-    'node_name'                  => $node_name,
-    'datacenter'                 => $datacenter,
-    'data_dir'                   => $data_dir,
-    'node_meta'                  => $node_meta,
-    'autoscaled'                 => $autoscaled,
-    'bind_addr'                  => $bind_addr,
-    'advertise_addr'             => $advertise_addr,
-    'client_addr'                => $client_addr,
-    'addresses'                  => $addresses,
-    'ports'                      => $ports,
-    'domain'                     => $domain,
-    'alt_domain'                 => $alt_domain,
-    'recursors'                  => $recursors,
-    'server'                     => $server,
-    'bootstrap'                  => $bootstrap,
-    'bootstrap_expect'           => $bootstrap_expect,
-    'retry_join'                 => $retry_join,
-    'retry_interval'             => $retry_interval,
-    'snapshots'                  => $snapshots,
-    'log_level'                  => $log_level,
-    'performance'                => $performance,
-    'server_certnames'           => $server_certnames,
-    'tls'                        => $tls ? { 'puppet' => undef, default => $tls },
-    'access'                     => $access,
-    'acl'                        => $acl.unwrap,
-    'audit'                      => $audit_log,
-    'ui'                         => $ui,
-    'ui_dir'                     => $ui_dir,
-    'server_service'             => $server_service,
-    'settle_new'                 => $settle_new,
-    'settle_removed'             => $settle_removed,
-    'settle_run'                 => $settle_run,
-    'puppet_state_dir'           => $puppet_state_dir,
-    'enable_script_checks'       => $enable_script_checks,
-    'enable_local_script_checks' => $enable_local_script_checks,
-  }.discovery::without_undef
+  # A parameter that is named like a key of the configuration sets that key, except for these.
+  $indirect = ['acl', 'config_fallback', 'crl_url', 'datacenters', 'policies', 'tls', 'watches']
+  $converted = { 'acl' => $acl.unwrap, 'audit' => $audit_log, 'tls' => $tls ? { 'puppet' => undef, default => $tls } }
+  $parameters = discovery::parameters(Discovery::Agent_config) - $indirect + $converted.discovery::without_undef
 
   $of_consul = if $consul_data { discovery::consul_config() } else { {} }
   $layers = [$config_defaults, $of_consul.unwrap, $config_hash.unwrap].map |$layer| {

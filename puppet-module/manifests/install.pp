@@ -18,12 +18,8 @@ class discovery::install {
 
   case $discovery::install_method {
     'package': {
-      $version = $discovery::package_ensure ? {
-        undef   => 'installed',
-        default => $discovery::package_ensure,
-      }
       package { $discovery::package_name:
-        ensure => $version,
+        ensure => $discovery::package_ensure.lest || { 'installed' },
       }
     }
     'file': {

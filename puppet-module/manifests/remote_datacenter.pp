@@ -69,16 +69,8 @@ define discovery::remote_datacenter (
       }
       $path
     }
-    $settings = {
-      'name'             => $title,
-      'servers'          => [$servers].flatten,
-      'ca_file'          => $ca_file,
-      'crl_file'         => $crl_file,
-      'server_certnames' => $server_certnames,
-      'dial'             => $dial,
-      'read_only'        => $read_only,
-      'tls'              => $tls,
-    }.discovery::without_undef
+    $converted = { 'name' => $title, 'servers' => [$servers].flatten, 'ca_file' => $ca_file }
+    $settings = discovery::parameters() - ['ensure', 'ca'] + $converted.discovery::without_undef
     $content = discovery::json({ 'datacenters' => [$settings] })
   }
 

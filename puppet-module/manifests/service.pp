@@ -108,27 +108,7 @@ define discovery::service (
 
   $given = $service_config_hash.unwrap.discovery::without_undef
   if $ensure == 'present' {
-    $chosen_announce = $announce ? {
-      undef   => $discovery::announce,
-      default => $announce,
-    }
-    $parameters = {
-      'id'                  => $id,
-      'name'                => $service_name,
-      'port'                => $port,
-      'address'             => $address,
-      'tags'                => $tags,
-      'meta'                => $meta,
-      'weights'             => $weights,
-      'tagged_addresses'    => $tagged_addresses,
-      'enable_tag_override' => $enable_tag_override,
-      'protect_threshold'   => $protect_threshold,
-      'max_unavailable'     => $max_unavailable,
-      'contact'             => $contact,
-      'checks'              => $checks,
-      'announce'            => $chosen_announce,
-      'token'               => $token,
-    }.discovery::without_undef
+    $parameters = { 'name' => $service_name, 'announce' => $discovery::announce } + discovery::parameters(Discovery::Service_definition)
     # Agents of all versions accept it as metadata.
     $role = $rolling['primary_only'] ? {
       true    => { 'meta' => ($parameters + $given).get('meta', {}) + { 'primary_only' => 'true' } }, # lint:ignore:quoted_booleans

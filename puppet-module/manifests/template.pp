@@ -142,32 +142,10 @@ define discovery::template (
       content => $initial_content.lest || { $empty },
       before  => Discovery::Definition["template ${title}"],
     }
-    $template = {
-      'path'           => $path,
-      'format'         => $format,
-      'content'        => $content,
-      'service'        => $service,
-      'query'          => $query,
-      'failover'       => $failover,
-      'services'       => if $services { true },
-      'tags'           => $tags,
-      'filter'         => $filter,
-      'datacenter'     => $datacenter,
-      'healthy'        => $healthy,
-      'include_absent' => $include_absent,
-      'min_instances'  => $min_instances,
-      'data'           => $data,
-      'escape'         => $escape,
-      'name'           => $pool_name,
-      'table'          => $table,
-      'options'        => $options,
-      'directives'     => $directives,
-      'owner'          => $owner,
-      'group'          => $group,
-      'mode'           => $mode,
-      'validate_cmd'   => $validate_cmd,
-      'reload'         => $reload,
-      'interval'       => $interval.then |$length| { discovery::duration($length) },
+    $template = discovery::parameters() - ['ensure', 'initial_content', 'pool_name', 'services'] + {
+      'name'     => $pool_name,
+      'services' => if $services { true },
+      'interval' => $interval.then |$length| { discovery::duration($length) },
     }.discovery::without_undef
     $declaration = discovery::content({ 'templates' => [$template] })
     $agent = discovery::agent_address($discovery::config)

@@ -129,14 +129,10 @@ define discovery::watch (
       }
       fail("${what} needs exactly one of args, handler and http, and has ${problem}")
     }
-    $headers = $header ? {
-      undef   => undef,
-      default => discovery::headers($header),
-    }
     $request = {
       'path'            => $http,
       'method'          => $method,
-      'header'          => $headers,
+      'header'          => $header.then |$given| { discovery::headers($given) },
       'tls_skip_verify' => $tls_skip_verify,
     }.discovery::without_undef
     if $http =~ Undef and ! $request.empty {
