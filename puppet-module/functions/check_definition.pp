@@ -85,12 +85,7 @@ function discovery::check_definition(
     warning("discovery: ${what} has a token, which Puppet leaves out because a definition in a file needs no token")
   }
 
-  $copied = [
-    'id', 'name', 'notes', 'status', 'http', 'method', 'body', 'disable_redirects', 'expect_status', 'expect_body', 'tcp',
-    'tcp_use_tls', 'tls_skip_verify', 'tls_server_name', 'grpc', 'grpc_use_tls', 'udp', 'udp_send', 'docker_container_id',
-    'os_service', 'alias_service', 'alias_node', 'low_flap_threshold', 'high_flap_threshold', 'hold_while_flapping',
-    'resolver', 'h2ping', 'h2ping_use_tls',
-  ]
+  $left_out = ['shell', 'token']
   $durations = ['interval', 'timeout', 'ttl', 'retry_interval', 'deregister_critical_service_after', 'tls_expiry_warning']
   $numbers = ['success_before_passing', 'failures_before_warning', 'failures_before_critical', 'output_max_size']
   $check.reduce({}) |Hash $definition, Tuple $entry| {
@@ -102,8 +97,8 @@ function discovery::check_definition(
       'header':    { { 'header' => discovery::headers($value) } }
       *$durations: { { $key => discovery::duration($value) } }
       *$numbers:   { { $key => Integer($value) } }
-      *$copied:    { { $key => $value } }
-      default:     { {} }
+      *$left_out:  { {} }
+      default:     { { $key => $value } }
     }
     $definition + $written
   }

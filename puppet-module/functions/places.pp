@@ -61,13 +61,8 @@ function discovery::places(
     }
     "ReadWritePaths='-${dir}'"
   }
-  $write = $paths.empty ? {
-    true    => [],
-    default => ['[Service]'] + $paths,
-  }
-  $lines = $start + $write
-  $lines.empty ? {
-    true    => undef,
-    default => (['# From Puppet, class discovery: what is elsewhere than the unit has it.'] + $lines + ['']).join("\n"),
+  $lines = if $paths.empty { $start } else { $start + ['[Service]'] + $paths }
+  unless $lines.empty {
+    (['# From Puppet, class discovery: what is elsewhere than the unit has it.'] + $lines + ['']).join("\n")
   }
 }

@@ -11,11 +11,5 @@
 # @example
 #   discovery::puppet_run({ 'max_age' => 3600 }) # => { 'max_age' => '3600s' }
 function discovery::puppet_run(Discovery::Puppet_run $given) >> Hash[String[1], String[1]] {
-  Hash($given.map |$key, $value| {
-      $written = $key ? {
-        'max_age' => discovery::duration($value),
-        default   => $value,
-      }
-      [$key, $written]
-  })
+  $given + { 'max_age' => $given['max_age'].then |$age| { discovery::duration($age) } }.discovery::without_undef
 }

@@ -22,10 +22,6 @@ function discovery::restart(
   Hash[String[1], Any]     $config,
 ) >> String[1] {
   # Without HTTP the command cannot ask the agent, and it does not restart a running server.
-  $address = discovery::http_address($config)
-  $where = $address ? {
-    undef   => '',
-    default => " -http-addr='${address}'",
-  }
+  $where = discovery::http_address($config).then |$address| { " -http-addr='${address}'" }
   "'${command}' restart -safe -wait=1m -unit='${unit}'${where}"
 }

@@ -11,17 +11,12 @@
 # @example
 #   discovery::snapshots_dir({ 'server' => true, 'data_dir' => '/srv/data' }) # => '/srv/data-snapshots'
 function discovery::snapshots_dir(Hash[String[1], Any] $config) >> Optional[String[1]] {
-  $snapshots = $config['snapshots'] ? {
-    undef   => {},
-    default => $config['snapshots'],
-  }
+  $snapshots = $config.get('snapshots', {})
   if $config['server'] != true or $snapshots['every'] in [0, '0', '0s'] {
     undef
   } elsif 'directory' in $snapshots {
     $snapshots['directory']
   } elsif 'data_dir' in $config {
     "${config['data_dir'].regsubst('/+\z', '')}-snapshots"
-  } else {
-    undef
   }
 }

@@ -26,13 +26,7 @@ function discovery::tls_defaults(
   Variant[Undef, Boolean[false], String[1], Array[String[1]]] $crl_url,
 ) >> Hash[String[1], Any] {
   $files = Hash(['ca', 'cert', 'key', 'crl'].map |$file| { ["${file}_file", "${directory}/${file}.pem"] })
-  $tls = $negotiate ? {
-    true  => { 'tls' => { 'defaults' => $files, 'internal_rpc' => { 'negotiate' => true } } },
-    false => {},
-  }
-  $revocation = ($crl_url and ($config['server'] or String($config.get('ports.https', -1)) != '-1')) ? {
-    true  => { 'crl_url' => $crl_url },
-    false => {},
-  }
-  discovery::overlay([$tls, $revocation, $config])
+  $tls = if $negotiate { { 'defaults' => $files, 'internal_rpc' => { 'negotiate' => true } } }
+  $revocation = if $crl_url and ($config['server'] or String($config.get('ports.https', -1)) != '-1') { $crl_url }
+  discovery::overlay([{ 'tls' => $tls, 'crl_url' => $revocation }.discovery::without_undef, $config])
 }

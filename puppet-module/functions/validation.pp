@@ -30,16 +30,9 @@ function discovery::validation(
   # The class writes the whole configuration to one file, so no other file can resolve a contradiction
   # in it. A watch or policy is one part of the configuration.
   $as = $kind ? {
-    'configuration' => '--as-configuration --whole',
-    'watch'         => '--as-configuration',
-    'policy'        => '--as-configuration',
-    'git_sync'      => '--as-configuration',
-    'notify'        => '--as-configuration',
-    'query'         => '--as-configuration',
-    'datacenter'    => '--as-configuration',
-    'template'      => '--as-configuration',
-    'external'      => '--as-configuration',
-    default         => '--as-definition',
+    'configuration'          => '--as-configuration --whole',
+    Enum['service', 'check'] => '--as-definition',
+    default                  => '--as-configuration',
   }
   $validate = "'${command}' validate ${as} '%'"
   $not_refused = '/usr/bin/test $? -ne 1'

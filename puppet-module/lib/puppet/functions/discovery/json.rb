@@ -24,18 +24,22 @@ Puppet::Functions.create_function(:'discovery::json') do
 
   def render(data)
     secrets = []
-    text = "#{rendered(plain(data, secrets), "\n")}\n"
-    secrets.empty? ? text : Puppet::Pops::Types::PSensitiveType::Sensitive.new(text)
+    json = "#{rendered(data, "\n", secrets)}\n"
+    secrets.empty? ? json : Puppet::Pops::Types::PSensitiveType::Sensitive.new(json)
   end
 
   # JSON.pretty_generate formats empty hashes and arrays differently between releases, so a file would
   # change with the Ruby version that compiles the catalog.
-  def rendered(value, margin)
+  def rendered(value, margin, secrets)
     inner = "#{margin}  "
     case value
-    when Hash then enclosed('{', value.map { |key, item| "#{JSON.generate(key)}: #{rendered(item, inner)}" }, '}', margin)
-    when Array then enclosed('[', value.map { |item| rendered(item, inner) }, ']', margin)
-    else JSON.generate(value)
+    when Puppet::Pops::Types::PSensitiveType::Sensitive then rendered(value.unwrap, margin, secrets << true)
+    when Hash then enclosed('{', sorted(value).map { |key, item| "#{text(key)}: #{rendered(item, inner, secrets)}" }, '}', margin)
+    when Array then enclosed('[', value.map { |item| rendered(item, inner, secrets) }, ']', margin)
+    when String then text(value)
+    when Float then value.finite? ? JSON.generate(value) : refuse('a number that is not finite')
+    when Integer, true, false, nil then JSON.generate(value)
+    else refuse("a value of the type #{Puppet::Pops::Types::TypeCalculator.infer(value)}")
     end
   end
 
@@ -44,35 +48,16 @@ Puppet::Functions.create_function(:'discovery::json') do
     items.empty? ? left + right : "#{left}#{inner}#{items.join(",#{inner}")}#{margin}#{right}"
   end
 
-  def plain(value, secrets)
-    case value
-    when Puppet::Pops::Types::PSensitiveType::Sensitive
-      secrets << true
-      plain(value.unwrap, secrets)
-    when Hash then sorted(value, secrets)
-    when Array then value.map { |item| plain(item, secrets) }
-    when String then text(value)
-    when Float then number(value)
-    when Integer, true, false, nil then value
-    else refuse("a value of the type #{Puppet::Pops::Types::TypeCalculator.infer(value)}")
-    end
-  end
-
-  def sorted(hash, secrets)
+  def sorted(hash)
     hash.each_key { |key| refuse("the key #{key.inspect}, which is not a string") unless key.is_a?(String) }
-    hash.sort.to_h { |key, value| [text(key), plain(value, secrets)] }
+    hash.sort
   end
 
   def text(value)
     utf8 = value.encode(Encoding::UTF_8)
-    refuse('text that is not valid UTF-8') unless utf8.valid_encoding?
-    utf8
+    utf8.valid_encoding? ? JSON.generate(utf8) : raise(EncodingError)
   rescue EncodingError
     refuse('text that is not valid UTF-8')
-  end
-
-  def number(value)
-    value.finite? ? value : refuse('a number that is not finite')
   end
 
   def refuse(what)

@@ -1,5 +1,8 @@
 # frozen_string_literal: true
 
+# After Puppet has loaded a plugin, even a needless require makes Ruby 3.1 resolve the paths of all loaded files.
+require 'rubygems/text' unless defined?(Gem::Text)
+
 # @summary Corrects or refuses unknown keys of the agent's configuration.
 #
 # The agent refuses to start with an unknown key. If exactly one known key is similar, the key is
@@ -48,7 +51,8 @@ Puppet::Functions.create_function(:'discovery::known_keys') do
   # Allows two typing errors in a key of more than five letters, and one in a shorter key.
   def nearest(key, names)
     errors = key.length > 5 ? 2 : 1
-    best, second = names.map { |name| [distance(key, name), name] }.sort
+    text = Object.new.extend(Gem::Text)
+    best, second = names.map { |name| [text.levenshtein_distance(key, name), name] }.sort
     # 'datacentre' is as near to 'datacenters' as to 'datacenter'.
     return best[1] if best[0] <= errors && (second[0] > best[0] || second[1] == "#{best[1]}s")
 
@@ -60,20 +64,5 @@ Puppet::Functions.create_function(:'discovery::known_keys') do
   def refuse_duplicate(key, name)
     raise ArgumentError, "discovery: the configuration has the key '#{name}' and the unknown key '#{key}', " \
                          "which is similar: keep only '#{name}'"
-  end
-
-  # The Levenshtein distance: how many letters to insert, delete or replace.
-  def distance(one, other)
-    row = (0..other.length).to_a
-    one.each_char.with_index(1) do |letter, line|
-      diagonal = row[0]
-      row[0] = line
-      other.each_char.with_index(1) do |opposite, column|
-        above = row[column]
-        row[column] = [above + 1, row[column - 1] + 1, diagonal + (letter == opposite ? 0 : 1)].min
-        diagonal = above
-      end
-    end
-    row[-1]
   end
 end
