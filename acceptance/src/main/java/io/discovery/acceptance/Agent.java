@@ -1,8 +1,6 @@
 package io.discovery.acceptance;
 
 import io.discovery.freeports.Ports;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -10,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** An agent process with its directory and ports. */
 public final class Agent implements AutoCloseable {
@@ -48,10 +45,15 @@ public final class Agent implements AutoCloseable {
 
   /** Starts a single server in the datacenter {@code home} and waits until it is ready. */
   public static Agent server(String name) {
-    return server(Distribution.BUILT, Distribution.directory(name), List.of()).ready();
+    return server(Distribution.directory(name)).ready();
   }
 
-  /** Starts a single server in this directory. */
+  /** Starts a single server in this directory, with further options. */
+  public static Agent server(Path directory, String... more) {
+    return server(Distribution.BUILT, directory, List.of(more));
+  }
+
+  /** The same from any distribution. */
   public static Agent server(Distribution distribution, Path directory, List<String> more) {
     return server(distribution, directory, more, Map.of());
   }
@@ -73,12 +75,33 @@ public final class Agent implements AutoCloseable {
     arguments.add("-server-port=" + Ports.free());
     arguments.add("-serf-lan-port=" + Ports.free());
     arguments.addAll(more);
-    try {
-      Files.createDirectories(directory.resolve("conf.d"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TextFiles.directory(directory.resolve("conf.d"));
     return new Agent(distribution, directory, arguments, environment, http, dns);
+  }
+
+  /** Starts an agent with these options, and with free ports for HTTP and DNS. */
+  public static Agent withOptions(Path directory, int serverPort, int gossipPort, String... more) {
+    int http = Ports.free();
+    int dns = Ports.free();
+    List<String> arguments = new ArrayList<>(List.of(more));
+    arguments.addAll(List.of("-http-port=" + http, "-dns-port=" + dns));
+    arguments.addAll(List.of("-server-port=" + serverPort, "-serf-lan-port=" + gossipPort));
+    return new Agent(Distribution.BUILT, directory, arguments, Map.of(), http, dns);
+  }
+
+  /** Starts an agent whose {@code agent.json} has these keys, a data directory and its ports. */
+  public static Agent withKeys(Path directory, int serverPort, int gossipPort, String keys) {
+    int http = Ports.free();
+    int dns = Ports.free();
+    Path definitions = TextFiles.directory(directory.resolve("conf.d"));
+    String text =
+        """
+        {"data_dir": "%s", "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d},
+         %s}
+        """
+            .formatted(directory.resolve("data"), http, dns, serverPort, gossipPort, keys);
+    Path file = TextFiles.write(directory.resolve("agent.json"), text);
+    return of(directory, http, dns, "-config-file=" + file, "-config-dir=" + definitions);
   }
 
   /** Starts an agent whose arguments, or the files they name, configure these ports. */
@@ -171,39 +194,24 @@ public final class Agent implements AutoCloseable {
 
   /** Writes a definition as tools do: to a temporary file that is then renamed. */
   public Path drop(String name, String text) {
-    try {
-      Path aside = Files.writeString(definitions().resolve("." + name + ".new"), text);
-      return Files.move(
-          aside,
-          definitions().resolve(name),
-          StandardCopyOption.ATOMIC_MOVE,
-          StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Path aside = TextFiles.write(definitions().resolve("." + name + ".new"), text);
+    Path file = definitions().resolve(name);
+    return Unchecked.get(() -> Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE));
   }
 
   /** Deletes a definition. */
   public void remove(String name) {
-    try {
-      Files.delete(definitions().resolve(name));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> Files.delete(definitions().resolve(name)));
   }
 
   /** Returns the complete log. */
   public String logged() {
-    try {
-      return Files.readString(log());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextFiles.read(log());
   }
 
   /** Sends the process a signal, named without SIG. */
   public void signal(String name) {
-    Command.of("kill", "-" + name, "" + process.pid()).run().requireSuccess();
+    Command.of("kill", "-" + name, "" + process.pid()).check();
   }
 
   /** Kills the process with SIGKILL, as a power failure would. */
@@ -215,14 +223,9 @@ public final class Agent implements AutoCloseable {
   /** Waits until the process has ended and returns how long that took. */
   public Duration awaitEnd() {
     long begun = System.nanoTime();
-    try {
-      if (!process.waitFor(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw new AssertionError("the agent does not end: " + logged());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
+    if (!Unchecked.get(() -> process.waitFor(Eventually.TIMEOUT))) {
+      process.destroyForcibly();
+      throw new AssertionError("the agent does not end: " + logged());
     }
     return Duration.ofNanos(System.nanoTime() - begun);
   }
@@ -249,10 +252,6 @@ public final class Agent implements AutoCloseable {
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
     builder.environment().merge("DISCOVERY_JAVA_OPTS", CACHE_MODE, String::concat);
     builder.environment().putAll(environment);
-    try {
-      return builder.start();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Unchecked.get(builder::start);
   }
 }

@@ -2,7 +2,6 @@ package io.discovery.acceptance;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,34 +89,41 @@ public final class Command {
     }
   }
 
+  /** Runs the program, and fails if its exit status is not 0. */
+  public Finished check() {
+    return run().requireSuccess();
+  }
+
+  /** Runs the program, which must succeed, and returns its standard output. */
+  public String text() {
+    return check().out();
+  }
+
   /** Runs the program to completion. */
   public Finished run() {
+    return Unchecked.get(this::execute);
+  }
+
+  private Finished execute() throws IOException, InterruptedException {
+    Path out = Files.createTempFile("acceptance", ".out");
+    Path err = Files.createTempFile("acceptance", ".err");
     try {
-      Path out = Files.createTempFile("acceptance", ".out");
-      Path err = Files.createTempFile("acceptance", ".err");
-      try {
-        ProcessBuilder builder = new ProcessBuilder(line);
-        builder.environment().putAll(environment);
-        if (directory != null) {
-          builder.directory(directory.toFile());
-        }
-        builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
-        builder.redirectOutput(out.toFile()).redirectError(err.toFile());
-        Process process = builder.start();
-        if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
-          process.destroyForcibly();
-          throw new AssertionError(line + " did not end: " + Files.readString(out));
-        }
-        return new Finished(process.exitValue(), Files.readString(out), Files.readString(err));
-      } finally {
-        Files.delete(out);
-        Files.delete(err);
+      ProcessBuilder builder = new ProcessBuilder(line);
+      builder.environment().putAll(environment);
+      if (directory != null) {
+        builder.directory(directory.toFile());
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
+      builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+      builder.redirectOutput(out.toFile()).redirectError(err.toFile());
+      Process process = builder.start();
+      if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
+        process.destroyForcibly();
+        throw new AssertionError(line + " did not end: " + Files.readString(out));
+      }
+      return new Finished(process.exitValue(), Files.readString(out), Files.readString(err));
+    } finally {
+      Files.delete(out);
+      Files.delete(err);
     }
   }
 }

@@ -1,7 +1,5 @@
 package io.discovery.acceptance;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +23,7 @@ public record Distribution(Path home) {
   /** Returns the distribution of a released version, which is built on first use. */
   public static Distribution released(String version) {
     Command build = Command.of("src/main/sh/build-release", version).within(BUILD_TIMEOUT);
-    return new Distribution(Path.of(build.run().requireSuccess().out().strip()));
+    return new Distribution(Path.of(build.text().strip()));
   }
 
   /** Returns the path of the command. */
@@ -40,10 +38,6 @@ public record Distribution(Path home) {
 
   /** Creates an empty directory that is kept after the test. */
   public static Path directory(String name) {
-    try {
-      return Files.createTempDirectory(WORK, name + "-");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Unchecked.get(() -> Files.createTempDirectory(WORK, name + "-"));
   }
 }

@@ -3,6 +3,7 @@ package io.discovery.acceptance;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Waits for a condition by polling. */
 public final class Eventually {
@@ -78,6 +79,11 @@ public final class Eventually {
     } while (left > 0);
     throw new AssertionError(
         "not within " + timeout.toSeconds() + " s: " + wanted + "; seen last: " + last);
+  }
+
+  /** Polls until the text has all the parts, and returns it. */
+  public static String awaitText(String wanted, Probe<String> poll, String... parts) {
+    return await(wanted, poll, text -> Stream.of(parts).allMatch(text::contains));
   }
 
   /** Polls until the condition is true. */

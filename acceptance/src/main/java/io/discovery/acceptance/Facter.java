@@ -1,8 +1,5 @@
 package io.discovery.acceptance;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -18,10 +15,6 @@ public final class Facter {
 
   /** Returns the text of {@code facter.conf}. */
   public static String configuration() {
-    try {
-      return Files.readString(DIRECTORY.resolve("facter.conf"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextFiles.read(DIRECTORY.resolve("facter.conf"));
   }
 }

@@ -75,6 +75,16 @@ public final class Http {
     return send("GET", path, "");
   }
 
+  /** Returns the body of the answer to a GET request, which must succeed. */
+  public String text(String path) throws IOException {
+    return get(path).requireSuccess().body();
+  }
+
+  /** Returns that body as JSON. */
+  public Json json(String path) throws IOException {
+    return Json.of(text(path));
+  }
+
   /** Sends a PUT request. */
   public Reply put(String path, String body) throws IOException {
     return send("PUT", path, body);

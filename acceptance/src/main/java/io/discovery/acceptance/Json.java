@@ -52,12 +52,23 @@ public record Json(@Nullable Object value) {
         : List.of();
   }
 
-  /** Returns the element whose member has this value. */
+  /** Returns an array of the elements whose member has this value. */
+  public Json select(String name, String is) {
+    return new Json(
+        elements().stream()
+            .filter(each -> each.get(name).text().equals(is))
+            .map(Json::value)
+            .toList());
+  }
+
+  /** Returns the first such element, or a JSON null. */
   public Json where(String name, String is) {
-    return elements().stream()
-        .filter(element -> element.get(name).text().equals(is))
-        .findFirst()
-        .orElse(new Json(null));
+    return select(name, is).elements().stream().findFirst().orElse(new Json(null));
+  }
+
+  /** Returns the text of this member of each element. */
+  public List<String> texts(String name) {
+    return elements().stream().map(each -> each.get(name).text()).toList();
   }
 
   /** Returns the string, or the text of another value. */

@@ -1,8 +1,5 @@
 package io.discovery.acceptance;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,11 +27,7 @@ public final class Page {
   /** Reads the page; fails if a block has no name. */
   public Page(Path file) {
     String text;
-    try {
-      text = Files.readString(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    text = TextFiles.read(file);
     Matcher block = BLOCK.matcher(text);
     while (block.find()) {
       String name = block.group(1);

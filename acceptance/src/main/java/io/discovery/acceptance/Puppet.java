@@ -1,7 +1,5 @@
 package io.discovery.acceptance;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,14 +24,13 @@ public final class Puppet {
     this.directory = directory;
     this.modules = directory.resolve("modules");
     Path module = Path.of("../puppet-module").toAbsolutePath().normalize();
-    try {
-      Files.createDirectories(modules);
-      Files.createSymbolicLink(modules.resolve("discovery"), module);
-      Files.createSymbolicLink(
-          modules.resolve("discovery_hiera"), module.resolveSibling("hiera-backend"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TextFiles.directory(modules);
+    link("discovery", module);
+    link("discovery_hiera", module.resolveSibling("hiera-backend"));
+  }
+
+  private void link(String name, Path module) {
+    Unchecked.run(() -> Files.createSymbolicLink(modules.resolve(name), module));
   }
 
   /**

@@ -1,7 +1,5 @@
 package io.discovery.acceptance;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -54,7 +52,7 @@ public final class PuppetAuthority {
     List<String> line = new ArrayList<>(List.of("openssl"));
     line.addAll(List.of(words.split(" ")));
     line.addAll(List.of(more));
-    Command.of(line.toArray(String[]::new)).in(directory).run().requireSuccess();
+    Command.of(line.toArray(String[]::new)).in(directory).check();
   }
 
   private void sign(String by, String subject, String extensions) {
@@ -147,29 +145,19 @@ public final class PuppetAuthority {
   }
 
   private String read(String name) {
-    try {
-      return Files.readString(directory.resolve(name));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextFiles.read(directory.resolve(name));
   }
 
   private void write(String name, String text) {
-    try {
-      Files.writeString(directory.resolve(name), text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TextFiles.write(directory.resolve(name), text);
   }
 
   private void move(String name) {
-    try {
-      Files.move(
-          directory.resolve(name + ".new"),
-          directory.resolve(name),
-          StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(
+        () ->
+            Files.move(
+                directory.resolve(name + ".new"),
+                directory.resolve(name),
+                StandardCopyOption.REPLACE_EXISTING));
   }
 }

@@ -128,10 +128,6 @@ public final class Recursor implements AutoCloseable {
   @Override
   public void close() {
     datagrams.close();
-    try {
-      streams.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(streams::close);
   }
 }

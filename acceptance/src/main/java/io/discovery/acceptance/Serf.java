@@ -3,7 +3,6 @@ package io.discovery.acceptance;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,11 +69,7 @@ public final class Serf implements AutoCloseable {
 
   /** Returns the complete log. */
   public String logged() {
-    try {
-      return Files.readString(log);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextFiles.read(log);
   }
 
   /** Kills the process with SIGKILL, as a power failure would. */

@@ -94,12 +94,8 @@ public final class Servers implements AutoCloseable {
     int http = Ports.free();
     int dns = Ports.free();
     Path own = directory.resolve("server" + slot);
-    try {
-      Files.createDirectories(own.resolve("conf.d"));
-      Files.writeString(own.resolve("agent.json"), configuration(slot, http, dns, own));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TextFiles.directory(own.resolve("conf.d"));
+    TextFiles.write(own.resolve("agent.json"), configuration(slot, http, dns, own));
     network.open(slot, serverPort, http, dns);
     Distribution there = network.distribution(slot);
     List<String> arguments = new ArrayList<>(options);
@@ -113,6 +109,14 @@ public final class Servers implements AutoCloseable {
                 : Agent.withJavaOptions(javaOptions, own, http, dns, line);
     running.add(started);
     return started;
+  }
+
+  /** Starts this many servers, and waits until all have a leader. */
+  public void formCluster(int count) {
+    for (int i = 0; i < count; i++) {
+      start();
+    }
+    running.forEach(Agent::ready);
   }
 
   /** Starts a client agent of these servers, with this node name. */
@@ -148,12 +152,8 @@ public final class Servers implements AutoCloseable {
                 serverPort,
                 gossipPort,
                 keys);
-    try {
-      Files.createDirectories(own.resolve("conf.d"));
-      Files.writeString(own.resolve("agent.json"), text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TextFiles.directory(own.resolve("conf.d"));
+    TextFiles.write(own.resolve("agent.json"), text);
     network.open(slot, serverPort, http, dns);
     Agent started =
         Agent.of(
@@ -245,8 +245,7 @@ public final class Servers implements AutoCloseable {
   private int leaderSlot() throws IOException {
     for (Agent each : running) {
       if (each.process().isAlive()) {
-        String address =
-            Json.of(each.http().get("/v1/status/leader").requireSuccess().body()).text();
+        String address = each.http().json("/v1/status/leader").text();
         for (int slot = 1; slot <= running.size(); slot++) {
           if (address.equals(network.address(slot) + ":" + serverPort)) {
             return slot - 1;

@@ -1,11 +1,9 @@
 package io.discovery.acceptance;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static io.discovery.acceptance.Texts.assertLacks;
 
 import io.discovery.freeports.Ports;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** What {@code why} and {@code info} say about a client agent that is not in the cluster. */
@@ -14,40 +12,18 @@ class AbsentAgentTest {
   private final int gossipPort = Ports.free();
 
   /** The agent in the first slot is the server. */
-  private Agent agent(String name, int slot, String datacenter) throws IOException {
-    int http = Ports.free();
-    int dns = Ports.free();
-    Path own = Distribution.directory("absent-" + name);
-    Path definitions = Files.createDirectories(own.resolve("conf.d"));
-    Path file =
-        Files.writeString(
-            own.resolve("agent.json"),
-            """
-            {
-              %s, "bind_addr": "127.0.0.%d", "node_name": "%s", "datacenter": "%s", "data_dir": "%s",
-              "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d}
-            }
-            """
-                .formatted(
-                    slot == 1
-                        ? "\"server\": true, \"bootstrap_expect\": 1"
-                        : "\"retry_join\": [\"127.0.0.1\"]",
-                    slot,
-                    name,
-                    datacenter,
-                    own.resolve("data"),
-                    http,
-                    dns,
-                    serverPort,
-                    gossipPort));
-    return Agent.of(own, http, dns, "-config-file=" + file, "-config-dir=" + definitions);
+  private Agent agent(String name, int slot, String datacenter) {
+    String role =
+        slot == 1 ? "\"server\": true, \"bootstrap_expect\": 1" : "\"retry_join\": [\"127.0.0.1\"]";
+    String keys =
+        "%s, \"bind_addr\": \"127.0.0.%d\", \"node_name\": \"%s\", \"datacenter\": \"%s\""
+            .formatted(role, slot, name, datacenter);
+    return Agent.withKeys(Distribution.directory("absent-" + name), serverPort, gossipPort, keys);
   }
 
   private static String awaitOutput(Agent at, String text, String... words) {
-    return Eventually.await(
-        String.join(" ", words) + " prints " + text,
-        () -> at.command(words).run().out(),
-        out -> out.contains(text));
+    return Eventually.awaitText(
+        String.join(" ", words) + " prints " + text, () -> at.command(words).run().out(), text);
   }
 
   @Test
@@ -59,7 +35,7 @@ class AbsentAgentTest {
           "refuses this agent: server a is in datacenter \"home\", but client agent web1 is in"
               + " \"work\"";
       String why = awaitOutput(client, "no server accepts this agent", "why", "web");
-      assertFalse(why.contains("which servers are running"), why);
+      assertLacks(why, "which servers are running");
       awaitOutput(client, cause + "\n  remedy   set \"datacenter\"", "why", "web");
       awaitOutput(client, cause, "why", "web.query.consul");
       awaitOutput(client, cause, "info");
@@ -74,7 +50,7 @@ class AbsentAgentTest {
     try (Agent server = agent("b", 1, "home");
         Agent client = agent("web2", 2, "home")) {
       awaitOutput(server, "web2", "members");
-      client.command("leave").run().requireSuccess();
+      client.command("leave").check();
       awaitOutput(
           server,
           "web2 is down: its agent has left the cluster\n"

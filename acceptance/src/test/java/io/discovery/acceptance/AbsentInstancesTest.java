@@ -32,7 +32,7 @@ class AbsentInstancesTest extends Scenario {
   }
 
   private static boolean lists(Agent agent, String query) throws IOException {
-    return agent.http().get("/v1/health/service/" + query).requireSuccess().body().contains("Node");
+    return agent.http().text("/v1/health/service/" + query).contains("Node");
   }
 
   private void awaitRemoval(Agent agent, String service) {
@@ -50,10 +50,10 @@ class AbsentInstancesTest extends Scenario {
     assertTrue(lists(scaled, "web?include-absent&cached"));
     assertFalse(lists(scaled, "job?include-absent"));
     String why =
-        Eventually.await(
+        Eventually.awaitText(
             "why names the machine",
             () -> scaled.command("why", "web").run().output(),
-            it -> it.contains("web1 is down"));
+            "web1 is down");
     assertTrue(why.contains("discovery retire web1") && !why.contains("no node"), why);
   }
 
@@ -74,7 +74,7 @@ class AbsentInstancesTest extends Scenario {
   @Test
   @Order(3)
   void leavingAndTheShutdownOfAnAutoscaledMachineRetire() {
-    web.ready().command("leave").run().requireSuccess();
+    web.ready().command("leave").check();
     scaled.signal("TERM");
     awaitRemoval(web, "web");
     awaitRemoval(scaled, "batch");

@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class AclOutageTest {
       server.kill();
 
       String why = client.command("why", "-token=unseen", "web").run().err();
-      assertTrue(why.contains("No known Consul servers") && why.contains("-token=local"), why);
+      assertContains(why, "No known Consul servers", "-token=local");
       assertEquals(200, client.http().get("/v1/agent/self?token=local").status());
     }
   }

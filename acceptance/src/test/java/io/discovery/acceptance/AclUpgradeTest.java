@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,10 +43,8 @@ class AclUpgradeTest {
       install(Distribution.BUILT);
       Http first = restart(servers.all().getFirst());
       for (String body : READERS) {
-        Eventually.await(
-            "the token is refused",
-            () -> first.put(TOKEN, body).body(),
-            text -> text.contains("upgrade all servers"));
+        Eventually.awaitText(
+            "the token is refused", () -> first.put(TOKEN, body).body(), "upgrade all servers");
       }
       restart(servers.all().getLast());
       for (String body : READERS) {
@@ -57,7 +55,7 @@ class AclUpgradeTest {
         Eventually.awaitTrue("the token reads", () -> client.get(key).status() == 200);
         Http.Reply denied = client.put(key, "2");
         assertEquals(403, denied.status());
-        assertTrue(denied.body().contains("key:write"), denied.body());
+        assertContains(denied.body(), "key:write");
       }
     }
   }

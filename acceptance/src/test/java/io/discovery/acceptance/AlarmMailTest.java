@@ -3,11 +3,9 @@ package io.discovery.acceptance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the control repository's example of a watch, which sends one mail for each change. */
@@ -32,18 +30,14 @@ class AlarmMailTest {
   }
 
   private String mails() {
-    try {
-      return Files.readString(mails);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextFiles.read(mails);
   }
 
   @Test
   void aWatchSendsOneMailWhenAServiceFailsAndOneWhenItRecovers() throws IOException {
     sendmail();
     Path handler = Distribution.BUILT.home().resolve("../../../..").resolve(HANDLER).normalize();
-    try (Agent agent = Agent.server(Distribution.BUILT, directory, List.of()).ready()) {
+    try (Agent agent = Agent.server(directory).ready()) {
       agent.drop(
           "alarms.json",
           """

@@ -1,10 +1,10 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class BridgesTest {
 
   private Path modules() {
     Path checkout = Distribution.BUILT.home().resolve("../../../..").normalize();
-    Command.of(checkout.resolve("spec/bin/build-modules"), home.toString()).run().requireSuccess();
+    Command.of(checkout.resolve("spec/bin/build-modules"), home.toString()).check();
     return home.resolve("modules");
   }
 
@@ -65,7 +65,7 @@ class BridgesTest {
         """);
     Eventually.await(
         "the catalog has all three instances",
-        () -> agent.http().get("/v1/health/service/db").requireSuccess().json().elements(),
+        () -> agent.http().json("/v1/health/service/db").elements(),
         found -> found.size() == 3);
     agent.http().put("/v1/kv/hiera/node", "{\"words\": {\"a\": 1}}").requireSuccess();
     agent
@@ -101,10 +101,7 @@ class BridgesTest {
               + " tags => [b, a], datacenter => home}",
           Files.readString(file));
       assertEquals(
-          List.of("two"),
-          Json.of(Files.readString(home.resolve("endpoints.tagged"))).elements().stream()
-              .map(one -> one.get("id").text())
-              .toList());
+          List.of("two"), Json.of(Files.readString(home.resolve("endpoints.tagged"))).texts("id"));
 
       Json words =
           Json.of(lookup(modules, port, "words", "--render-as", "json").requireSuccess().out());
@@ -120,13 +117,11 @@ class BridgesTest {
     timeoutSeconds = 2;
     Command.Finished down = lookup(modules, port, "words");
     assertEquals(1, down.status());
-    assertTrue(
-        down.err()
-            .contains(
-                "discovery_hiera: the agent at 127.0.0.1:"
-                    + port
-                    + " did not answer (Connection refused), so the document kv:hiera/node is not"),
-        down.err());
+    assertContains(
+        down.err(),
+        "discovery_hiera: the agent at 127.0.0.1:"
+            + port
+            + " did not answer (Connection refused), so the document kv:hiera/node is not");
     assertEquals("{\"discovery\":{\"running\":false}}", fact(port));
   }
 
@@ -243,11 +238,7 @@ class BridgesTest {
   }
 
   private Path write(String name, String text) {
-    try {
-      return Files.writeString(home.resolve(name), text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextFiles.write(home.resolve(name), text);
   }
 
   /** Returns the fact without whitespace. */
@@ -255,9 +246,7 @@ class BridgesTest {
     Path facts = home.resolve("modules/discovery_facts/lib/facter");
     return Command.of("facter", "--custom-dir", facts.toString(), "--json", "discovery")
         .with("DISCOVERY_HTTP_ADDR", "127.0.0.1:" + port)
-        .run()
-        .requireSuccess()
-        .out()
+        .text()
         .replaceAll("\\s", "");
   }
 }

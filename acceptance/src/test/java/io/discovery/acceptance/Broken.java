@@ -97,7 +97,7 @@ final class Broken {
 
   private void notFiles() {
     kinds.put("a-directory.json", Files::createDirectory);
-    kinds.put("a-fifo.json", file -> Command.of("mkfifo", file.toString()).run().requireSuccess());
+    kinds.put("a-fifo.json", file -> Command.of("mkfifo", file.toString()).check());
     kinds.put("dangling.json", file -> Files.createSymbolicLink(file, Path.of("nowhere")));
     kinds.put("loop.json", file -> Files.createSymbolicLink(file, file.getFileName()));
     // Reading a process's memory from offset 0 fails for root as well.

@@ -1,5 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -55,7 +57,7 @@ class BrokenConfigurationTest {
   }
 
   private static String info(Agent agent) {
-    return agent.command("info").run().requireSuccess().out();
+    return agent.command("info").text();
   }
 
   @ParameterizedTest
@@ -72,7 +74,7 @@ class BrokenConfigurationTest {
       String fault, String keys, String sentence) throws IOException {
     Files.writeString(file, configuration(""));
     try (Agent agent = startWithGoodConfiguration()) {
-      assertFalse(info(agent).contains("refused"), info(agent));
+      assertLacks(info(agent), "refused");
       assertEquals(
           "rw-------",
           PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve(KEPT))));
@@ -82,10 +84,8 @@ class BrokenConfigurationTest {
       Eventually.awaitTrue(
           "web is answered", () -> !agent.dig().brief("web.service.discovery", "SRV").isEmpty());
       String info = info(agent);
-      assertTrue(info.contains("in_force = last good"), info);
-      assertTrue(info.contains("refused = ") && info.contains(sentence), info);
-      assertTrue(
-          agent.logged().contains("configuration refused, the last good one is in effect: "));
+      assertContains(info, "in_force = last good", "refused = ", sentence);
+      assertContains(agent.logged(), "configuration refused, the last good one is in effect: ");
       Eventually.awaitTrue(
           "the watch runs",
           () ->
@@ -98,8 +98,8 @@ class BrokenConfigurationTest {
       stop(agent);
       Files.writeString(file, configuration(", \"datacenter\": \"repaired\""));
       agent.start().ready();
-      assertFalse(info(agent).contains("refused"), info(agent));
-      assertTrue(agent.http().get("/v1/agent/self").body().contains("\"repaired\""));
+      assertLacks(info(agent), "refused");
+      assertContains(agent.http().get("/v1/agent/self").body(), "\"repaired\"");
     }
   }
 
@@ -110,7 +110,7 @@ class BrokenConfigurationTest {
       stop(agent);
       Files.writeString(file, "");
       agent.start().ready();
-      assertTrue(info(agent).contains("data_dir is not set"), info(agent));
+      assertContains(info(agent), "data_dir is not set");
     }
   }
 
@@ -120,7 +120,7 @@ class BrokenConfigurationTest {
     try (Agent agent = start()) {
       agent.awaitEnd();
       assertEquals(1, agent.process().exitValue());
-      assertTrue(agent.logged().contains("did you mean datacenter?"), agent.logged());
+      assertContains(agent.logged(), "did you mean datacenter?");
     }
   }
 
@@ -131,7 +131,7 @@ class BrokenConfigurationTest {
       Files.writeString(file, configuration(", \"datacentre\": \"home\""));
       Command.Finished restart = agent.command("restart").run();
       assertNotEquals(0, restart.status());
-      assertTrue(restart.err().contains("did you mean datacenter?"), restart.err());
+      assertContains(restart.err(), "did you mean datacenter?");
       assertTrue(agent.process().isAlive(), "the agent still runs unchanged");
       stop(agent);
     }
@@ -139,7 +139,7 @@ class BrokenConfigurationTest {
         new String[][] {{"agent", "-config-file=" + file}, {"validate", file.toString()}}) {
       Command.Finished refused = Distribution.BUILT.command(words).run();
       assertEquals(1, refused.status());
-      assertTrue(refused.err().contains("did you mean datacenter?"), refused.err());
+      assertContains(refused.err(), "did you mean datacenter?");
     }
   }
 

@@ -1,8 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
 import java.io.IOException;
@@ -64,16 +64,13 @@ class CertificatesTest extends Scenario {
         closeAtEnd(
             new Servers("tls", SERVERS + 1, SERVERS, this::configuration, "-https-port=" + https)
                 .withRaftMultiplier(RAFT_MULTIPLIER));
-    for (int i = 0; i < SERVERS; i++) {
-      servers.start();
-    }
-    servers.all().forEach(Agent::ready);
+    servers.formCluster(SERVERS);
   }
 
   @Test
   @Order(1)
   void standardToolsConnect() {
-    assertTrue(curl(1, "/v1/status/leader", asWeb()).run().requireSuccess().out().contains(":"));
+    assertContains(curl(1, "/v1/status/leader", asWeb()).text(), ":");
     assertNotEquals(0, curl(1, "/v1/status/leader").run().status(), "without a certificate");
     String shown =
         Command.of(
@@ -86,7 +83,7 @@ class CertificatesTest extends Scenario {
                 "-verify_return_error")
             .run()
             .output();
-    assertTrue(shown.contains("CN = server1.example.test"), shown);
+    assertContains(shown, "CN = server1.example.test");
     Command members =
         Distribution.BUILT
             .command("members", "-tls-server-name=" + certname(2))
@@ -95,7 +92,7 @@ class CertificatesTest extends Scenario {
             .with("CONSUL_CACERT", authority.file("ca.pem"))
             .with("CONSUL_CLIENT_CERT", authority.file("web.example.test.pem"))
             .with("CONSUL_CLIENT_KEY", authority.file("web.example.test.key"));
-    assertTrue(members.run().requireSuccess().out().contains("server3"));
+    assertContains(members.text(), "server3");
   }
 
   /** Its certificate has the name of a server, which may write everything. */
@@ -122,10 +119,8 @@ class CertificatesTest extends Scenario {
             authority.file("stranger.key"))
         .run();
     String why = "was issued by \"Mail CA\", which is not in ca_file";
-    Eventually.await(
-        "the port of servers refuses it, too",
-        () -> servers.all().getFirst().logged(),
-        log -> log.contains(why));
+    Eventually.awaitText(
+        "the port of servers refuses it, too", () -> servers.all().getFirst().logged(), why);
   }
 
   /** Every HTTPS request makes a new TLS handshake; every write is forwarded to the leader. */
@@ -204,15 +199,15 @@ class CertificatesTest extends Scenario {
   void aDeadServerIsReplacedUnderAnotherName() throws IOException {
     servers.all().getLast().kill();
     Agent first = servers.all().getFirst();
-    Eventually.await(
+    Eventually.awaitText(
         "no further server may fail",
         () -> first.http().get("/v1/operator/autopilot/health").body(),
-        health -> health.contains("\"FailureTolerance\":0"));
+        "\"FailureTolerance\":0");
     for (int i = 0; i < 2; i++) {
       Path file = servers.data(i).resolveSibling("agent.json");
       Files.writeString(file, Files.readString(file).replace(certname(3), certname(4)));
       String output = servers.all().get(i).command("restart", "-safe", "-wait=1s").run().output();
-      assertTrue(output.contains("Not restarted within"), output);
+      assertContains(output, "Not restarted within");
     }
 
     authority.issue(certname(4));
@@ -223,7 +218,7 @@ class CertificatesTest extends Scenario {
         Duration.ofMinutes(5),
         () -> first.http().get("/v1/status/peers").body(),
         voters -> voters.contains("127.0.0.4:") && !voters.contains("127.0.0.3:"));
-    first.command("restart", "-safe").run().requireSuccess();
+    first.command("restart", "-safe").check();
   }
 
   private Command curl(int slot, String path, String... more) {

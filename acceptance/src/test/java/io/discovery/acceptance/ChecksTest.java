@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -57,7 +57,7 @@ class ChecksTest {
   private static String awaits(String check, String status, String output) {
     return Eventually.await(
             check + " is " + status + " with output " + output,
-            () -> agent.http().get("/v1/agent/checks").requireSuccess().json().get(check),
+            () -> agent.http().json("/v1/agent/checks").get(check),
             seen ->
                 seen.get("Status").text().equals(status)
                     && seen.get("Output").text().contains(output))
@@ -113,7 +113,7 @@ class ChecksTest {
             + processes;
     Eventually.await(
         line,
-        () -> agent.http().get("/v1/agent/metrics?format=prometheus").requireSuccess().body(),
+        () -> agent.http().text("/v1/agent/metrics?format=prometheus"),
         seen -> seen.lines().anyMatch(line::equals));
   }
 
@@ -243,10 +243,7 @@ class ChecksTest {
       awaits("shop-port", "critical", "shop-port.json:1:");
       answered("shop", false);
       String why = agent.command("why", "shop").run().out();
-      assertTrue(
-          why.contains("The definition of the check is refused: ")
-              && why.contains("shop-port.json"),
-          why);
+      assertContains(why, "The definition of the check is refused: ", "shop-port.json");
       agent.drop("shop-port.json", check);
       awaits("shop-port", "passing", "Success");
       answered("shop", true);
@@ -270,7 +267,7 @@ class ChecksTest {
                 .http()
                 .put("/v1/agent/check/" + report[0] + "/job?note=said", "")
                 .requireSuccess();
-            return agent.http().get("/v1/agent/checks").requireSuccess().json().get("job");
+            return agent.http().json("/v1/agent/checks").get("job");
           },
           check -> check.get("Status").text().equals(report[1]));
     }

@@ -21,10 +21,7 @@ class ClientAgentsTest extends Scenario {
 
   @BeforeAll
   void start() {
-    for (int i = 0; i < SERVERS; i++) {
-      servers.start();
-    }
-    servers.all().forEach(Agent::ready);
+    servers.formCluster(SERVERS);
     one = servers.client("one");
     other = servers.client("other").ready();
     one.ready();
@@ -47,7 +44,7 @@ class ClientAgentsTest extends Scenario {
   @Order(2)
   @Prerequisite
   void aClientAgentRestartsAtOnce() {
-    assertEquals("Restarted.\n", one.command("restart", "-safe").run().requireSuccess().out());
+    assertEquals("Restarted.\n", one.command("restart", "-safe").text());
   }
 
   /** Changes made during the outage take effect afterwards; everything else is unchanged. */
@@ -75,7 +72,7 @@ class ClientAgentsTest extends Scenario {
     Eventually.awaitTrue("the removed service is not in DNS", () -> ports(other, old).isEmpty());
     assertEquals(List.of("80"), ports(other, WEB));
     Eventually.awaitTrue("the answer is current", () -> age(other) == 0);
-    assertTrue(other.http().get("/v1/catalog/nodes").requireSuccess().body().contains("\"one\""));
+    assertTrue(other.http().text("/v1/catalog/nodes").contains("\"one\""));
   }
 
   /** Agents that were members of another cluster for long register with the new one. */
@@ -88,23 +85,24 @@ class ClientAgentsTest extends Scenario {
       servers.wipe(i);
     }
     servers.all().forEach(server -> server.start());
-    Eventually.await(
+    Eventually.awaitText(
         "each agent has registered its services anew",
         () -> other.http().get("/v1/catalog/services").body(),
-        all -> all.contains("\"web\"") && all.contains("\"new\""));
+        "\"web\"",
+        "\"new\"");
     Eventually.await("the service is in DNS", () -> ports(other, WEB), List.of("80")::equals);
   }
 
   @Test
   @Order(5)
   void aClientAgentThatLeavesIsRemoved() throws Exception {
-    one.command("leave").run().requireSuccess();
+    one.command("leave").check();
     one.awaitEnd();
     assertEquals(0, one.process().exitValue());
     Eventually.awaitTrue("its services are gone", () -> ports(other, WEB).isEmpty());
     Eventually.await(
         "its node is gone",
-        () -> other.http().get("/v1/catalog/nodes").requireSuccess().body(),
+        () -> other.http().text("/v1/catalog/nodes"),
         nodes -> !nodes.contains("\"one\""));
   }
 

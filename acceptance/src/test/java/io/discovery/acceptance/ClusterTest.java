@@ -1,9 +1,9 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,17 +28,13 @@ class ClusterTest extends Scenario {
 
   @BeforeAll
   void start() {
-    for (int i = 0; i < SERVERS; i++) {
-      servers.start();
-    }
-    servers.all().forEach(Agent::ready);
+    servers.formCluster(SERVERS);
   }
 
   @Test
   @Order(1)
   void noServerBootstrapsAlone() {
-    String info = servers.all().getFirst().command("info").run().requireSuccess().out();
-    assertTrue(info.contains("\tbootstrap = false\n"), info);
+    assertContains(servers.all().getFirst().command("info").text(), "\tbootstrap = false\n");
   }
 
   @Test
@@ -67,24 +63,11 @@ class ClusterTest extends Scenario {
     String id = text(fourth, "/v1/agent/self", "Config", "NodeID");
     fourth.kill();
     String removed =
-        servers
-            .all()
-            .getFirst()
-            .command("operator", "raft", "remove-peer", "-id=" + id)
-            .run()
-            .requireSuccess()
-            .out();
+        servers.all().getFirst().command("operator", "raft", "remove-peer", "-id=" + id).text();
     assertEquals("Removed peer with id \"" + id + "\"", removed.strip());
     assertEquals(SERVERS, voters(servers.all().getFirst()).size());
-    String listed =
-        servers
-            .all()
-            .getFirst()
-            .command("operator", "raft", "list-peers")
-            .run()
-            .requireSuccess()
-            .out();
-    assertFalse(listed.contains(id), listed);
+    String listed = servers.all().getFirst().command("operator", "raft", "list-peers").text();
+    assertLacks(listed, id);
   }
 
   @Test
@@ -150,28 +133,19 @@ class ClusterTest extends Scenario {
 
   private List<Integer> lost(Agent at) throws IOException {
     List<String> there =
-        at.http().get("/v1/kv/cluster/?keys").requireSuccess().json().elements().stream()
-            .map(Json::text)
-            .toList();
+        at.http().json("/v1/kv/cluster/?keys").elements().stream().map(Json::text).toList();
     return List.copyOf(acknowledged).stream().filter(i -> !there.contains("cluster/" + i)).toList();
   }
 
   private static List<String> voters(Agent at) throws IOException {
-    return at
-        .http()
-        .get("/v1/operator/raft/configuration")
-        .requireSuccess()
-        .json()
-        .get("Servers")
-        .elements()
-        .stream()
+    return at.http().json("/v1/operator/raft/configuration").get("Servers").elements().stream()
         .filter(server -> Boolean.TRUE.equals(server.get("Voter").value()))
         .map(server -> server.get("ID").text())
         .toList();
   }
 
   private static String text(Agent at, String path, String... names) throws IOException {
-    Json found = at.http().get(path).requireSuccess().json();
+    Json found = at.http().json(path);
     for (String name : names) {
       found = found.get(name);
     }

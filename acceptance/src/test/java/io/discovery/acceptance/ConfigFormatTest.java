@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +31,7 @@ class ConfigFormatTest {
                   all -> !all.names().isEmpty())
               .get("service:web");
       assertEquals("10s", check.get("Timeout").text());
-      String why = agent.command("why", "web").run().output();
-      assertTrue(why.contains(definition + ":1"), why);
+      assertContains(agent.command("why", "web").run().output(), definition + ":1");
     }
   }
 
@@ -61,8 +60,7 @@ class ConfigFormatTest {
                 files.toString())
             .with("DISCOVERY_DEFAULTS", defaults.toString())
             .with("DISCOVERY_COMMAND", Distribution.BUILT.launcher().toString())
-            .run()
-            .requireSuccess()
+            .check()
             .output();
     assertEquals(home.resolve("pool").toString(), planned.strip());
   }

@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,7 +17,7 @@ class CopiedDataDirectoryTest {
 
   private static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.getParent());
-    Command.of("cp", "-a", from.toString(), to.toString()).run().requireSuccess();
+    Command.of("cp", "-a", from.toString(), to.toString()).check();
   }
 
   /** Copies the directory of a server while it is stopped. */
@@ -30,7 +31,7 @@ class CopiedDataDirectoryTest {
     Eventually.await(
         "the servers are " + wanted,
         () ->
-            at.http().get("/v1/status/peers").requireSuccess().json().elements().stream()
+            at.http().json("/v1/status/peers").elements().stream()
                 .map(each -> each.text().replaceFirst(":.*", ""))
                 .sorted()
                 .toList(),
@@ -42,7 +43,7 @@ class CopiedDataDirectoryTest {
     String last = copy.logged().substring(Math.max(0, copy.logged().lastIndexOf(DUPLICATE)));
     assertEquals(1, copy.process().exitValue(), last);
     assertTrue(last.startsWith(DUPLICATE), last);
-    assertTrue(last.contains("the server at " + original + ":") && last.contains("empty /"), last);
+    assertContains(last, "the server at " + original + ":", "empty /");
   }
 
   @Test

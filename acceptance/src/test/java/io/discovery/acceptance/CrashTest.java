@@ -90,11 +90,11 @@ class CrashTest {
     List<String> there = keys.json().elements().stream().map(Json::text).toList();
     Eventually.await(
         "all acknowledged keys are present",
-        () -> lost(there, agent.http().get("/v1/agent/services").requireSuccess().json().names()),
+        () -> lost(there, agent.http().json("/v1/agent/services").names()),
         List::isEmpty);
     Eventually.await(
         "all services are in the catalog",
-        () -> lost(there, agent.http().get("/v1/catalog/services").requireSuccess().json().names()),
+        () -> lost(there, agent.http().json("/v1/catalog/services").names()),
         List::isEmpty);
   }
 
@@ -106,6 +106,6 @@ class CrashTest {
 
   private int passing(String service) throws IOException {
     String path = "/v1/health/service/" + service + "?passing";
-    return agent.http().get(path).requireSuccess().json().elements().size();
+    return agent.http().json(path).elements().size();
   }
 }

@@ -1,7 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
@@ -38,24 +39,14 @@ class DatacenterTrustTest {
   /** Starts a server whose node has the same name in all datacenters, with a service of its own. */
   private Agent server(String datacenter, String keys) throws IOException {
     Path directory = Distribution.directory("trust-" + datacenter);
-    int http = Ports.free();
-    int dns = Ports.free();
-    Files.createDirectories(directory.resolve("conf.d"));
-    Files.writeString(
-        directory.resolve("agent.json"),
+    String all =
         """
-        {"datacenter": "%s", "node_name": "a", "server": true, "bootstrap_expect": 1, "data_dir": "data",
-         "bind_addr": "127.0.0.1", "ports": {"http": %d, "dns": %d, "server": %s, "serf_lan": %d},
-         "services": [{"name": "web", "port": 80}, {"name": "vault", "port": 8200}]%s}
+        "datacenter": "%s", "node_name": "a", "server": true, "bootstrap_expect": 1, "bind_addr": "127.0.0.1",
+        "services": [{"name": "web", "port": 80}, {"name": "vault", "port": 8200}]%s
         """
-            .formatted(
-                datacenter,
-                http,
-                dns,
-                address(datacenter).replaceFirst(".*:", ""),
-                Ports.free(),
-                keys.isEmpty() ? "" : ", " + keys));
-    Agent agent = Agent.of(directory, http, dns, "-config-file=agent.json", "-config-dir=conf.d");
+            .formatted(datacenter, keys.isEmpty() ? "" : ", " + keys);
+    int port = ports.computeIfAbsent(datacenter, _ -> Ports.free());
+    Agent agent = Agent.withKeys(directory, port, Ports.free(), all);
     started.add(agent);
     return agent;
   }
@@ -107,7 +98,7 @@ class DatacenterTrustTest {
         refused.output());
     awaitDatacenters(paris, Set.of("paris"));
 
-    paris.command("join", "-wan", address("rome")).run().requireSuccess();
+    paris.command("join", "-wan", address("rome")).check();
     awaitService(rome, "web", "paris");
     awaitService(rome, "web", "oslo");
     awaitService(oslo, "web", "rome");
@@ -176,11 +167,11 @@ class DatacenterTrustTest {
       String question = "/v1/template/in-use?dc=home&node=lb&of=a&id=web&in=";
       assertEquals("true", paris.http().get(question + "paris").body().strip());
       assertEquals("false", paris.http().get(question + "home").body().strip());
-      assertTrue(paris.command("rolling", "status").run().out().contains("web: 0 of"));
+      assertContains(paris.command("rolling", "status").run().out(), "web: 0 of");
       confirm(files, "b");
       turn.join().requireSuccess();
       assertEquals("b", Files.readString(restarted));
-      assertFalse(paris.logged().contains("no longer waits"));
+      assertLacks(paris.logged(), "no longer waits");
     }
   }
 
@@ -216,8 +207,7 @@ class DatacenterTrustTest {
   private static void confirm(Path files, String content) throws IOException {
     Path file = awaitRendered(files, content);
     Files.writeString(files.resolve("confirmed"), content);
-    String digest =
-        Command.of("sha256sum", file.toString()).run().requireSuccess().out().substring(0, 64);
+    String digest = Command.of("sha256sum", file.toString()).text().substring(0, 64);
     Files.writeString(files.resolve(file.getFileName() + ".status"), digest + "\n\n");
   }
 
@@ -233,17 +223,15 @@ class DatacenterTrustTest {
       new Random(i).nextBytes(random);
       paris.http().put("/v1/kv/k" + i, Base64.getEncoder().encodeToString(random)).requireSuccess();
     }
-    String before = paris.command("kv", "export").run().requireSuccess().out();
+    String before = paris.command("kv", "export").text();
     Path file = Distribution.directory("trust-snapshot").resolve("paris.snap");
-    rome.command("snapshot", "save", "-datacenter=paris", file.toString()).run().requireSuccess();
+    rome.command("snapshot", "save", "-datacenter=paris", file.toString()).check();
     assertTrue(Files.size(file) > 2 << 20);
     paris.http().delete("/v1/kv/?recurse").requireSuccess();
 
-    rome.command("snapshot", "restore", "-datacenter=paris", file.toString())
-        .run()
-        .requireSuccess();
+    rome.command("snapshot", "restore", "-datacenter=paris", file.toString()).check();
 
-    String after = rome.command("kv", "export", "-datacenter=paris").run().requireSuccess().out();
+    String after = rome.command("kv", "export", "-datacenter=paris").text();
     assertTrue(after.equals(before), "the keys differ");
     assertEquals(404, rome.http().get("/v1/kv/k0").status());
   }
@@ -280,7 +268,7 @@ class DatacenterTrustTest {
         trust.formatted(french.file("ca.pem"), french.file("crl.pem"), "a.paris.test"));
     awaitService(rome, "web", "paris");
     awaitService(paris, "web", "rome");
-    assertTrue(rome.logged().contains("datacenter reached name=paris server=a tls=true"));
+    assertContains(rome.logged(), "datacenter reached name=paris server=a tls=true");
 
     paris.http().put("/v1/kv/x?dc=rome", "1").requireSuccess();
     Http.Reply denied = rome.http().put("/v1/kv/x?dc=paris", "1");
@@ -291,10 +279,10 @@ class DatacenterTrustTest {
 
     roman.revoke("a.rome.test");
     awaitProblem(paris, "server a");
-    Eventually.await(
+    Eventually.awaitText(
         "Paris refuses the certificate",
         paris::logged,
-        log -> log.contains("the certificate of a.rome.test is revoked"));
+        "the certificate of a.rome.test is revoked");
     rome.remove("paris.json");
     awaitDatacenters(rome, Set.of("rome"));
   }
@@ -379,9 +367,8 @@ class DatacenterTrustTest {
     assertEquals(500, rome.http().get("/v1/query/q/execute").status());
     for (String path :
         List.of("query/q/execute", "agent/why/q.query.consul", "agent/why/web?dc=paris")) {
-      String body = rome.http().get("/v1/" + path).body();
-      assertTrue(body.contains("acl.tokens.dns"), body);
+      assertContains(rome.http().get("/v1/" + path).body(), "acl.tokens.dns");
     }
-    Eventually.await("a warning", paris::logged, log -> log.contains("DNS lacks service:read"));
+    Eventually.awaitText("a warning", paris::logged, "DNS lacks service:read");
   }
 }

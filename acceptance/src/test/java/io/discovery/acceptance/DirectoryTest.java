@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,8 +70,7 @@ class DirectoryTest {
     Command.Finished validate =
         Distribution.BUILT.command("validate", agent.definitions().toString()).run();
     assertEquals(1, validate.status());
-    assertTrue(validate.output().contains("good.json"), validate.output());
-    assertTrue(validate.output().contains("99999"), validate.output());
+    assertContains(validate.output(), "good.json", "99999");
     agent.drop("good.json", service("good", 85));
     answers("good", 85);
     agent.remove("good.json");
@@ -84,7 +83,7 @@ class DirectoryTest {
     agent.signal("HUP");
     answers("hup", 86);
     agent.remove("hup.json");
-    agent.command("reload").run().requireSuccess();
+    agent.command("reload").check();
     gone("hup");
   }
 
@@ -99,7 +98,7 @@ class DirectoryTest {
     agent.drop("early.json", service("early", 87));
     Eventually.await(
         "the check belongs to the service",
-        () -> agent.http().get("/v1/health/checks/early").requireSuccess().json(),
+        () -> agent.http().json("/v1/health/checks/early"),
         checks -> checks.where("CheckID", "early_up").get("Status").text().equals("passing"));
     answers("early", 87);
     agent.remove("early_check.json");

@@ -1,7 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
@@ -19,15 +20,13 @@ class DistributionTest {
 
   @Test
   void theBuiltDistributionStartsFromItsCache() {
-    String output = Distribution.BUILT.command("version", "-v").run().requireSuccess().out();
-    assertTrue(output.contains(IN_USE), output);
+    assertContains(Distribution.BUILT.command("version", "-v").text(), IN_USE);
   }
 
   @Test
   void aCopyInAnotherDirectoryStartsFromItsCache() {
     Distribution copy = copy("copy of it");
-    String output = copy.command("version", "-v").run().requireSuccess().out();
-    assertTrue(output.contains(IN_USE), output);
+    assertContains(copy.command("version", "-v").text(), IN_USE);
     try (Agent agent = Agent.server(copy, Distribution.directory("copied"), List.of()).ready()) {
       assertEquals(List.of("127.0.0.1"), agent.dig().brief("nodea.node.home.discovery.", "A"));
       assertTrue(isMapped(agent, "agent.aot"), "the agent's own cache is not in use");
@@ -37,18 +36,8 @@ class DistributionTest {
   @Test
   void aClientAgentStartsFromItsOwnCache() {
     Path directory = Distribution.directory("client");
-    int http = Ports.free();
-    int dns = Ports.free();
-    try (Agent agent =
-        Agent.of(
-            directory,
-            http,
-            dns,
-            "-bind=127.0.0.1",
-            "-data-dir=" + directory.resolve("data"),
-            "-http-port=" + http,
-            "-dns-port=" + dns,
-            "-serf-lan-port=" + Ports.free())) {
+    String[] options = {"-bind=127.0.0.1", "-data-dir=" + directory.resolve("data")};
+    try (Agent agent = Agent.withOptions(directory, Ports.free(), Ports.free(), options)) {
       Eventually.awaitTrue("its cache is in use", () -> isMapped(agent, "client.aot"));
     }
   }
@@ -60,13 +49,8 @@ class DistributionTest {
     Files.createSymbolicLink(absolute, Distribution.BUILT.launcher());
     Path relative = directory.resolve("relative");
     Files.createSymbolicLink(relative, Path.of("absolute"));
-    assertTrue(
-        Command.of(relative, "version").run().requireSuccess().out().startsWith("discovery v"));
-    String byName =
-        Command.of("sh", "-c", "PATH=" + directory + ":$PATH; relative version")
-            .run()
-            .requireSuccess()
-            .out();
+    assertTrue(Command.of(relative, "version").text().startsWith("discovery v"));
+    String byName = Command.of("sh", "-c", "PATH=" + directory + ":$PATH; relative version").text();
     assertTrue(byName.startsWith("discovery v"), byName);
   }
 
@@ -76,22 +60,18 @@ class DistributionTest {
     for (String cache : List.of("agent.aot", "verbs.aot")) {
       Files.writeString(copy.home().resolve("lib").resolve(cache), "no cache");
     }
-    Command.Finished damaged = copy.command("version", "-v").run().requireSuccess();
-    assertFalse(damaged.out().contains(IN_USE), damaged.out());
+    Command.Finished damaged = copy.command("version", "-v").check();
+    assertLacks(damaged.out(), IN_USE);
     assertTrue(damaged.out().startsWith("discovery v"), damaged.out());
     Files.delete(copy.home().resolve("lib").resolve("verbs.aot"));
-    Command.Finished missing = copy.command("version", "-v").run().requireSuccess();
-    assertFalse(missing.out().contains(IN_USE), missing.out());
+    Command.Finished missing = copy.command("version", "-v").check();
+    assertLacks(missing.out(), IN_USE);
   }
 
   @Test
   void optionsOfOtherJavaProgramsAreIgnored() {
     Command.Finished version =
-        Distribution.BUILT
-            .command("version")
-            .with("JAVA_TOOL_OPTIONS", "-Xmx1k")
-            .run()
-            .requireSuccess();
+        Distribution.BUILT.command("version").with("JAVA_TOOL_OPTIONS", "-Xmx1k").check();
     assertEquals("", version.err());
   }
 
@@ -107,14 +87,12 @@ class DistributionTest {
             .with("LANG", "C")
             .run();
     assertEquals(1, validate.status());
-    assertTrue(validate.output().contains("prüfung.json"), validate.output());
+    assertContains(validate.output(), "prüfung.json");
   }
 
   private static Distribution copy(String name) {
     Path to = Distribution.directory("moved").resolve(name);
-    Command.of("cp", "-r", Distribution.BUILT.home().toString(), to.toString())
-        .run()
-        .requireSuccess();
+    Command.of("cp", "-r", Distribution.BUILT.home().toString(), to.toString()).check();
     return new Distribution(to);
   }
 
@@ -133,8 +111,7 @@ class DistributionTest {
     try (Servers servers =
         new Servers("collector-" + collector.charAt(0), 1, 1).withJavaOptions(options)) {
       servers.start();
-      String metrics = servers.leader().http().get("/v1/agent/metrics").body();
-      assertTrue(metrics.contains(collector), metrics);
+      assertContains(servers.leader().http().get("/v1/agent/metrics").body(), collector);
     }
   }
 }

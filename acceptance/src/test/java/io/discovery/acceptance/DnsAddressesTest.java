@@ -1,7 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
@@ -81,7 +82,7 @@ class DnsAddressesTest {
       assertEquals(List.of("fd00::1"), dig.brief("web." + kind + ".consul", "AAAA"));
     }
     String additional = dig.full("db.service.consul", "SRV", "+noall", "+additional");
-    assertTrue(additional.contains("192.0.2.1") && additional.contains("2001:db8::1"), additional);
+    assertContains(additional, "192.0.2.1", "2001:db8::1");
     assertEquals(List.of("web.node.home.discovery."), dig.brief("-x", "fd00::1"));
   }
 
@@ -97,7 +98,7 @@ class DnsAddressesTest {
 
       assertEquals(List.of("10.0.0.1"), agent.dig().brief("web.service.consul", "A"));
       assertEquals(List.of("db.example.test."), waiting.join());
-      Eventually.await("a warning", agent::logged, log -> log.contains("host name not resolved"));
+      Eventually.awaitText("a warning", agent::logged, "host name not resolved");
     }
   }
 
@@ -111,11 +112,11 @@ class DnsAddressesTest {
       String key = "hmac-sha256:k:" + SECRET;
       for (String transport : List.of("+notcp", "+tcp")) {
         String answer = agent.dig().full("web.service.consul", "A", "-y", key, transport);
-        assertTrue(answer.contains("10.0.0.1") && answer.contains("TSIG PSEUDOSECTION"), answer);
-        assertFalse(answer.contains("verify") || answer.contains("WARNING -- Some"), answer);
+        assertContains(answer, "10.0.0.1", "TSIG PSEUDOSECTION");
+        assertLacks(answer, "verify", "WARNING -- Some");
       }
       String refused = agent.dig().full("web.service.consul", "A", "-y", "hmac-sha256:x:" + SECRET);
-      assertTrue(refused.contains("NOTAUTH") && refused.contains("BADKEY"), refused);
+      assertContains(refused, "NOTAUTH", "BADKEY");
       String zone = agent.dig().full("consul", "AXFR", "-y", key);
       for (String name : List.of("web.node", "web.service")) {
         assertTrue(
@@ -146,12 +147,8 @@ class DnsAddressesTest {
       assertAddressInTemplate(paris, "127.0.1.2");
       assertAddressOverHttp(rome, paris, "paris", "127.0.0.1");
       assertAddressInTemplate(rome, "127.0.0.1");
-      assertTrue(
-          paris
-              .http()
-              .get("/v1/catalog/nodes?dc=paris")
-              .body()
-              .contains("\"Address\":\"127.0.0.1"));
+      assertContains(
+          paris.http().get("/v1/catalog/nodes?dc=paris").body(), "\"Address\":\"127.0.0.1");
     }
   }
 
@@ -172,10 +169,10 @@ class DnsAddressesTest {
             "catalog/nodes?dc=DC",
             "catalog/node/a?dc=DC",
             "query/q/execute")) {
-      Eventually.await(
+      Eventually.awaitText(
           each + " has " + address,
           () -> from.http().get("/v1/" + each.replace("DC", name)).body(),
-          body -> body.contains("\"Address\":\"" + address));
+          "\"Address\":\"" + address);
     }
   }
 
@@ -185,41 +182,26 @@ class DnsAddressesTest {
             Distribution.directory("dns-template").resolve("pool.yaml"),
             "templates: [{path: /x, query: q, failover: true, content:"
                 + " '{{#instances}}{{address}}{{/instances}}'}]");
-    assertEquals(
-        address, from.command("template", "render", file.toString()).run().requireSuccess().out());
+    assertEquals(address, from.command("template", "render", file.toString()).text());
   }
 
   private static Agent datacenter(
       String name, int port, int other, String wan, boolean translate, boolean overHttp)
       throws IOException {
-    Path directory = Distribution.directory("dns-" + name);
-    int http = Ports.free();
-    int dns = Ports.free();
-    Files.writeString(
-        directory.resolve("agent.json"),
+    String keys =
         """
-        {"datacenter": "%s", "node_name": "a", "server": true, "bootstrap_expect": 1,
-         "data_dir": "data", "bind_addr": "127.0.0.1", "retry_join_wan": ["127.0.0.1:%d"],
-         "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d},
-         "advertise_addr_wan_ipv4": "%s", "translate_wan_addrs": %s,
-         "http_config": {%s}}
+        "datacenter": "%s", "node_name": "a", "server": true, "bootstrap_expect": 1,
+        "bind_addr": "127.0.0.1", "retry_join_wan": ["127.0.0.1:%d"],
+        "advertise_addr_wan_ipv4": "%s", "translate_wan_addrs": %s, "http_config": {%s}
         """
             .formatted(
-                name,
-                other,
-                http,
-                dns,
-                port,
-                Ports.free(),
-                wan,
-                translate,
-                overHttp ? "\"translate_wan_addrs\": true" : ""));
-    return Agent.of(directory, http, dns, "-config-file=agent.json");
+                name, other, wan, translate, overHttp ? "\"translate_wan_addrs\": true" : "");
+    return Agent.withKeys(Distribution.directory("dns-" + name), port, Ports.free(), keys);
   }
 
   private static Agent server(String configuration) throws IOException {
     Path directory = Distribution.directory("dns-addresses");
     Path file = Files.writeString(directory.resolve("agent.json"), configuration);
-    return Agent.server(Distribution.BUILT, directory, List.of("-config-file=" + file)).ready();
+    return Agent.server(directory, "-config-file=" + file).ready();
   }
 }

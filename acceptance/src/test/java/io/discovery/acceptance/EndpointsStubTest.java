@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
@@ -62,8 +63,7 @@ class EndpointsStubTest {
     Files.createSymbolicLink(home.resolve("modules/discovery"), project.resolve("puppet-module"));
     Files.createSymbolicLink(
         home.resolve("modules/discovery_hiera"), project.resolve("hiera-backend"));
-    String output =
-        Command.of("rspec").in(home).with("HOME", home.toString()).run().requireSuccess().out();
-    assertTrue(output.contains("3 examples, 0 failures"), output);
+    String output = Command.of("rspec").in(home).with("HOME", home.toString()).text();
+    assertContains(output, "3 examples, 0 failures");
   }
 }

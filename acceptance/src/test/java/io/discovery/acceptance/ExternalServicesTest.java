@@ -1,7 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Command.Finished;
@@ -65,17 +66,17 @@ class ExternalServicesTest extends Scenario {
   void operatorsTakeItOutOfService() {
     String node = "-node=db.example.lan";
     assertEquals(1, client.command("maint", "-enable", node).run().status());
-    server.command("maint", "-enable", node, "-reason=upgrade").run().requireSuccess();
+    server.command("maint", "-enable", node, "-reason=upgrade").check();
     awaitAnswer("db");
     String why = client.command("why", "db").run().output();
-    assertTrue(why.contains("discovery maint -disable -node db.example.lan"), why);
-    server.command("maint", "-disable", node).run().requireSuccess();
+    assertContains(why, "discovery maint -disable -node db.example.lan");
+    server.command("maint", "-disable", node).check();
     awaitAnswer("db", TARGET);
 
-    Finished drain = server.command("drain", node, "-service=db").run().requireSuccess();
+    Finished drain = server.command("drain", node, "-service=db").check();
     assertTrue(drain.err().contains("the last healthy instance of db"), drain::output);
     awaitAnswer("db");
-    server.command("drain", node, "-service=db", "-for=1s").run().requireSuccess();
+    server.command("drain", node, "-service=db", "-for=1s").check();
     awaitAnswer("db", TARGET);
   }
 
@@ -104,10 +105,7 @@ class ExternalServicesTest extends Scenario {
       server.http().put("/v1/catalog/register", body.replace('\'', '"')).requireSuccess();
       Eventually.await(
           "the listed check passes",
-          () ->
-              client.http().get("/v1/health/node/esm").json().elements().stream()
-                  .map(each -> each.get("Status").text())
-                  .toList(),
+          () -> client.http().get("/v1/health/node/esm").json().texts("Status"),
           List.of("passing", "critical", "critical")::equals);
       Eventually.await(
           "the other checks are listed as refused",
@@ -121,10 +119,10 @@ class ExternalServicesTest extends Scenario {
                                   && each.get("Problem").text().contains("external_check_targets")))
                   .toList(),
           List.of("db false", "listed false", "other true", "program true")::equals);
-      Eventually.await(
+      Eventually.awaitText(
           "a server names the refusal",
           () -> server.command("why", "box").run().output(),
-          text -> text.contains("the servers do not run the check other on esm"));
+          "the servers do not run the check other on esm");
       String why = client.command("why", "box").run().output();
       assertTrue(
           why.contains("the check other has no output") && !why.contains("listed has no"), why);
@@ -139,8 +137,8 @@ class ExternalServicesTest extends Scenario {
     target.close();
     awaitAnswer("db");
     String why = client.command("why", "db").run().output();
-    assertTrue(why.contains("connection refused") && why.contains("discovery external"), why);
-    assertFalse(why.contains("did not answer"), why);
+    assertContains(why, "connection refused", "discovery external");
+    assertLacks(why, "did not answer");
   }
 
   @Test
@@ -167,7 +165,7 @@ class ExternalServicesTest extends Scenario {
 
     client.drop("plugin.json", declaration("plugin", program));
     awaitAnswer("plugin", "192.0.2.2");
-    client.command("external").run().requireSuccess();
+    client.command("external").check();
   }
 
   @Test
@@ -201,6 +199,6 @@ class ExternalServicesTest extends Scenario {
   }
 
   private Json listed() throws IOException {
-    return client.http().get("/v1/external/services").requireSuccess().json();
+    return client.http().json("/v1/external/services");
   }
 }

@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.util.List;
@@ -28,7 +28,7 @@ class FirstAnswersTest {
       String history = "/v1/agent/check/service:web/history";
       Eventually.awaitTrue(
           "the check has run again", () -> agent.http().get(history).json().elements().size() > 1);
-      assertFalse(agent.logged().contains("connection refused"), agent::logged);
+      assertLacks(agent.logged(), "connection refused");
       assertEquals(1, (int) Eventually.await("an answer", () -> healthy(agent), _ -> true));
     }
   }
@@ -69,12 +69,12 @@ class FirstAnswersTest {
       assertEquals(1, later.json().elements().size());
 
       both.getLast().kill();
-      assertEquals(1, alone.http().get(WEB + "?stale").requireSuccess().json().elements().size());
+      assertEquals(1, alone.http().json(WEB + "?stale").elements().size());
     }
   }
 
   private static int healthy(Agent agent) throws IOException {
-    return agent.http().get(WEB + "?passing").requireSuccess().json().elements().size();
+    return agent.http().json(WEB + "?passing").elements().size();
   }
 
   private static void restart(Agent agent, Runnable meanwhile) {

@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -164,7 +165,7 @@ class FullClusterTest {
           Eventually.await(
               "a write is answered", () -> leader.put("/v1/txn", body), it -> it.status() != 500);
       if (reply.status() == 507) {
-        assertTrue(reply.body().contains("state_max_mb"), reply.body());
+        assertContains(reply.body(), "state_max_mb");
         report("%d transactions, then %s".formatted(i, reply.body()));
         return i;
       }

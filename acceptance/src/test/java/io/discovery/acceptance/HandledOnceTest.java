@@ -53,10 +53,10 @@ class HandledOnceTest {
       }
       fire();
       String backup = home.resolve("backup").toString();
-      agent.command("snapshot", "save", backup).run().requireSuccess();
+      agent.command("snapshot", "save", backup).check();
       fire();
       String session = agent.http().get("/v1/session/list").json().get(0).get("ID").text();
-      agent.command("snapshot", "restore", backup).run().requireSuccess();
+      agent.command("snapshot", "restore", backup).check();
       agent.http().put("/v1/session/destroy/" + session, "").requireSuccess();
       fire();
       agent.signal("TERM");

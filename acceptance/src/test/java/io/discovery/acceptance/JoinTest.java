@@ -49,7 +49,7 @@ class JoinTest {
     List<String> lines =
         Eventually.await(
             "the agent lists all members",
-            () -> agent.command("members").run().requireSuccess().out().lines().toList(),
+            () -> agent.command("members").text().lines().toList(),
             all -> all.stream().filter(line -> line.contains(" alive ")).count() == SERVERS);
     assertTrue(
         Pattern.matches("Node +Address +Status +Type +Build +Protocol +DC", lines.getFirst()),
@@ -72,34 +72,23 @@ class JoinTest {
   @Test
   void aServerWithoutBootstrapExpectWaitsUntilItIsJoinedToACluster() throws Exception {
     int gossip = Ports.free();
-    int http = Ports.free();
-    int dns = Ports.free();
     Path home = Distribution.directory("join-only");
+    String[] options = {
+      "-server", "-node=second", "-datacenter=home", "-bind=127.0.0.1", "-data-dir=data"
+    };
     try (Agent first = Agent.server("join-first");
-        Agent second =
-            Agent.of(
-                home,
-                http,
-                dns,
-                "-server",
-                "-node=second",
-                "-datacenter=home",
-                "-bind=127.0.0.1",
-                "-data-dir=" + home.resolve("data"),
-                "-http-port=" + http,
-                "-dns-port=" + dns,
-                "-server-port=" + Ports.free(),
-                "-serf-lan-port=" + gossip)) {
+        Agent second = Agent.withOptions(home, Ports.free(), gossip, options)) {
       Eventually.await(
           "it answers without a leader",
           () -> second.http().get("/v1/status/leader").body().strip(),
           "\"\""::equals);
       Eventually.awaitTrue(
           "it is joined", () -> first.command("join", "127.0.0.1:" + gossip).run().status() == 0);
-      Eventually.await(
+      Eventually.awaitText(
           "it has the cluster's catalog",
           () -> second.http().get("/v1/catalog/nodes?stale").body(),
-          nodes -> nodes.contains("nodea") && nodes.contains("second"));
+          "nodea",
+          "second");
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -55,7 +56,7 @@ class LeaveByPuppetTest {
       // Another program answers at the address, as Consul does during a migration.
       Command.Finished foreign = leave(ofLeader, pid + 1, "server");
       assertEquals(1, foreign.status());
-      assertTrue(foreign.output().contains("cannot leave its cluster"), foreign.output());
+      assertContains(foreign.output(), "cannot leave its cluster");
       assertEquals("", leave(ofLeader, pid + 1, "client").requireSuccess().output());
 
       List<Agent> followers = all.stream().filter(each -> !each.equals(leader)).toList();
@@ -66,7 +67,7 @@ class LeaveByPuppetTest {
           () -> SILENT.matcher(leader.http().get("/v1/operator/autopilot/health").body()).find());
       Command.Finished refused = leave(ofLeader, pid, "server");
       assertEquals(1, refused.status());
-      assertTrue(refused.output().contains("would stop the cluster"), refused.output());
+      assertContains(refused.output(), "would stop the cluster");
 
       stopped.start().ready();
       Agent leaving = followers.getLast();

@@ -1,7 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,7 +26,7 @@ class LifecycleTest {
   void oneSignalToTheProcessStopsTheAgent(String signal) {
     try (Agent agent = Agent.server("stop")) {
       var _ = stop(agent, signal);
-      assertFalse(agent.logged().contains("Exception"), agent.logged());
+      assertLacks(agent.logged(), "Exception");
     }
   }
 
@@ -62,7 +63,7 @@ class LifecycleTest {
     try {
       Eventually.awaitTrue(
           "the agent answers", () -> new Http(port).get("/v1/status/leader").status() == 200);
-      Command.of("kill", "-INT", "" + agent.pid()).run().requireSuccess();
+      Command.of("kill", "-INT", "" + agent.pid()).check();
       assertTrue(agent.waitFor(Eventually.TIMEOUT), "it ends");
     } finally {
       agent.destroyForcibly();
@@ -92,9 +93,8 @@ class LifecycleTest {
                   "-serf-lan-port=" + Ports.free())
               .run();
       assertNotEquals(0, refused.status());
-      assertTrue(refused.output().contains("" + holder.port()), refused.output());
-      assertTrue(refused.output().contains("-http-port"), refused.output());
-      assertTrue(refused.output().contains("" + ProcessHandle.current().pid()), refused.output());
+      assertContains(refused.output(), "" + holder.port(), "-http-port");
+      assertContains(refused.output(), "" + ProcessHandle.current().pid());
     }
   }
 
@@ -110,16 +110,14 @@ class LifecycleTest {
     Command.Finished refused = startWith(config);
     assertNotEquals(0, refused.status());
     String key = config.substring(2, config.indexOf('"', 2));
-    assertTrue(refused.output().contains(key), refused.output());
+    assertContains(refused.output(), key);
   }
 
   @Test
   void anUnknownKeyIsReportedWithTheMostSimilarOne() throws Exception {
     Command.Finished refused = startWith("{\"datacentre\": \"home\"}");
     assertNotEquals(0, refused.status());
-    assertTrue(refused.output().contains("datacentre"), refused.output());
-    assertTrue(refused.output().contains("datacenter"), refused.output());
-    assertTrue(refused.output().contains("given.json"), refused.output());
+    assertContains(refused.output(), "datacentre", "datacenter", "given.json");
   }
 
   @Test
@@ -127,8 +125,7 @@ class LifecycleTest {
     try (Agent agent = Agent.server("first-write")) {
       assertEquals(
           "true", agent.http().put("/v1/kv/first", "light").requireSuccess().body().strip());
-      assertEquals(
-          "light", agent.command("kv", "get", "first").run().requireSuccess().out().strip());
+      assertEquals("light", agent.command("kv", "get", "first").text().strip());
     }
   }
 
@@ -136,8 +133,8 @@ class LifecycleTest {
   void everyVerbHasHelp() {
     for (String verb :
         List.of("agent", "members", "validate", "reload", "catalog", "info", "version", "kv")) {
-      Command.Finished help = Distribution.BUILT.command(verb, "--help").run().requireSuccess();
-      assertTrue(help.out().contains(verb), help.out());
+      Command.Finished help = Distribution.BUILT.command(verb, "--help").check();
+      assertContains(help.out(), verb);
     }
   }
 

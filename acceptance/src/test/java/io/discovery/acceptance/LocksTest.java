@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,7 +30,7 @@ class LocksTest {
     try {
       Path config = directory.resolve("agent.json");
       Files.writeString(config, "{\"session_ttl_min\": \"500ms\"}");
-      return Agent.server(Distribution.BUILT, directory, List.of("-config-file=" + config)).ready();
+      return Agent.server(directory, "-config-file=" + config).ready();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -44,7 +45,7 @@ class LocksTest {
   }
 
   private Json entry() throws IOException {
-    return agent.http().get(KEY).requireSuccess().json().get(0);
+    return agent.http().json(KEY).get(0);
   }
 
   @Test
@@ -161,7 +162,7 @@ class LocksTest {
       String id = agent.http().get("/v1/session/list").json().get(0).get("ID").text();
       agent.http().put("/v1/session/destroy/" + id, "").requireSuccess();
       assertEquals(1, lost.join().status());
-      assertTrue(lost.join().err().contains("The lock is lost"), lost.join().err());
+      assertContains(lost.join().err(), "The lock is lost");
     }
   }
 

@@ -50,7 +50,7 @@ class LogTest {
   @Test
   void theLogHasTheEndOfTheAgentAndGoesOnAfterARestartInTheSameProcess() {
     try (Agent agent = Agent.server("log")) {
-      agent.command("restart").run().requireSuccess();
+      agent.command("restart").check();
       assertEquals(1, lines(agent, "agent stopped").size());
       Eventually.awaitTrue(
           "the second start is logged", () -> lines(agent, "agent started").size() == 2);
@@ -66,13 +66,7 @@ class LogTest {
       // Any change that the agent makes to its node by itself is complete before this answer.
       agent.drop("web.json", WEB.formatted(81));
       awaitLine(agent, "service changed id=web ");
-      assertTrue(
-          agent
-              .http()
-              .get("/v1/catalog/service/backup")
-              .requireSuccess()
-              .body()
-              .contains("backup"));
+      assertTrue(agent.http().text("/v1/catalog/service/backup").contains("backup"));
       awaitLine(agent, "service registered id=backup name=backup source=catalog; ");
       agent.signal("TERM");
       agent.awaitEnd();
@@ -81,8 +75,7 @@ class LogTest {
           agent, "reason=\"not registered with this node's agent\"; register it with the agent");
       Eventually.awaitTrue(
           "the full sync after the start has removed the service",
-          () ->
-              agent.http().get("/v1/catalog/service/backup").requireSuccess().body().equals("[]"));
+          () -> agent.http().text("/v1/catalog/service/backup").equals("[]"));
       assertEquals(
           1, lines(agent, "service registered id=web ").size(), "web is not registered again");
     }

@@ -39,10 +39,7 @@ class LostClusterTest {
     try (Servers servers =
         new Servers("lost", SERVERS, SERVERS, _ -> "\"snapshots\": {\"every\": \"2s\"}")
             .withRaftMultiplier(3)) {
-      for (int i = 0; i < SERVERS; i++) {
-        servers.start();
-      }
-      servers.all().forEach(Agent::ready);
+      servers.formCluster(SERVERS);
       Agent client = servers.client("web1").ready();
       client.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
       answers(client, "web", true);
@@ -64,9 +61,8 @@ class LostClusterTest {
 
       runCommands(servers);
 
-      assertEquals("blue", client.http().get("/v1/kv/colour?raw").requireSuccess().body());
-      assertEquals(
-          List.of(), client.http().get("/v1/session/list").requireSuccess().json().elements());
+      assertEquals("blue", client.http().text("/v1/kv/colour?raw"));
+      assertEquals(List.of(), client.http().json("/v1/session/list").elements());
       assertEquals("null", client.http().get(LOCK).json().get(0).get("Session").text());
       answers(client, "shop", true);
       answers(client, "web", false);
@@ -91,13 +87,11 @@ class LostClusterTest {
     assertEquals("yes", last.get(6), last.toString());
     String restore = "discovery snapshot restore ";
     assertTrue(commands.get(2).startsWith(restore), commands.get(2));
-    assertEquals(
-        "Restored snapshot\n",
-        any.command("snapshot", "restore", last.getFirst()).run().requireSuccess().out());
+    assertEquals("Restored snapshot\n", any.command("snapshot", "restore", last.getFirst()).text());
   }
 
   private static String list(Agent at) {
-    return at.command("snapshot", "list").run().requireSuccess().out();
+    return at.command("snapshot", "list").text();
   }
 
   /** Returns the cells of the newest snapshot of that cluster, or none. */
@@ -130,12 +124,7 @@ class LostClusterTest {
   private static void answers(Agent at, String service, boolean is) {
     Eventually.await(
         service + (is ? " is answered" : " is not answered"),
-        () ->
-            at.http()
-                .get("/v1/health/service/" + service + "?passing")
-                .requireSuccess()
-                .json()
-                .elements(),
+        () -> at.http().json("/v1/health/service/" + service + "?passing").elements(),
         found -> found.isEmpty() != is);
   }
 }

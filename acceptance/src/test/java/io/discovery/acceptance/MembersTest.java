@@ -1,8 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.Comparator;
@@ -34,10 +34,7 @@ class MembersTest extends Scenario {
 
   @BeforeAll
   void start() {
-    for (int i = 0; i < SERVERS; i++) {
-      servers.start();
-    }
-    servers.all().forEach(Agent::ready);
+    servers.formCluster(SERVERS);
     web = servers.client("web1", SUSPICION).ready();
     other = servers.client("other", SUSPICION).ready();
     web.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
@@ -66,7 +63,7 @@ class MembersTest extends Scenario {
       member(other, "web1", FAILED);
       web.start().ready();
       member(other, "web1", ALIVE);
-      web.command("restart").run().requireSuccess();
+      web.command("restart").check();
       queries.end();
       assertEquals(Set.of("1 answers"), Set.copyOf(queries.results()));
     }
@@ -93,7 +90,7 @@ class MembersTest extends Scenario {
     // Sent at once: this agent may not have received the failure yet.
     other.http().put("/v1/agent/force-leave/web1?prune", "").requireSuccess();
     assertFalse(nodes(other).contains("web1"));
-    other.command("leave").run().requireSuccess();
+    other.command("leave").check();
     Agent first = servers.all().getFirst();
     Eventually.await(
         "only the servers are in the catalog",
@@ -110,13 +107,12 @@ class MembersTest extends Scenario {
     Eventually.awaitTrue(
         "the server has failed",
         () -> first.command("members", "-status=failed").run().out().contains("server" + SERVERS));
-    first.command("force-leave", "server" + SERVERS).run().requireSuccess();
+    first.command("force-leave", "server" + SERVERS).check();
     Eventually.awaitTrue(
         "the server is removed from the voters",
         () -> {
-          String peers =
-              first.command("operator", "raft", "list-peers").run().requireSuccess().out();
-          assertTrue(peers.contains("server1"), peers);
+          String peers = first.command("operator", "raft", "list-peers").text();
+          assertContains(peers, "server1");
           return !peers.contains("server" + SERVERS);
         });
   }
@@ -128,7 +124,7 @@ class MembersTest extends Scenario {
   private static void member(Agent at, String node, long status) {
     Eventually.await(
         node + " is " + status,
-        () -> at.http().get("/v1/agent/members").requireSuccess().json(),
+        () -> at.http().json("/v1/agent/members"),
         members -> members.where("Name", node).get("Status").text().equals("" + status));
   }
 
@@ -139,16 +135,14 @@ class MembersTest extends Scenario {
   private static void healthy(Agent at, String node, String status) {
     Eventually.await(
         node + " is " + status,
-        () -> at.http().get("/v1/health/node/" + node).requireSuccess().json(),
+        () -> at.http().json("/v1/health/node/" + node),
         checks -> checks.where("CheckID", "serfHealth").get("Status").text().equals(status));
   }
 
   /** Returns the distinct types of the members. */
   private static List<String> types(Agent at) {
     return at.command("members")
-        .run()
-        .requireSuccess()
-        .out()
+        .text()
         .lines()
         .skip(1)
         .map(line -> line.split(" +", -1)[3])
@@ -158,8 +152,6 @@ class MembersTest extends Scenario {
   }
 
   private static List<String> nodes(Agent at) throws IOException {
-    return at.http().get("/v1/catalog/nodes").requireSuccess().json().elements().stream()
-        .map(node -> node.get("Node").text())
-        .toList();
+    return at.http().json("/v1/catalog/nodes").texts("Node");
   }
 }

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -26,7 +26,7 @@ class ModuleUpgradeTest {
   private static final String EXTRACT =
       "git archive \"$0\" puppet-module hiera-backend facter-plugin | tar -xC \"$1\"";
 
-  private final Agent agent = Agent.server("module-upgrade");
+  @AutoClose private final Agent agent = Agent.server("module-upgrade");
 
   @BeforeAll
   void fillTheCatalog() throws IOException {
@@ -34,11 +34,6 @@ class ModuleUpgradeTest {
     agent.drop("db.json", "{\"service\": {\"name\": \"db\", \"port\": 5432}}");
     Eventually.awaitTrue(
         "db is in DNS", () -> agent.dig().brief("db.service.consul", "SRV").size() == 1);
-  }
-
-  @AfterAll
-  void stop() {
-    agent.close();
   }
 
   /** The newest two, and in the shard {@code upgrades} all of them. */
@@ -53,7 +48,7 @@ class ModuleUpgradeTest {
     String commit = release.commit();
     Path home = Distribution.directory("module-upgrade-" + commit);
     String released = Files.createDirectory(home.resolve("released")).toString();
-    Command.of("sh", "-c", EXTRACT, commit, released).in(Published.PROJECT).run().requireSuccess();
+    Command.of("sh", "-c", EXTRACT, commit, released).in(Published.PROJECT).check();
     String port = String.valueOf(agent.httpPort());
     String current = Published.PROJECT.toString();
     Command deployments =
@@ -61,6 +56,6 @@ class ModuleUpgradeTest {
             .with("LC_ALL", "C.UTF-8")
             .withoutCloudFacts()
             .within(Duration.ofMinutes(10));
-    assertEquals("", deployments.run().requireSuccess().output());
+    assertEquals("", deployments.check().output());
   }
 }

@@ -106,7 +106,7 @@ class NodeIdentityTest extends Scenario {
   void theClusterCreatesAndRotatesTheGossipKey() {
     String first = gossipKey(server);
     assertDenied("rotation", web.command("keyring", "-rotate").run().output());
-    server.command("keyring", "-rotate").run().requireSuccess();
+    server.command("keyring", "-rotate").check();
     assertNotEquals(first, gossipKey(server));
     assertFalse((server.logged() + web.logged()).contains(first));
   }
@@ -123,7 +123,7 @@ class NodeIdentityTest extends Scenario {
   private static String gossipKey(Agent server) {
     return Eventually.await(
             "both agents use one key",
-            () -> server.http().get("/v1/operator/keyring").requireSuccess().json().get(0),
+            () -> server.http().json("/v1/operator/keyring").get(0),
             ring ->
                 ring.get("Keys").names().size() == 1
                     && ring.get("PrimaryKeys")
@@ -163,14 +163,11 @@ class NodeIdentityTest extends Scenario {
   private Agent client(Servers servers) throws IOException {
     Path directory = Distribution.directory("node-identity-web");
     Files.writeString(directory.resolve("agent.json"), "{" + tls(WEB) + "}");
-    int http = Ports.free();
-    int dns = Ports.free();
     String options =
         "-config-file=agent.json -node=web -datacenter=home -data-dir=data -bind=127.0.0.2"
-            + " -retry-join=127.0.0.1 -http-port=%d -dns-port=%d".formatted(http, dns)
-            + " -server-port=%d".formatted(servers.serverPort())
-            + " -serf-lan-port=%d".formatted(servers.gossipPort());
-    return Agent.of(directory, http, dns, options.split(" "));
+            + " -retry-join=127.0.0.1";
+    return Agent.withOptions(
+        directory, servers.serverPort(), servers.gossipPort(), options.split(" "));
   }
 
   private String withCertificate(String path, String body) {

@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,10 +25,11 @@ class OperatorStateTest {
         new Servers("operator-state", 1, 1, _ -> ACL + ", \"node_meta\": {\"a\": \"b\"}")) {
       Agent server = servers.start().ready();
       Agent client = servers.client("web1", ACL + ", \"service\": {\"name\": \"web\"}").ready();
-      Eventually.await(
+      Eventually.awaitText(
           "the service is registered",
           () -> server.http().get("/v1/catalog/services?token=" + TOKEN).body(),
-          body -> body.contains("web") && body.contains("consul"));
+          "web",
+          "consul");
       server
           .http()
           .put(
@@ -64,7 +66,7 @@ class OperatorStateTest {
               "Status:          leader\n",
               "Version:         1.8.7+discovery.",
               "\"a\": \"b\"\n")) {
-        assertTrue(state.contains(line), state);
+        assertContains(state, line);
       }
       for (Agent each : List.of(server, client)) {
         assertEquals(403, each.http().get("/v1/operator/usage").status());

@@ -1,7 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
@@ -50,7 +51,7 @@ class PuppetKeysTest {
     all.addAll(List.of("--facts_terminus=memory", "--ssldir=$vardir/ssl"));
     all.addAll(List.of(options));
     Command.Finished run = puppet.run(manifest, all.toArray(String[]::new));
-    assertFalse(run.output().contains(SECRET) || run.output().contains(MANAGEMENT), run::output);
+    assertLacks(run.output(), SECRET, MANAGEMENT);
     String ofKeys =
         String.join(
             "\n",
@@ -63,12 +64,6 @@ class PuppetKeysTest {
     return ofKeys;
   }
 
-  private static void assertHas(String output, String... parts) {
-    for (String part : parts) {
-      assertTrue(output.contains(part), () -> part + " is not in:\n" + output);
-    }
-  }
-
   private static List<String> keys(Http http, String prefix) throws IOException {
     return http.get("/v1/kv/" + prefix + "?keys").json().elements().stream()
         .map(Json::text)
@@ -76,7 +71,7 @@ class PuppetKeysTest {
   }
 
   private static String entry(Http http, String key) throws IOException {
-    Json entry = http.get("/v1/kv/" + key).requireSuccess().json().get(0);
+    Json entry = http.json("/v1/kv/" + key).get(0);
     return entry.get("Flags").text() + " " + entry.get("Value").text();
   }
 
@@ -115,7 +110,7 @@ class PuppetKeysTest {
     Puppet puppet = new Puppet(home);
     String manifest = manifest(home);
     String late = "--no-preprocess_deferred";
-    assertHas(
+    assertContains(
         run(puppet, UNCHANGED, manifest, late, "--noop"),
         "a noop run does not start the agent",
         "[app/port]/ensure: ");
@@ -126,7 +121,7 @@ class PuppetKeysTest {
     Eventually.awaitTrue(
         "Puppet starts the service", () -> first.isDone() || Files.exists(home.resolve("started")));
     try (Agent agent = start(Distribution.BUILT, home, ACL)) {
-      assertHas(first.join(), "[app/port]/ensure: created");
+      assertContains(first.join(), "[app/port]/ensure: created");
       Http http = agent.http().withToken(MANAGEMENT);
       assertEquals("0 /wAK", entry(http, "app/binary"));
       assertEquals("größer", http.get("/v1/kv/app/gr%C3%BCn%20%3F%23%25%2B%5B%5D?raw").body());
@@ -135,14 +130,14 @@ class PuppetKeysTest {
       List<String> declared = keys(http, "app/");
       List<String> kept = changeByHand(http);
       List<String> before = keys(http, "app/");
-      assertHas(
+      assertContains(
           run(puppet, UNCHANGED, manifest, late, "--noop"),
           "'8080' (noop)",
           "app//odd, app/stray/0, ",
           " and 51 more keys");
       assertEquals(before, keys(http, "app/"));
 
-      assertHas(run(puppet, CHANGED, manifest, late), "purged app//odd, app/stray/0, ");
+      assertContains(run(puppet, CHANGED, manifest, late), "purged app//odd, app/stray/0, ");
       kept.addAll(declared);
       assertEquals(kept.stream().sorted().toList(), keys(http, "app"));
       assertEquals("7 ODA4MA==", entry(http, "app/port"));
@@ -205,8 +200,7 @@ class PuppetKeysTest {
             """)
         .in(home)
         .with("GIT_CONFIG_GLOBAL", "/dev/null")
-        .run()
-        .requireSuccess();
+        .check();
     return "\"git_sync\": [{\"name\": \"keys\", \"source\": \"%s/keys\", \"prefix\": \"all/git\"}]"
         .formatted(home);
   }
@@ -232,14 +226,14 @@ class PuppetKeysTest {
           }
           """;
       Puppet puppet = new Puppet(home);
-      assertHas(
+      assertContains(
           run(puppet, CHANGED_AND_FAILED, defaults.formatted(port, limited) + keys),
           "all/git/a belongs to the Git source keys: change a in Git",
           "all/git/mine/b belongs to the Git source keys");
       String purges =
           "discovery_key_value { default: purge => true; 'all/': token => 'local';"
               + " 'all/git/mine/': }";
-      assertHas(
+      assertContains(
           run(puppet, CHANGED_AND_FAILED, defaults.formatted(port, limited) + purges),
           "all/git/mine/ belongs to the Git source keys, so nothing is purged");
       assertEquals(List.of("all/git/a", "all/git/mine/b", "all/git/mine/free"), keys(http, "all/"));
@@ -275,7 +269,7 @@ class PuppetKeysTest {
           """
               .formatted(port, token(http, rules), SECRET);
       String denied = "the agent at 127.0.0.1:" + port + " denied access (";
-      assertHas(
+      assertContains(
           run(new Puppet(home), CHANGED_AND_FAILED, manifest),
           "another client has changed race/1 since this run read it",
           "[denied]: Could not evaluate: " + denied,
@@ -335,7 +329,7 @@ class PuppetKeysTest {
               "--hostcrl=" + authority.file("crl.pem"),
               "--hostcert=" + authority.file("puppetmaster.pem"),
               "--hostprivkey=" + authority.file("puppetmaster.key"));
-      assertHas(output, "[wrong]: Could not evaluate: ", "failed the TLS handshake");
+      assertContains(output, "[wrong]: Could not evaluate: ", "failed the TLS handshake");
       assertEquals("{host => db1} []", agent.http().get("/v1/kv/seen?raw").body());
     }
   }

@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,7 +70,7 @@ class PuppetRoleTest extends Scenario {
   void theServersThemselvesAreAService() throws IOException {
     assertEquals(
         List.of("puppetmaster"),
-        agent.http().get("/v1/agent/services").requireSuccess().json().names(),
+        agent.http().json("/v1/agent/services").names(),
         "the agent does not list its own service");
     assertEquals(List.of("127.0.0.1"), agent.dig().brief("consul.service.home.consul.", "A"));
     assertTrue(agent.dig().brief("consul.service.home.consul.", "ANY").contains("127.0.0.1"));
@@ -78,7 +79,7 @@ class PuppetRoleTest extends Scenario {
     assertTrue(
         srv.getFirst()
             .matches("1 1 [0-9]+ puppetmaster\\.example\\.lan\\.node\\.home\\.consul\\."));
-    List<String> members = agent.command("members").run().requireSuccess().out().lines().toList();
+    List<String> members = agent.command("members").text().lines().toList();
     List<String> columns = List.of("Node", "Address", "Status", "Type", "Build", "Protocol", "DC");
     assertEquals(columns, words(members.getFirst()).subList(0, columns.size()));
     List<String> row = words(members.get(1));
@@ -91,9 +92,7 @@ class PuppetRoleTest extends Scenario {
                 "sh",
                 "-c",
                 "curl -s http://127.0.0.1:" + agent.httpPort() + HEALTH + " | jq -r .[].Service.ID")
-            .run()
-            .requireSuccess()
-            .out();
+            .text();
     assertEquals("puppetmaster", jq.strip());
   }
 
@@ -132,7 +131,7 @@ class PuppetRoleTest extends Scenario {
     Json instance =
         Eventually.await(
             "the check is " + status,
-            () -> agent.http().get(HEALTH).requireSuccess().json().get(0),
+            () -> agent.http().json(HEALTH).get(0),
             seen -> check(seen, "puppetmaster_tcp").get("Status").text().equals(status));
     assertEquals("puppetmaster.example.lan", instance.get("Node").get("Node").text());
     assertEquals("", instance.get("Node").get("Meta").get("consul-network-segment").text());
@@ -143,8 +142,7 @@ class PuppetRoleTest extends Scenario {
     Json tcp = check(instance, "puppetmaster_tcp");
     assertEquals("Puppetmasters listen on port 8140", tcp.get("Notes").text());
     assertEquals("puppetmaster", tcp.get("ServiceName").text());
-    String output = tcp.get("Output").text();
-    assertTrue(output.contains(inOutput), output);
+    assertContains(tcp.get("Output").text(), inOutput);
     Json alive = instance.get("Checks").get(0);
     assertEquals("serfHealth", alive.get("CheckID").text(), "the node's checks come first");
     assertEquals("passing", alive.get("Status").text());
@@ -167,9 +165,9 @@ class PuppetRoleTest extends Scenario {
     Eventually.await("no answer", () -> agent.dig().brief(NAME, "SRV"), List::isEmpty);
     Eventually.await(
         "gone from the catalog",
-        () -> agent.http().get("/v1/catalog/services").requireSuccess().json().names(),
+        () -> agent.http().json("/v1/catalog/services").names(),
         List.of("consul")::equals);
-    assertEquals(0, agent.http().get(HEALTH).requireSuccess().json().elements().size());
+    assertEquals(0, agent.http().json(HEALTH).elements().size());
     assertTrue(agent.dig().full(NAME, "SRV").contains("status: NXDOMAIN"));
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -53,9 +54,7 @@ Integer[1, 50].each |$n| { discovery::service { "web${n}": port => %d } }
             assertThrows(
                     AssertionError.class, () -> host.apply(manifest(8081, raw.formatted(70_000))))
                 .getMessage());
-    assertTrue(
-        output.contains("service_db.json]/content: change from") && output.contains("service.port"),
-        output);
+    assertContains(output, "service_db.json]/content: change from", "service.port");
     assertEquals(2, callsSinceLast(), "all, and all but the bad one");
     assertTrue(Files.readString(host.etc().resolve("puppet.d/service_db.json")).contains("5432"));
     assertTrue(

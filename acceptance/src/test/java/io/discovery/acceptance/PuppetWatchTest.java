@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ class PuppetWatchTest {
     try (Agent agent = node.start().ready()) {
       assertTrue(node.apply(manifest(watch())));
       assertFalse(node.apply(manifest(watch())), "a second run changes nothing");
-      agent.command("kv", "put", "greeting", "hello").run().requireSuccess();
+      agent.command("kv", "put", "greeting", "hello").check();
       Eventually.await("the handler", this::handled, all -> all.contains("\"Value\":\"aGVsbG8=\""));
       assertTrue(watched(agent).contains("greeting"), "named in the metrics");
       assertTrue(node.apply(manifest("")));
@@ -47,25 +46,20 @@ class PuppetWatchTest {
   }
 
   private static String services(Agent agent) throws IOException {
-    String all = agent.http().get("/v1/agent/services").requireSuccess().body();
+    String all = agent.http().text("/v1/agent/services");
     return String.join(
         " ", Stream.of("db", "web").filter(id -> all.contains("\"" + id + "\"")).toList());
   }
 
   private static String watched(Agent agent) throws IOException {
-    String metrics =
-        agent.http().get("/v1/agent/metrics?format=prometheus").requireSuccess().body();
+    String metrics = agent.http().text("/v1/agent/metrics?format=prometheus");
     return String.join(
         "\n",
         metrics.lines().filter(line -> line.startsWith("discovery_watch_runs_total")).toList());
   }
 
   private String handled() {
-    try {
-      return Files.readString(handled);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextFiles.read(handled);
   }
 
   private String watch() {

@@ -1,7 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
@@ -76,23 +77,11 @@ class QueriesTest {
   private static Agent start(String node, int serverPort, int gossip, String first, String second)
       throws IOException {
     Path home = Distribution.directory("queries-" + node);
-    int http = Ports.free();
-    int dns = Ports.free();
-    return Agent.of(
-            home,
-            http,
-            dns,
-            "-node=" + node,
-            "-bind=127.0.0.1",
-            "-data-dir=" + home.resolve("data"),
-            "-config-dir=" + Files.createDirectories(home.resolve("conf.d")),
-            "-http-port=" + http,
-            "-dns-port=" + dns,
-            "-server-port=" + serverPort,
-            "-serf-lan-port=" + gossip,
-            first,
-            second)
-        .ready();
+    Files.createDirectories(home.resolve("conf.d"));
+    String[] options = {
+      "-node=" + node, "-bind=127.0.0.1", "-data-dir=data", "-config-dir=conf.d", first, second
+    };
+    return Agent.withOptions(home, serverPort, gossip, options).ready();
   }
 
   private void write(String path, String body) {
@@ -110,11 +99,7 @@ class QueriesTest {
   }
 
   private static Json why(Agent agent, String query) throws IOException {
-    return agent
-        .http()
-        .get("/v1/agent/why/" + query + ".query.discovery" + AS_ADMIN)
-        .requireSuccess()
-        .json();
+    return agent.http().json("/v1/agent/why/" + query + ".query.discovery" + AS_ADMIN);
   }
 
   private void bothAnswer(String query, String... addresses) {
@@ -126,8 +111,7 @@ class QueriesTest {
       Eventually.await(
           "why agrees with DNS about " + query,
           () ->
-              why(agent, query).get("Instances").elements().stream()
-                  .filter(each -> each.get("Answered").text().equals("true"))
+              why(agent, query).get("Instances").select("Answered", "true").elements().stream()
                   .map(each -> each.get("Address").text())
                   .sorted()
                   .toList(),
@@ -143,7 +127,7 @@ class QueriesTest {
     server.drop("site.yaml", "queries: [{name: site, service: {service: web, tags: ['!old']}}]");
     bothAnswer("site", "10.0.0.2");
     bothAnswer("_site._tcp", "10.0.0.2");
-    Json executed = client.http().get("/v1/query/site/execute").requireSuccess().json();
+    Json executed = client.http().json("/v1/query/site/execute");
     assertEquals("b", executed.get("Nodes").get(0).get("Node").get("Node").text());
 
     // Neither a refused entry nor a file that cannot be parsed ends the query at a restart.
@@ -177,13 +161,12 @@ class QueriesTest {
     bothAnswer("open-web");
     bothAnswer("hidden");
     for (Agent agent : List.of(server, client)) {
-      String explained = why(agent, "hidden").text();
-      assertTrue(explained.contains("the DNS token may not read the service \"db\""), explained);
+      assertContains(why(agent, "hidden").text(), "the DNS token may not read the service \"db\"");
     }
     assertTrue(client.dig().brief("db.service.discovery", "A").isEmpty());
     register("d", "10.0.0.4", "db", "new");
     bothAnswer("open-db", "10.0.0.3", "10.0.0.4");
-    assertFalse(server.http().get("/v1/query" + AS_ADMIN).body().contains(DB_SECRET));
+    assertLacks(server.http().get("/v1/query" + AS_ADMIN).body(), DB_SECRET);
     server.http().delete("/v1/acl/token/" + DB_ACCESSOR + AS_ADMIN).requireSuccess();
     bothAnswer("open-db");
   }

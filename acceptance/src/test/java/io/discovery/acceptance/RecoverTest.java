@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,37 +20,32 @@ class RecoverTest {
   @Test
   void theClusterIsRecoveredFromOneServerAndTheOthersRejoinAsNewServers() throws Exception {
     try (Servers servers = new Servers("recover", 3, 3).withRaftMultiplier(RAFT_MULTIPLIER)) {
-      for (int i = 0; i < 3; i++) {
-        servers.start();
-      }
-      servers.all().forEach(Agent::ready);
+      servers.formCluster(3);
       Agent left = servers.all().getFirst();
       long before = write(left, 0, 50);
       refusedWhileItRuns(servers);
       servers.all().forEach(Agent::kill);
 
       String shown = recover(left, servers.data(0)).requireSuccess().out();
-      assertTrue(shown.contains("Nothing was changed"), shown);
-      assertTrue(
-          shown.contains("50 keys") && shown.contains("1 of 3 servers has a complete"), shown);
+      assertContains(shown, "Nothing was changed", "50 keys", "1 of 3 servers has a complete");
       String both = recover(left, servers.data(0), servers.data(1)).requireSuccess().out();
-      assertTrue(both.contains("Nothing that was acknowledged is lost"), both);
+      assertContains(both, "Nothing that was acknowledged is lost");
 
       String done = recover(left, Path.of("-yes"), servers.data(0)).requireSuccess().out();
-      assertTrue(done.contains("raft.before-1"), done);
+      assertContains(done, "raft.before-1");
       left.start().ready();
-      assertEquals("v7", left.http().get("/v1/kv/recover/7?raw").requireSuccess().body());
+      assertEquals("v7", left.http().text("/v1/kv/recover/7?raw"));
       assertTrue(write(left, 50, 51) > before, "indexes never go back");
 
       formerServersAreRefused(servers);
       for (int i = 1; i < 3; i++) {
         Files.move(servers.data(i).resolve("raft"), servers.data(i).resolve("mine"));
         Agent fresh = servers.all().get(i).start().ready();
-        assertEquals("v7", fresh.http().get("/v1/kv/recover/7?raw").requireSuccess().body());
+        assertEquals("v7", fresh.http().text("/v1/kv/recover/7?raw"));
       }
       Eventually.await(
           "all three vote",
-          () -> left.command("operator", "raft", "list-peers").run().requireSuccess().out(),
+          () -> left.command("operator", "raft", "list-peers").text(),
           listed -> listed.lines().filter(each -> each.contains(" true ")).count() == 3);
     }
   }
@@ -63,16 +59,16 @@ class RecoverTest {
       Agent former = servers.all().get(i);
       former.awaitEnd();
       assertNotEquals(0, former.process().exitValue());
-      assertTrue(former.logged().contains("was rebuilt as"), former.logged());
+      assertContains(former.logged(), "was rebuilt as");
       former.start().awaitEnd();
-      assertTrue(former.logged().contains("The agent cannot start: cluster"), former.logged());
+      assertContains(former.logged(), "The agent cannot start: cluster");
     }
   }
 
   private static void refusedWhileItRuns(Servers servers) {
     Command.Finished refused = recover(servers.all().getFirst(), servers.data(0));
     assertEquals(1, refused.status());
-    assertTrue(refused.err().contains("is in use by process"), refused.err());
+    assertContains(refused.err(), "is in use by process");
   }
 
   private static Command.Finished recover(Agent at, Path... arguments) {

@@ -6,7 +6,7 @@ import java.util.List;
 record Release(String version, String commit) {
   /** Returns all of them, the oldest first. */
   static List<Release> all() {
-    String list = Command.of("src/main/sh/build-release", "--list").run().requireSuccess().out();
+    String list = Command.of("src/main/sh/build-release", "--list").text();
     return list.lines()
         .map(line -> line.split(" ", 2))
         .map(words -> new Release(words[0], words[1]))

@@ -1,8 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
 import java.io.IOException;
@@ -27,7 +27,7 @@ class ReleasedAbsenceTest {
   @Test
   void aServerContinuesWithItsLastGoodConfigurationAndRestoresItsSnapshot() throws IOException {
     Path directory = Distribution.directory("released-absence");
-    Command.of("sh", "-ec", UNPACK, directory.toString()).run().requireSuccess();
+    Command.of("sh", "-ec", UNPACK, directory.toString()).check();
     int http = Ports.free();
     int dns = Ports.free();
     String[] arguments = {
@@ -44,16 +44,15 @@ class ReleasedAbsenceTest {
     };
     try (Agent agent =
         Agent.ofUnit(directory, directory.resolve("state"), http, dns, arguments).ready()) {
-      String info = agent.command("info").run().requireSuccess().out();
-      assertTrue(info.contains("in_force = last good") && info.contains("data_dir moved"), info);
+      assertContains(agent.command("info").text(), "in_force = last good", "data_dir moved");
       assertWhole(agent.http());
 
       agent.http().put("/v1/kv/shop/port", "81").requireSuccess();
       String archive = directory.resolve("saved.snap").toString();
       String address = "-http-addr=127.0.0.1:" + http;
-      Distribution.BUILT.command("snapshot", "restore", address, archive).run().requireSuccess();
+      Distribution.BUILT.command("snapshot", "restore", address, archive).check();
       assertWhole(agent.http());
-      assertFalse(agent.logged().contains("damaged"), agent::logged);
+      assertLacks(agent.logged(), "damaged");
     }
   }
 

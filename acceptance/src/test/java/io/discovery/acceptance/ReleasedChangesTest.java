@@ -21,7 +21,7 @@ class ReleasedChangesTest {
     Path directory = unpack("server");
     // Otherwise an incident could end while the agent starts.
     replace(directory.resolve("conf.d/agent.json"), "\"1s\"", "\"1h\"");
-    try (Agent agent = Agent.server(Distribution.BUILT, directory, List.of()).ready()) {
+    try (Agent agent = Agent.server(directory).ready()) {
       Http http = agent.http();
       changes(http);
       Json incidents = read(http, "/v1/notify/status").get("Incidents");
@@ -35,7 +35,7 @@ class ReleasedChangesTest {
       http.put("/v1/kv/large/later", "").requireSuccess();
       String address = "-http-addr=127.0.0.1:" + agent.httpPort();
       String archive = directory.resolve("saved.snap").toString();
-      Distribution.BUILT.command("snapshot", "restore", address, archive).run().requireSuccess();
+      Distribution.BUILT.command("snapshot", "restore", address, archive).check();
       assertEquals(List.of("large/1", "large/2"), read(http, "/v1/kv/large/?keys").value());
     }
   }
@@ -45,20 +45,14 @@ class ReleasedChangesTest {
     Path directory = unpack("client");
     Path lastGood = directory.resolve("data/last-good-definitions.jsonl");
     replace(lastGood, "/mnt/released/c", directory.toString());
-    int http = Ports.free();
-    int dns = Ports.free();
-    String[] arguments = {
+    String[] options = {
       "-node=nodeb",
       "-datacenter=home",
       "-bind=127.0.0.2",
       "-data-dir=data",
-      "-config-dir=" + directory.resolve("conf.d"),
-      "-http-port=" + http,
-      "-dns-port=" + dns,
-      "-serf-lan-port=" + Ports.free(),
-      "-server-port=" + Ports.free()
+      "-config-dir=" + directory.resolve("conf.d")
     };
-    try (Agent agent = Agent.of(directory, http, dns, arguments)) {
+    try (Agent agent = Agent.withOptions(directory, Ports.free(), Ports.free(), options)) {
       answers(agent, "db.service.consul", "SRV", "1 1 5432 nodea.node.home.consul.");
       answers(agent, "puppetmaster.service.consul", "SRV", "1 1 8140 nodea.node.home.consul.");
       answers(agent, "nearest-cache.query.consul", "SRV", "1 1 6379 nodea.node.home.consul.");
@@ -101,7 +95,7 @@ class ReleasedChangesTest {
   private static Path unpack(String role) {
     Path directory = Distribution.directory("released-changes-" + role);
     String archive = "src/test/resources/released/" + role + "-0.4.0.tar.gz";
-    Command.of("tar", "-C", directory.toString(), "-xzf", archive).run().requireSuccess();
+    Command.of("tar", "-C", directory.toString(), "-xzf", archive).check();
     return directory;
   }
 }

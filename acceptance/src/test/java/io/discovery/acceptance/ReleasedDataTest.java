@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,13 +48,12 @@ class ReleasedDataTest extends Scenario {
   @Order(1)
   void keysSessionsAndLocksAreRead() throws IOException {
     keys(a);
-    Json lock = a.http().get("/v1/kv/lock/leader").requireSuccess().json().get(0);
+    Json lock = a.http().json("/v1/kv/lock/leader").get(0);
     assertEquals(SESSION, lock.get("Session").text());
     Http.Reply sessions = a.http().get("/v1/session/list").requireSuccess();
     assertEquals("held", sessions.json().get(0).get("Name").text());
     assertTrue(a.http().get("/v1/kv/?keys").index() > 0);
-    assertTrue(
-        a.http().put("/v1/kv/new", "after the upgrade").requireSuccess().body().contains("true"));
+    assertContains(a.http().put("/v1/kv/new", "after the upgrade").requireSuccess().body(), "true");
     assertTrue(a.http().get("/v1/kv/new").index() > LAST_INDEX);
   }
 
@@ -72,7 +72,7 @@ class ReleasedDataTest extends Scenario {
                             "serfHealth passing",
                             "_service_maintenance:api-2 critical")));
     assertEquals(List.of("service:print passing"), statuses(a, "print"));
-    Json autopilot = a.http().get("/v1/operator/autopilot/configuration").requireSuccess().json();
+    Json autopilot = a.http().json("/v1/operator/autopilot/configuration");
     assertEquals("11s", autopilot.get("ServerStabilizationTime").text());
   }
 
@@ -83,21 +83,13 @@ class ReleasedDataTest extends Scenario {
     Eventually.awaitTrue(
         "the client agent's service is registered on the same node",
         () -> statuses(b, "db").equals(List.of("serfHealth passing", "db-ttl passing")));
-    assertEquals(
-        id,
-        a.http()
-            .get("/v1/catalog/node/nodeb")
-            .requireSuccess()
-            .json()
-            .get("Node")
-            .get("ID")
-            .text());
+    assertEquals(id, a.http().json("/v1/catalog/node/nodeb").get("Node").get("ID").text());
   }
 
   @Test
   @Order(4)
   void aReleasedSnapshotIsRestored() throws IOException {
-    a.command("snapshot", "restore", resource("released.snap").toString()).run().requireSuccess();
+    a.command("snapshot", "restore", resource("released.snap").toString()).check();
     keys(a);
   }
 
@@ -113,13 +105,11 @@ class ReleasedDataTest extends Scenario {
             "-HOrigin: http://old.example.test",
             "http://127.0.0.1:" + b.httpPort() + "/v1/kv/open");
     assertEquals("true", write.run().out());
-    assertTrue(b.logged().contains("allowed only because access.mode is permissive"));
-    assertTrue(
-        b.http()
-            .get("/v1/agent/metrics?format=prometheus")
-            .body()
-            .contains("discovery_access_tolerated_total{"));
-    assertTrue(b.command("why", "db").run().output().contains("header:origin"));
+    assertContains(b.logged(), "allowed only because access.mode is permissive");
+    assertContains(
+        b.http().get("/v1/agent/metrics?format=prometheus").body(),
+        "discovery_access_tolerated_total{");
+    assertContains(b.command("why", "db").run().output(), "header:origin");
     Files.writeString(
         server.resolve("conf.d/access.json"), "{\"access\": {\"mode\": \"enforcing\"}}");
     a.kill();
@@ -130,55 +120,36 @@ class ReleasedDataTest extends Scenario {
   }
 
   private static void keys(Agent a) throws IOException {
-    assertEquals(299, a.http().get("/v1/kv/app/?keys").requireSuccess().json().elements().size());
-    assertEquals("value 77", a.http().get("/v1/kv/app/key77?raw").requireSuccess().body());
-    assertEquals(
-        "77", a.http().get("/v1/kv/app/key77").requireSuccess().json().get(0).get("Flags").text());
+    assertEquals(299, a.http().json("/v1/kv/app/?keys").elements().size());
+    assertEquals("value 77", a.http().text("/v1/kv/app/key77?raw"));
+    assertEquals("77", a.http().json("/v1/kv/app/key77").get(0).get("Flags").text());
     assertEquals("AP/+IGJpbmFyeSANCg==", value(a, "/v1/kv/binary"));
-    assertEquals("käse", a.http().get("/v1/kv/umlaut/%C3%BC%20%2F?raw").requireSuccess().body());
-    assertEquals("after", a.http().get("/v1/kv/after/snapshot?raw").requireSuccess().body());
+    assertEquals("käse", a.http().text("/v1/kv/umlaut/%C3%BC%20%2F?raw"));
+    assertEquals("after", a.http().text("/v1/kv/after/snapshot?raw"));
   }
 
   private static String value(Agent a, String path) throws IOException {
-    return a.http().get(path).requireSuccess().json().get(0).get("Value").text();
+    return a.http().json(path).get(0).get("Value").text();
   }
 
   private static List<String> statuses(Agent agent, String service) throws IOException {
-    return agent
-        .http()
-        .get("/v1/health/service/" + service)
-        .requireSuccess()
-        .json()
-        .elements()
-        .stream()
+    return agent.http().json("/v1/health/service/" + service).elements().stream()
         .flatMap(each -> each.get("Checks").elements().stream())
         .map(each -> each.get("CheckID").text() + " " + each.get("Status").text())
         .toList();
   }
 
   private static Agent start(Path directory, int gossip, int rpc, String... more) {
-    int http = Ports.free();
-    int dns = Ports.free();
-    List<String> arguments =
-        new ArrayList<>(
-            List.of(
-                "-datacenter=home",
-                "-data-dir=data",
-                "-config-file=" + resource("key.json"),
-                "-http-port=" + http,
-                "-dns-port=" + dns,
-                "-server-port=" + rpc,
-                "-serf-lan-port=" + gossip));
+    List<String> arguments = new ArrayList<>(List.of("-datacenter=home", "-data-dir=data"));
+    arguments.add("-config-file=" + resource("key.json"));
     arguments.addAll(List.of(more));
-    return Agent.of(directory, http, dns, arguments.toArray(String[]::new));
+    return Agent.withOptions(directory, rpc, gossip, arguments.toArray(String[]::new));
   }
 
   private static Path unpack(String name) {
     Path directory = Distribution.directory("released-" + name);
     Path archive = resource(name + ".tar.gz");
-    Command.of("tar", "-C", directory.toString(), "-xzf", archive.toString())
-        .run()
-        .requireSuccess();
+    Command.of("tar", "-C", directory.toString(), "-xzf", archive.toString()).check();
     return directory;
   }
 

@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,8 +22,8 @@ class ReleasedFeaturesTest {
 
   @Test
   void everyFeatureContinuesWhereItWas() throws IOException {
-    Command.of("tar", "-C", directory.toString(), "-xzf", ARCHIVE).run().requireSuccess();
-    try (Agent agent = Agent.server(Distribution.BUILT, directory, List.of()).ready()) {
+    Command.of("tar", "-C", directory.toString(), "-xzf", ARCHIVE).check();
+    try (Agent agent = Agent.server(directory).ready()) {
       Http http = agent.http();
       tokensAndPolicies(http);
       queries(http);
@@ -42,7 +42,7 @@ class ReleasedFeaturesTest {
     Json web = read(http, "/v1/acl/policies").where("Name", "web");
     assertEquals(6, web.get("CreateIndex").number());
     assertEquals("web", web.get("Certificates").get("PPRoles").get(0).text());
-    assertEquals("live", http.get("/v1/kv/shop/mode" + SHOP + "&raw").requireSuccess().body());
+    assertEquals("live", http.text("/v1/kv/shop/mode" + SHOP + "&raw"));
     assertEquals(403, http.get("/v1/kv/hiera/common.yaml" + SHOP).status());
     assertEquals(403, http.get("/v1/kv/shop/mode").status());
     assertEquals(403, http.put("/v1/acl/bootstrap", "").status());
@@ -64,8 +64,7 @@ class ReleasedFeaturesTest {
     assertEquals("ef07ea2bfdfd2ff6736f20c9554b63da6d172ede", source.get("Commit").text());
     assertEquals("hiera/nodes/web1.yaml", source.get("Edited").get(0).text());
     assertEquals(
-        "ntp: time.example.lan\n",
-        http.get("/v1/kv/hiera/common.yaml" + MANAGEMENT + "&raw").requireSuccess().body());
+        "ntp: time.example.lan\n", http.text("/v1/kv/hiera/common.yaml" + MANAGEMENT + "&raw"));
   }
 
   private void incident(Http http) throws IOException {
@@ -73,10 +72,10 @@ class ReleasedFeaturesTest {
     assertEquals("new disk ordered", open.get("Acknowledged").get("Reason").text());
     http.put("/v1/agent/check/pass/web-ttl" + MANAGEMENT, "").requireSuccess();
     String sent =
-        Eventually.await(
+        Eventually.awaitText(
             "the recovery is reported",
             () -> Files.readString(directory.resolve("messages")),
-            text -> text.contains("\"Incident\":\"" + INCIDENT + "\",\"Event\":\"recovery\""));
-    assertFalse(sent.contains("\"Event\":\"problem\""), sent);
+            "\"Incident\":\"" + INCIDENT + "\",\"Event\":\"recovery\"");
+    assertLacks(sent, "\"Event\":\"problem\"");
   }
 }

@@ -22,8 +22,8 @@ class ReleasedTurnsTest {
 
   @Test
   void everyFeatureContinuesWhereItWas() throws IOException {
-    Command.of("tar", "-C", directory.toString(), "-xzf", ARCHIVE).run().requireSuccess();
-    try (Agent agent = Agent.server(Distribution.BUILT, directory, List.of()).ready()) {
+    Command.of("tar", "-C", directory.toString(), "-xzf", ARCHIVE).check();
+    try (Agent agent = Agent.server(directory).ready()) {
       Http http = agent.http();
       turns(http);
       pause(http);
@@ -62,8 +62,7 @@ class ReleasedTurnsTest {
         "the instance that has come back frees its slot",
         () -> {
           http.put("/v1/agent/check/pass/web-ttl" + MANAGEMENT, "").requireSuccess();
-          return read(http, STATUS).get("Rollouts").elements().stream()
-              .filter(each -> each.get("Service").text().equals("web"))
+          return read(http, STATUS).get("Rollouts").select("Service", "web").elements().stream()
               .allMatch(each -> each.get("Turns").elements().isEmpty());
         });
   }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -24,19 +22,12 @@ class RemoteFiltersTest {
     started.forEach(Agent::kill);
   }
 
-  private Agent agent(String node, String datacenter, int serverPort, int gossipPort, String keys)
-      throws IOException {
-    Path directory = Distribution.directory("filters-" + node);
-    int http = Ports.free();
-    int dns = Ports.free();
-    Files.writeString(
-        directory.resolve("agent.json"),
-        """
-        {"node_name": "%s", "datacenter": "%s", "data_dir": "data", "bind_addr": "127.0.0.1",
-         "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d}, %s}
-        """
-            .formatted(node, datacenter, http, dns, serverPort, gossipPort, keys));
-    Agent agent = Agent.of(directory, http, dns, "-config-file=agent.json");
+  private Agent agent(String node, String datacenter, int serverPort, int gossipPort, String keys) {
+    String all =
+        "\"node_name\": \"%s\", \"datacenter\": \"%s\", \"bind_addr\": \"127.0.0.1\", %s"
+            .formatted(node, datacenter, keys);
+    Agent agent =
+        Agent.withKeys(Distribution.directory("filters-" + node), serverPort, gossipPort, all);
     started.add(agent);
     return agent;
   }

@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Command.Finished;
 import java.io.IOException;
@@ -67,8 +67,7 @@ class ReservationsTest extends Scenario {
         "policies: [{name: web, pp_roles: web, reserve_services: web, own_address: true}]");
     awaitNodes("web", "web1");
     awaitRefusal(lab, "web", REFUSAL);
-    String why = lab.command("why", "web").run().output();
-    assertTrue(why.contains(REFUSAL), why);
+    assertContains(lab.command("why", "web").run().output(), REFUSAL);
   }
 
   @Test
@@ -111,34 +110,30 @@ class ReservationsTest extends Scenario {
     web.drop("third.yaml", service + ", address: 192.0.2.8}");
     awaitRefusal(web, "third", "), not 192.0.2.8");
     web.http().put("/v1/agent/check/fail/service:third?note=stopped", "").requireSuccess();
-    Eventually.await(
-        "the result arrives",
-        () -> server.http().get("/v1/health/checks/web").body(),
-        body -> body.contains("stopped"));
+    Eventually.awaitText(
+        "the result arrives", () -> server.http().get("/v1/health/checks/web").body(), "stopped");
   }
 
   private static void assertDenied(Agent agent, String route, String body, String why)
       throws IOException {
     var answer = agent.http().put("/v1/" + route, json(body));
     assertEquals(403, answer.status(), answer::body);
-    assertTrue(answer.body().contains(why), answer::body);
+    assertContains(answer.body(), why);
   }
 
   /** Reads what the fact shows. */
   private static void awaitRefusal(Agent agent, String id, String why) {
-    Eventually.await(
+    Eventually.awaitText(
         id + " is refused",
         () -> agent.http().get("/v1/agent/cluster").body(),
-        body -> body.contains('"' + id + "\":\"the catalog refused") && body.contains(why));
+        '"' + id + "\":\"the catalog refused",
+        why);
   }
 
   private void awaitNodes(String service, String... nodes) {
     Eventually.await(
         "the nodes of " + service,
-        () ->
-            server.http().get("/v1/catalog/service/" + service).json().elements().stream()
-                .map(each -> each.get("Node").text())
-                .toList(),
+        () -> server.http().get("/v1/catalog/service/" + service).json().texts("Node"),
         List.of(nodes)::equals);
   }
 

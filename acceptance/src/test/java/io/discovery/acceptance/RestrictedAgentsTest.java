@@ -70,7 +70,7 @@ class RestrictedAgentsTest {
             .flatMap(List::stream)
             .toArray(String[]::new);
     line[line.length - 1] += path;
-    return Command.of(line).run().requireSuccess().out();
+    return Command.of(line).text();
   }
 
   @Test
@@ -102,25 +102,22 @@ class RestrictedAgentsTest {
   @Test
   void aClientAgentRefusesWhatItWouldForwardAndWhatAServerSendsIt() throws IOException {
     assertEquals(BLOCKED, client.http().get("/v1/session/list").body());
-    Eventually.await(
+    Eventually.awaitText(
         "the agent refuses the server's request",
         () -> client.http().put("/v1/operator/maintenance/web1?enable=true", "").body(),
-        body -> body.contains(BLOCKED));
+        BLOCKED);
   }
 
   @Test
   void aMemberOutsideTheAllowedNetworksIsRefused() throws IOException {
     Agent outside = servers.client("web2");
-    Eventually.await(
+    Eventually.awaitText(
         "the join is refused",
         () -> outside.command("join", "127.0.0.1:" + servers.gossipPort()).run().err(),
-        err -> err.contains("127.0.0.3 is not in serf_lan_allowed_cidrs of server1"));
+        "127.0.0.3 is not in serf_lan_allowed_cidrs of server1");
     Eventually.await(
         "only the allowed agent joins",
-        () ->
-            server.http().get("/v1/agent/members").json().elements().stream()
-                .map(each -> each.get("Name").text())
-                .toList(),
+        () -> server.http().get("/v1/agent/members").json().texts("Name"),
         List.of("server1", "web1")::equals);
   }
 }

@@ -78,12 +78,9 @@ class ReturningServerTest {
                 .get("/v1/operator/autopilot/health")
                 .json()
                 .get("Servers")
-                .elements()
-                .stream()
-                .filter(each -> each.get("Voter").text().equals("true"))
-                .filter(each -> each.get("Healthy").text().equals("true"))
-                .map(each -> each.get("ID").text())
-                .toList(),
+                .select("Voter", "true")
+                .select("Healthy", "true")
+                .texts("ID"),
         voters -> voters.size() == 3 && voters.contains(id));
   }
 }

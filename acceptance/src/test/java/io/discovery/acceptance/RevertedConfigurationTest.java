@@ -155,31 +155,16 @@ class RevertedConfigurationTest extends Scenario {
     }
     Eventually.await(
         "three voters and no other server",
-        () ->
-            first
-                .http()
-                .get("/v1/operator/raft/configuration")
-                .requireSuccess()
-                .json()
-                .get("Servers")
-                .elements()
-                .stream()
-                .map(each -> each.get("Voter").text())
-                .toList(),
+        () -> first.http().json("/v1/operator/raft/configuration").get("Servers").texts("Voter"),
         List.of("true", "true", "true")::equals);
     Eventually.await(
         "the healthy nodes",
         () ->
             changed
                 .http()
-                .get("/v1/health/state/passing")
-                .requireSuccess()
-                .json()
-                .elements()
-                .stream()
-                .filter(each -> each.get("CheckID").text().equals("serfHealth"))
-                .map(each -> each.get("Node").text())
-                .toList(),
+                .json("/v1/health/state/passing")
+                .select("CheckID", "serfHealth")
+                .texts("Node"),
         nodes -> nodes.containsAll(all));
     Eventually.awaitTrue("the third server writes", () -> writes(servers.all().getLast()));
   }
@@ -189,8 +174,7 @@ class RevertedConfigurationTest extends Scenario {
   }
 
   private static List<String> alive(Agent agent) throws IOException {
-    return agent.http().get("/v1/agent/members").requireSuccess().json().elements().stream()
-        .filter(each -> each.get("Status").text().equals("1"))
+    return agent.http().json("/v1/agent/members").select("Status", "1").elements().stream()
         .map(each -> each.get("Name").text())
         .sorted()
         .toList();

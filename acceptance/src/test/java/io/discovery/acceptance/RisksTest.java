@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -70,20 +71,18 @@ class RisksTest extends Scenario {
   @Test
   @Order(2)
   void aDiscardedOutputStaysOnItsAgent() throws IOException {
-    assertTrue(client.http().get("/v1/agent/checks").body().contains("detail"));
-    assertFalse(
-        first.http().get("/v1/health/checks/web?stale").requireSuccess().body().contains("detail"));
+    assertContains(client.http().get("/v1/agent/checks").body(), "detail");
+    assertFalse(first.http().text("/v1/health/checks/web?stale").contains("detail"));
   }
 
   @Test
   @Order(3)
   void aCheckAndAMetricNameTheRiskUntilItIsOver() throws IOException {
-    Eventually.await(
-        "the largest prefix", () -> first.http().get(RISKS).body(), it -> it.contains("junk/"));
-    Eventually.await(
+    Eventually.awaitText("the largest prefix", () -> first.http().get(RISKS).body(), "junk/");
+    Eventually.awaitText(
         "the metric",
         () -> first.http().get("/v1/agent/metrics?format=prometheus").body(),
-        it -> it.contains("discovery_risk{kind=\"quota\"} 1"));
+        "discovery_risk{kind=\"quota\"} 1");
     Eventually.awaitTrue(
         "the keys are deleted", () -> first.http().delete("/v1/kv/junk?recurse").status() == 200);
     Eventually.await("no risk", () -> first.http().get(RISKS).body().strip(), "[]"::equals);
@@ -110,7 +109,7 @@ class RisksTest extends Scenario {
     client.drop("mail.json", "{\"service\": {\"na");
     Eventually.awaitTrue("it is stored", () -> Files.exists(stored));
     client.kill();
-    assertTrue(client.start().ready().http().get("/v1/agent/services").body().contains("mail"));
+    assertContains(client.start().ready().http().get("/v1/agent/services").body(), "mail");
     client.remove("mail.json");
     Eventually.awaitTrue("it is forgotten", () -> !Files.exists(stored));
   }
@@ -138,7 +137,7 @@ class RisksTest extends Scenario {
     awaitAnswer(first, DB);
     assertTrue(first.dig().full("unknown.service.consul", "A").contains("SERVFAIL"));
     for (Agent each : List.of(client, first)) {
-      String why = each.command("why", "db").run().requireSuccess().out();
+      String why = each.command("why", "db").text();
       assertTrue(why.startsWith("db is answered"), why);
     }
   }

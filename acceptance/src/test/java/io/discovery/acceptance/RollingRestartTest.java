@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -45,10 +46,7 @@ class RollingRestartTest extends Scenario {
             new Servers("restart", SERVERS, SERVERS)
                 .on(HostNetwork.loopback(new Distribution(home)))
                 .withRaftMultiplier(RAFT_MULTIPLIER));
-    for (int i = 0; i < SERVERS; i++) {
-      servers.start();
-    }
-    servers.all().forEach(Agent::ready);
+    servers.formCluster(SERVERS);
     any = servers.all().getFirst();
   }
 
@@ -75,8 +73,7 @@ class RollingRestartTest extends Scenario {
     Eventually.awaitTrue(
         "the cluster has agreed on the higher level",
         () -> any.http().put(AUTOPILOT, "{\"MinQuorum\": 3}").status() == 200);
-    String shown = any.command("operator", "autopilot", "get-config").run().requireSuccess().out();
-    assertTrue(shown.contains("MinQuorum = 3"), shown);
+    assertContains(any.command("operator", "autopilot", "get-config").text(), "MinQuorum = 3");
   }
 
   /** Installs a launcher, as a package does, that passes this option to the runtime. */

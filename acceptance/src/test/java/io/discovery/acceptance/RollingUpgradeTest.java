@@ -36,10 +36,7 @@ class RollingUpgradeTest {
         new Servers("upgrade", SERVERS, SERVERS)
             .on(HostNetwork.loopback(installed))
             .withRaftMultiplier(RAFT_MULTIPLIER)) {
-      for (int i = 0; i < SERVERS; i++) {
-        servers.start();
-      }
-      servers.all().forEach(Agent::ready);
+      servers.formCluster(SERVERS);
       Agent client = servers.client("client").ready();
       install(Distribution.BUILT);
       try (Load load = new Load(servers.all())) {
@@ -98,8 +95,7 @@ class RollingUpgradeTest {
   private static void commandWritesAndReads(Distribution older, Agent agent) {
     String address = "-http-addr=127.0.0.1:" + agent.httpPort();
     String value = "process " + agent.process().pid();
-    older.command("kv", "put", address, "upgrade", value).run().requireSuccess();
-    assertEquals(
-        value, older.command("kv", "get", address, "upgrade").run().requireSuccess().out().strip());
+    older.command("kv", "put", address, "upgrade", value).check();
+    assertEquals(value, older.command("kv", "get", address, "upgrade").text().strip());
   }
 }

@@ -24,7 +24,7 @@ class ScriptCheckTest {
         Json check =
             Eventually.await(
                 expected[0] + " is " + expected[1],
-                () -> agent.http().get("/v1/agent/checks").requireSuccess().json().get(expected[0]),
+                () -> agent.http().json("/v1/agent/checks").get(expected[0]),
                 seen -> seen.get("Output").text().contains(expected[2]));
         assertEquals(expected[1], check.get("Status").text());
       }
@@ -40,7 +40,7 @@ class ScriptCheckTest {
       Json check =
           Eventually.await(
               "the check timed out",
-              () -> agent.http().get("/v1/agent/checks").requireSuccess().json().get("stubborn"),
+              () -> agent.http().json("/v1/agent/checks").get("stubborn"),
               seen -> seen.get("Output").text().toLowerCase(Locale.ROOT).contains("time"));
       assertEquals("critical", check.get("Status").text());
       Eventually.await("the grandchild is gone", () -> Processes.with(mark), List::isEmpty);
@@ -73,7 +73,7 @@ class ScriptCheckTest {
       Json check =
           Eventually.await(
               "the check passes",
-              () -> agent.http().get("/v1/agent/checks").requireSuccess().json().get("noisy"),
+              () -> agent.http().json("/v1/agent/checks").get("noisy"),
               seen -> seen.get("Status").text().equals("passing"));
       int length = check.get("Output").text().length();
       assertTrue(length > 1_000 && length < 5_000, "kept " + length);

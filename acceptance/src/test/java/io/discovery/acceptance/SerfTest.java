@@ -1,5 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,8 +27,7 @@ class SerfTest {
         bothSeeEachOther(serf, one, two);
         eventsAndQueriesAreExchanged(serf, two);
         assertTrue(one.dig().brief("stranger.node.home.consul", "A").isEmpty());
-        assertFalse(
-            one.http().get("/v1/catalog/nodes").requireSuccess().body().contains("stranger"));
+        assertFalse(one.http().text("/v1/catalog/nodes").contains("stranger"));
         serf.kill();
         awaitStatus(one, "stranger", "failed");
         awaitStatus(two, "stranger", "failed");
@@ -57,21 +58,21 @@ class SerfTest {
     Eventually.awaitTrue(
         "the event of serf",
         () -> agent.http().get("/v1/event/list?name=deploy").body().contains("\"djQy\""));
-    agent.command("event", "-name=hello", "there").run().requireSuccess();
+    agent.command("event", "-name=hello", "there").check();
     Eventually.awaitTrue(
         "the event of the agent", () -> serf.logged().contains("user-event: consul:event:hello"));
     // A member whose packet is late or lost has not answered this query, so it is repeated.
-    Eventually.await(
+    Eventually.awaitText(
         "all answer",
         () -> serf.ask("query", "-timeout=3s", "anybody").requireSuccess().out(),
-        answers -> answers.contains("Total Acks: 3"));
+        "Total Acks: 3");
   }
 
   private static void awaitStatus(Agent at, String member, String status) {
-    Eventually.await(
+    Eventually.awaitText(
         member + " is " + status,
         () -> at.command("members", "-status=" + status).run().out(),
-        listed -> listed.contains(member + " "));
+        member + " ");
   }
 
   @Test
@@ -89,8 +90,7 @@ class SerfTest {
         Eventually.awaitTrue(
             "members with other keys are refused",
             () -> one.logged().contains("on both agents, or look in the sender"));
-        String members = one.command("members").run().requireSuccess().out();
-        assertFalse(members.contains("stranger") || members.contains("plain"), members);
+        assertLacks(one.command("members").text(), "stranger", "plain");
         // It repeats its join, which would succeed once its key is installed.
         stranger.kill();
         keysAreReplaced(one, peer);
@@ -105,14 +105,12 @@ class SerfTest {
     String _ = keyring(agent, "-remove=" + KEY);
     String left = keyring(agent, "-list");
     assertTrue(left.contains(OTHER_KEY + " [3/3]") && !left.contains(KEY), left);
-    assertTrue(peer.ask("keys", "-list").requireSuccess().out().contains(OTHER_KEY));
+    assertContains(peer.ask("keys", "-list").requireSuccess().out(), OTHER_KEY);
   }
 
   /** Repeats the command until all members answer in time. */
   private static String keyring(Agent agent, String option) {
     return Eventually.await(
-        "all do " + option,
-        () -> agent.command("keyring", option).run().requireSuccess().out(),
-        _ -> true);
+        "all do " + option, () -> agent.command("keyring", option).text(), _ -> true);
   }
 }

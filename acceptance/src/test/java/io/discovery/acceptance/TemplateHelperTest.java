@@ -1,8 +1,8 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -169,7 +169,7 @@ class TemplateHelperTest {
     Files.delete(home.resolve("rendered").resolve(id("never")));
     Files.writeString(file("never"), "theirs");
     round();
-    assertTrue(log().contains(file("bad-owner") + ": "), log());
+    assertContains(log(), file("bad-owner") + ": ");
 
     Files.delete(home.resolve("state/plans").resolve(id("of-0.3.0") + ".written"));
     Files.writeString(file("replaced"), "theirs");

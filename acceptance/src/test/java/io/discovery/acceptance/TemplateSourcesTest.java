@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Command.Finished;
 import java.io.IOException;
@@ -54,11 +54,9 @@ class TemplateSourcesTest {
       server.put("/v1/kv/app/b", "2").requireSuccess();
       server.put("/v1/kv/app/a", "one two").requireSuccess();
       String expected = "b | a down | a | client | one%20two | a=one%20two,b=2";
-      assertEquals(
-          expected, client.command("template", "render", file).run().requireSuccess().out());
-      String diff =
-          client.command("template", "render", file, "-diff").run().requireSuccess().out();
-      assertTrue(diff.contains("\n+" + expected), diff);
+      assertEquals(expected, client.command("template", "render", file).text());
+      String diff = client.command("template", "render", file, "-diff").text();
+      assertContains(diff, "\n+" + expected);
       Eventually.await("the content", () -> content(rendered), expected::equals);
 
       client.http().put("/v1/agent/check/pass/service:down", "").requireSuccess();
@@ -69,9 +67,7 @@ class TemplateSourcesTest {
   @Test
   void healthyMeansWhatTheDnsOfThisAgentAnswers() throws IOException {
     Path home = Distribution.directory("only-passing");
-    try (Agent agent =
-        Agent.server(Distribution.BUILT, home, List.of("-hcl=dns_config { only_passing = true }"))
-            .ready()) {
+    try (Agent agent = Agent.server(home, "-hcl=dns_config { only_passing = true }").ready()) {
       String warns =
           "{'Node': 'a', 'Address': '192.0.2.1', 'Service': {'Service': 'web'}, 'Check': {'Name':"
               + " 'c', 'Status': 'warning'}}";
@@ -81,9 +77,7 @@ class TemplateSourcesTest {
               Distribution.directory("template").resolve("t.yaml"),
               "templates: [{path: /x, service: web, format: json, min_instances: 0}]");
 
-      assertEquals(
-          "[]\n",
-          agent.command("template", "render", file.toString()).run().requireSuccess().out());
+      assertEquals("[]\n", agent.command("template", "render", file.toString()).text());
     }
   }
 

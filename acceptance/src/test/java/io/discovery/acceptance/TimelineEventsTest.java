@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ class TimelineEventsTest extends Scenario {
   @Prerequisite
   void aRestoreNamesItsOperatorAndWhatItHasChanged() throws IOException {
     String archive = servers.data(0).resolveSibling("saved.snap").toString();
-    server.command("snapshot", "save", archive).run().requireSuccess();
+    server.command("snapshot", "save", archive).check();
     server.http().put("/v1/kv/release", "2").requireSuccess();
     server
         .http()
@@ -46,11 +46,11 @@ class TimelineEventsTest extends Scenario {
             "/v1/catalog/register",
             "{\"Node\": \"db1\", \"Address\": \"127.0.0.1\", \"Service\": {\"Service\": \"db\"}}")
         .requireSuccess();
-    server.command("snapshot", "restore", archive).run().requireSuccess();
+    server.command("snapshot", "restore", archive).check();
     assertEquals(
         USER + " on server1",
         events("kind=operator", 1).where("Action", "snapshot.restore").get("By").text());
-    assertTrue(events("key=release", 3).get(0).get("Summary").text().contains("from a snapshot"));
+    assertContains(events("key=release", 3).get(0).get("Summary").text(), "from a snapshot");
     assertEquals("restore", events("service=db&kind=instance", 2).get(0).get("Cause").text());
   }
 

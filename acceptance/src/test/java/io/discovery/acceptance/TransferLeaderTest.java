@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ class TransferLeaderTest {
           Eventually.await(
               "a leader answers", toDead::run, each -> !each.err().contains("No cluster"));
       assertEquals(1, refused.status(), refused.output());
-      assertTrue(refused.err().contains("has not become the leader"), refused.err());
+      assertContains(refused.err(), "has not become the leader");
 
       Agent alive = followers.getLast();
       Eventually.awaitTrue(

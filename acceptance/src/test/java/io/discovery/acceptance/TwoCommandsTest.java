@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static java.nio.file.attribute.PosixFilePermission.GROUP_WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -40,7 +41,7 @@ class TwoCommandsTest {
   @Test
   void theExamplesWorkInACloneThatTheGroupMayWriteAndItsPermissionsStay() throws Exception {
     Path parent = Distribution.directory("umask");
-    Command.of("sh", "-ec", OPEN_CLONE, parent.toString()).in(PROJECT).run().requireSuccess();
+    Command.of("sh", "-ec", OPEN_CLONE, parent.toString()).in(PROJECT).check();
     tryExamples(parent.resolve("clone"));
     for (String each : List.of("", "clone", "clone/examples/conf.d")) {
       assertTrue(Files.getPosixFilePermissions(parent.resolve(each)).contains(GROUP_WRITE), each);
@@ -81,7 +82,7 @@ class TwoCommandsTest {
       Eventually.awaitTrue(
           "the output explains how to stop", () -> Files.readString(log).contains("Ctrl-C"));
       assertFalse(Files.readString(log).contains("Building"), "it is built already");
-      assertTrue(Files.readString(log).contains("-p " + dns), Files.readString(log));
+      assertContains(Files.readString(log), "-p " + dns);
       breakable(dig, List.of("1 1 4242 " + node(dig)));
       Path broken = Files.writeString(clone.resolve("target").resolve("broken"), "");
       try {
@@ -100,17 +101,14 @@ class TwoCommandsTest {
   @Test
   void helpListsTheCommands() {
     for (String command : List.of("./run", "./test")) {
-      Command.Finished help = Command.of(command, "--help").in(PROJECT).run().requireSuccess();
-      assertTrue(help.out().contains(command), help.out());
+      Command.Finished help = Command.of(command, "--help").in(PROJECT).check();
+      assertContains(help.out(), command);
     }
   }
 
   @Test
   void runNeedsNoVariableHome() {
-    Command.of("env", "-u", "HOME", "-u", "XDG_CACHE_HOME", "./run", "--help")
-        .in(PROJECT)
-        .run()
-        .requireSuccess();
+    Command.of("env", "-u", "HOME", "-u", "XDG_CACHE_HOME", "./run", "--help").in(PROJECT).check();
   }
 
   private static void breakable(Dig dig, List<String> answer) {

@@ -182,8 +182,11 @@ class ViewsAgreeTest {
           new Views(
               row.get("Status").text(),
               row.get("Answered").number(),
-              get(server, "agent/why/" + name).get("Instances").elements().stream()
-                  .filter(it -> it.get("Answered").text().equals("true"))
+              get(server, "agent/why/" + name)
+                  .get("Instances")
+                  .select("Answered", "true")
+                  .elements()
+                  .stream()
                   .count(),
               get(server, "timeline/availability/" + name + "?since=1s")
                   .get("Steps")
@@ -205,7 +208,7 @@ class ViewsAgreeTest {
   }
 
   private static Json get(Agent agent, String path) throws IOException {
-    return Json.of(agent.http().get("/v1/" + path).requireSuccess().body());
+    return Json.of(agent.http().text("/v1/" + path));
   }
 
   private static void put(Agent agent, String path) throws IOException {

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -86,10 +84,7 @@ class WhyTest extends Scenario {
     first = closeAtEnd(agent(directory, "server1", 1, true));
     second = closeAtEnd(agent(directory, "server2", 2, true));
     client = closeAtEnd(agent(directory, "client", 3, false));
-    Eventually.await(
-        "a leader",
-        () -> first.http().get("/v1/status/leader").body(),
-        leader -> leader.contains(":"));
+    Eventually.awaitText("a leader", () -> first.http().get("/v1/status/leader").body(), ":");
     FILES.forEach(first::drop);
     client.drop("far.json", service("\"name\": \"far\", \"prot\": 80"));
     client.drop("near.json", service("\"name\": \"near\", \"port\": 80"));
@@ -99,41 +94,13 @@ class WhyTest extends Scenario {
 
   /** Starts an agent with its own address for other agents, as on separate machines. */
   private static Agent agent(Path directory, String name, int slot, boolean server) {
-    int http = Ports.free();
-    int dns = Ports.free();
-    Path own = directory.resolve(name);
-    try {
-      Files.createDirectories(own.resolve("conf.d"));
-      Files.writeString(
-          own.resolve("agent.json"),
-          """
-          {
-            "server": %b, %s "retry_join": ["127.0.0.1", "127.0.0.2"],
-            "bind_addr": "127.0.0.%d",
-            "node_name": "%s", "datacenter": "home", "settle_run": "5m",
-            "data_dir": "%s",
-            "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d}
-          }
-          """
-              .formatted(
-                  server,
-                  server ? "\"bootstrap_expect\": 2," : "",
-                  slot,
-                  name,
-                  own.resolve("data"),
-                  http,
-                  dns,
-                  SERVER,
-                  GOSSIP));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return Agent.of(
-        own,
-        http,
-        dns,
-        "-config-file=" + own.resolve("agent.json"),
-        "-config-dir=" + own.resolve("conf.d"));
+    String keys =
+        """
+        "server": %b, %s "retry_join": ["127.0.0.1", "127.0.0.2"], "bind_addr": "127.0.0.%d",
+        "node_name": "%s", "datacenter": "home", "settle_run": "5m"
+        """
+            .formatted(server, server ? "\"bootstrap_expect\": 2," : "", slot, name);
+    return Agent.withKeys(directory.resolve(name), SERVER, GOSSIP, keys);
   }
 
   /** Returns the ports in the first server's DNS answer. */
@@ -155,7 +122,7 @@ class WhyTest extends Scenario {
     return Eventually.await(
         name + ": " + text + "; " + remedy,
         () -> {
-          Json explanation = first.http().get("/v1/agent/why/" + name).requireSuccess().json();
+          Json explanation = first.http().json("/v1/agent/why/" + name);
           if (dig(name).isEmpty() == isAnswered(explanation)) {
             // One of the two answers is from before the change.
             throw new IllegalStateException("dig has another result: " + explanation);
@@ -205,7 +172,7 @@ class WhyTest extends Scenario {
   @Order(2)
   void dnsReturnsAllInstancesWhenTooFewAreHealthy() throws IOException {
     assertEquals(List.of("1", "2", "3"), dig("pool").stream().sorted().toList());
-    String marked = first.http().get("/v1/health/service/pool?passing").requireSuccess().body();
+    String marked = first.http().text("/v1/health/service/pool?passing");
     assertEquals(2, marked.split("\"Protected\":true", -1).length - 1, marked);
     first.http().put("/v1/agent/check/pass/service:pool1", "").requireSuccess();
     Eventually.awaitTrue("enough instances are healthy", () -> dig("pool").size() == 2);
@@ -221,7 +188,7 @@ class WhyTest extends Scenario {
       })
   void aWrongNameIsReportedWithASuggestion(String name, String text, String remedy)
       throws IOException {
-    Json explanation = first.http().get("/v1/agent/why/" + name).requireSuccess().json();
+    Json explanation = first.http().json("/v1/agent/why/" + name);
     Json step = step(explanation, "question");
     assertTrue(step.get("Text").text().contains(text), explanation::toString);
     assertTrue(step.get("Mend").text().contains(remedy), explanation::toString);
@@ -233,13 +200,12 @@ class WhyTest extends Scenario {
   void maintenanceAndDrainAreExplainedUntilTheyEnd() throws IOException {
     first
         .command("maint", "-enable", "-service=out", "-reason=new disk", "-author=al", "-for=30m")
-        .run()
-        .requireSuccess();
+        .check();
     explained("out", "intervention", "it is under maintenance by al until 2", "-service out");
     awaitOutput(first, "serves   out: maintenance, NOT in DNS", "why", "server1");
     awaitOutput(first, "it is under maintenance by al", "why", "-node=server1");
     awaitOutput(first, "  Puppet   unknown", "timeline", "server1");
-    first.command("drain", "drained", "-for=30m", "-author=al").run().requireSuccess();
+    first.command("drain", "drained", "-for=30m", "-author=al").check();
     explained("drained", "intervention", "it is drained by al until 2", "discovery drain -disable");
     first.http().put("/v1/agent/service/maintenance/out?enable=false", "").requireSuccess();
     Eventually.awaitTrue("the service is in DNS again", () -> dig("out").equals(List.of("1")));
@@ -265,7 +231,7 @@ class WhyTest extends Scenario {
               .http()
               .put("/v1/catalog/deregister", "{\"Node\": \"server1\", \"ServiceID\": \"tugged\"}")
               .requireSuccess();
-          Json explanation = first.http().get("/v1/agent/why/tugged").requireSuccess().json();
+          Json explanation = first.http().json("/v1/agent/why/tugged");
           return step(explanation.get("Instances").get(0), "registration")
               .get("Text")
               .text()

@@ -1,12 +1,12 @@
 package io.discovery.acceptance;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Who gets the zone, and what it contains under access control. */
@@ -16,8 +16,7 @@ class ZoneTransferTest {
   @Test
   void transfersAreOffUnlessConfigured() {
     try (Agent agent = Agent.server("no-transfer")) {
-      String zone = zone(agent);
-      assertTrue(zone.contains("Transfer failed"), zone);
+      assertContains(zone(agent), "Transfer failed");
     }
   }
 
@@ -33,14 +32,13 @@ class ZoneTransferTest {
              "services": [{"name": "web"}, {"name": "vault"}]}
             """
                 .formatted(TOKEN));
-    try (Agent agent =
-        Agent.server(Distribution.BUILT, directory, List.of("-config-file=" + file)).ready()) {
-      Eventually.await(
+    try (Agent agent = Agent.server(directory, "-config-file=" + file).ready()) {
+      Eventually.awaitText(
           "both services are registered",
           () -> manage(agent, "catalog", "services").out(),
-          services -> services.contains("vault") && services.contains("web"));
-      String hidden = zone(agent);
-      assertTrue(hidden.contains("XFR size: 3 records"), hidden);
+          "vault",
+          "web");
+      assertContains(zone(agent), "XFR size: 3 records");
 
       String rules = "node_prefix \"\" { policy = \"read\" } service \"web\" { policy = \"read\" }";
       manage(agent, "acl", "policy", "create", "-name=web", "-rules=" + rules).requireSuccess();
@@ -48,8 +46,8 @@ class ZoneTransferTest {
       manage(agent, "acl", "token", "update", "-id=anonymous", "-policy-name=web").requireSuccess();
       assertTrue(serial(agent) > before);
       String zone = zone(agent);
-      assertTrue(zone.contains("web.service.discovery."), zone);
-      assertFalse(zone.contains("vault"), zone);
+      assertContains(zone, "web.service.discovery.");
+      assertLacks(zone, "vault");
     }
   }
 

@@ -48,16 +48,12 @@ public final class Consul {
         .with("GOPATH", DIRECTORY.resolve("usr/share/gocode").toString())
         .with("GOCACHE", GO_CACHE.toString())
         .within(TIMEOUT)
-        .run()
-        .requireSuccess();
+        .check();
     return executable;
   }
 
   private static Path fetched() {
-    Command.of("src/main/sh/fetch-consul", DIRECTORY.toString())
-        .within(TIMEOUT)
-        .run()
-        .requireSuccess();
+    Command.of("src/main/sh/fetch-consul", DIRECTORY.toString()).within(TIMEOUT).check();
     return DIRECTORY;
   }
 }

@@ -2,6 +2,7 @@ package io.discovery.acceptance.consul;
 
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
+import io.discovery.acceptance.TextFiles;
 import io.discovery.acceptance.faults.Namespaces;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,9 +71,7 @@ public final class Machine implements AutoCloseable {
   }
 
   private void copy(Path from) {
-    Command.of("cp", "-a", from.toString(), directory.resolve("etc").toString())
-        .run()
-        .requireSuccess();
+    Command.of("cp", "-a", from.toString(), directory.resolve("etc").toString()).check();
   }
 
   private void append(String file, String line) throws IOException {
@@ -102,11 +101,7 @@ public final class Machine implements AutoCloseable {
     boolean command = path.startsWith(commands);
     Path file =
         directory.resolve(command ? "bin/" + path.substring(commands.length()) : path.substring(1));
-    try {
-      Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TextFiles.write(file, text);
     if (command && !file.toFile().setExecutable(true)) {
       throw new IllegalStateException(file + " cannot be made executable");
     }

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.consul;
 
+import io.discovery.acceptance.Unchecked;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,11 +70,7 @@ public final class Prober implements AutoCloseable {
   public Prober(DatagramSocket socket, String resolver, Map<String, Set<String>> expected) {
     this.socket = socket;
     this.expected = expected;
-    try {
-      socket.connect(new InetSocketAddress(InetAddress.getByName(resolver), 53));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> socket.connect(new InetSocketAddress(InetAddress.getByName(resolver), 53)));
     asking = Thread.ofVirtual().start(this::ask);
     Thread.ofVirtual().start(this::receive);
   }

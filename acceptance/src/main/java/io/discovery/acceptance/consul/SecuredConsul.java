@@ -73,14 +73,12 @@ public final class SecuredConsul implements AutoCloseable {
         .in(directory)
         .with("CONSUL_HTTP_ADDR", "127.0.0.1:" + httpPort)
         .with("CONSUL_HTTP_TOKEN", token)
-        .run()
-        .requireSuccess()
-        .out();
+        .text();
   }
 
   /** Reads a path below {@code /v1/}. */
   public Json get(String path) throws IOException {
-    return http.get(withToken(path)).requireSuccess().json();
+    return http.json(withToken(path));
   }
 
   /** Writes JSON with single quotes to a path below {@code /v1/}. */

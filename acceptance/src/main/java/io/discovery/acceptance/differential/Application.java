@@ -184,7 +184,7 @@ final class Application implements AutoCloseable {
   }
 
   private List<String> values(String path, String member) {
-    Json answer = Eventually.await(path, () -> http.get(path).requireSuccess().json(), _ -> true);
+    Json answer = Eventually.await(path, () -> http.json(path), _ -> true);
     return answer.elements().stream().map(each -> each.get(member).text()).toList();
   }
 

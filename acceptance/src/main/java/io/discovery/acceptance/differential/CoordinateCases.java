@@ -93,9 +93,7 @@ final class CoordinateCases implements Cases {
           "the coordinates are stored",
           () ->
               each.http()
-                      .get("/v1/coordinate/node/" + MARKER)
-                      .requireSuccess()
-                      .json()
+                      .json("/v1/coordinate/node/" + MARKER)
                       .get(0)
                       .get("Coord")
                       .get("Vec")

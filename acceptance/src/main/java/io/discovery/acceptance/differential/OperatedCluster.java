@@ -128,7 +128,7 @@ final class OperatedCluster implements AutoCloseable {
     Application local = all.get(target);
     String address = "-http-addr=127.0.0.1:" + agent.httpPort();
     if (operation.kind() == Operation.Kind.RESTORE) {
-      agent.command("snapshot", "save", address, snapshot).run().requireSuccess();
+      agent.command("snapshot", "save", address, snapshot).check();
       all.forEach(Application::awaitWrite);
     }
     all.forEach(Application::burst);
@@ -139,8 +139,7 @@ final class OperatedCluster implements AutoCloseable {
         Eventually.await("the service leaves DNS", () -> dns.results().getLast(), this::isAbsence);
         local.send("PUT", "/v1/agent/maintenance?enable=false");
       }
-      case RESTORE ->
-          agent.command("snapshot", "restore", address, snapshot).run().requireSuccess();
+      case RESTORE -> agent.command("snapshot", "restore", address, snapshot).check();
       case TRANSFER_LEADER -> {
         // Consul 1.8.7 has none, so its clients notice nothing.
         if (!consul) {
@@ -224,7 +223,7 @@ final class OperatedCluster implements AutoCloseable {
   }
 
   private static Json read(Http http, String path) throws IOException {
-    return http.get("/v1/" + path).requireSuccess().json();
+    return http.json("/v1/" + path);
   }
 
   private static long count(Json list, String member, String prefix) {

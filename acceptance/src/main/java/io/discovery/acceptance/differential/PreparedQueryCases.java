@@ -90,7 +90,7 @@ final class PreparedQueryCases implements Cases {
       }
     }
     for (Peers.Peer each : peers.both()) {
-      for (Json left : each.http().get("/v1/query").requireSuccess().json().elements()) {
+      for (Json left : each.http().json("/v1/query").elements()) {
         each.http().delete("/v1/query/" + left.get("ID").text()).requireSuccess();
       }
       own(each).keySet().removeAll(IDS);

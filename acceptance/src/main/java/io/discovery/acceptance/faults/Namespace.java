@@ -2,8 +2,8 @@ package io.discovery.acceptance.faults;
 
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
+import io.discovery.acceptance.TextFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -14,7 +14,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Files;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -47,7 +46,7 @@ final class Namespace implements AutoCloseable {
 
   Namespace(String name) {
     this.name = name;
-    Command.of("ip", "netns", "add", name).run().requireSuccess();
+    Command.of("ip", "netns", "add", name).check();
     ip("link", "set", "lo", "up");
     within(this::enter);
   }
@@ -92,24 +91,20 @@ final class Namespace implements AutoCloseable {
     line[1] = "-n";
     line[2] = name;
     System.arraycopy(words, 0, line, 3, words.length);
-    Command.of(line).run().requireSuccess();
+    Command.of(line).check();
   }
 
   /** Returns a distribution whose command runs inside the namespace. */
   Distribution distribution() {
     Distribution inside = new Distribution(Distribution.directory(name));
-    try {
-      Files.createDirectories(inside.launcher().getParent());
-      Files.writeString(
-          inside.launcher(),
-          """
-          #!/bin/sh
-          exec ip netns exec %s %s "$@"
-          """
-              .formatted(name, Distribution.BUILT.launcher()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TextFiles.directory(inside.launcher().getParent());
+    TextFiles.write(
+        inside.launcher(),
+        """
+        #!/bin/sh
+        exec ip netns exec %s %s "$@"
+        """
+            .formatted(name, Distribution.BUILT.launcher()));
     boolean _ = inside.launcher().toFile().setExecutable(true);
     return inside;
   }

@@ -117,9 +117,7 @@ public final class Namespaces implements Network {
                     .collect(Collectors.joining("\n")));
     try {
       Path file = Files.writeString(Files.createTempFile("faults", ".nft"), rules);
-      Command.of("ip", "netns", "exec", hub.name(), "nft", "-f", file.toString())
-          .run()
-          .requireSuccess();
+      Command.of("ip", "netns", "exec", hub.name(), "nft", "-f", file.toString()).check();
       Files.delete(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

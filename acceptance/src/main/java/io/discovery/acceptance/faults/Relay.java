@@ -1,5 +1,6 @@
 package io.discovery.acceptance.faults;
 
+import io.discovery.acceptance.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -89,10 +90,6 @@ final class Relay implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      listener.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(listener::close);
   }
 }

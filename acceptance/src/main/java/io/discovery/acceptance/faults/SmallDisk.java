@@ -1,9 +1,10 @@
 package io.discovery.acceptance.faults;
 
 import io.discovery.acceptance.Command;
+import io.discovery.acceptance.TextFiles;
+import io.discovery.acceptance.Unchecked;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -20,14 +21,9 @@ final class SmallDisk implements AutoCloseable {
   SmallDisk(Path directory) {
     this.directory = directory;
     this.ballast = directory.resolve("ballast");
-    try {
-      Files.createDirectories(directory);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TextFiles.directory(directory);
     Command.of("mount", "-t", "tmpfs", "-o", "size=" + BYTES, "tmpfs", directory.toString())
-        .run()
-        .requireSuccess();
+        .check();
   }
 
   /** Fills the file system completely. */
@@ -43,16 +39,12 @@ final class SmallDisk implements AutoCloseable {
 
   /** Frees the space again. */
   void free() {
-    try {
-      Files.deleteIfExists(ballast);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Unchecked.run(() -> Files.deleteIfExists(ballast));
   }
 
   @Override
   public void close() {
     // Processes with open files keep the file system; its mount point is free.
-    Command.of("umount", "--lazy", directory.toString()).run().requireSuccess();
+    Command.of("umount", "--lazy", directory.toString()).check();
   }
 }

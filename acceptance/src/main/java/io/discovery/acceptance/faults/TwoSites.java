@@ -46,9 +46,8 @@ final class TwoSites implements AutoCloseable {
                 publicAddress(site, slot) + "/24",
                 "dev",
                 "eth1")
-            .run()
-            .requireSuccess();
-        Command.of("ip", "-n", machine, "link", "set", "eth1", "up").run().requireSuccess();
+            .check();
+        Command.of("ip", "-n", machine, "link", "set", "eth1", "up").check();
       }
     }
   }
@@ -66,7 +65,7 @@ final class TwoSites implements AutoCloseable {
     String rules =
         "table bridge line; delete table bridge line; table bridge line { chain forward { type filter hook forward priority 0; %s; }; }"
             .formatted(state.rule);
-    Command.of("ip", "netns", "exec", line.name(), "nft", rules).run().requireSuccess();
+    Command.of("ip", "netns", "exec", line.name(), "nft", rules).check();
   }
 
   @Override

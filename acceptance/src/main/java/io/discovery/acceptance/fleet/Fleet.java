@@ -89,7 +89,7 @@ public final class Fleet {
 
   /** Boots Debian 11 with the Puppet 7 of the specs and without any package source. */
   public Node debian11Node(String name, Environment environment) {
-    Command.of("spec/bin/fetch-puppet", "bookworm").in(Products.PROJECT).run().requireSuccess();
+    Command.of("spec/bin/fetch-puppet", "bookworm").in(Products.PROJECT).check();
     String cache =
         Objects.requireNonNullElse(
             System.getenv("XDG_CACHE_HOME"), System.getenv("HOME") + "/.cache");

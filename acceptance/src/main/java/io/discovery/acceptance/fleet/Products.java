@@ -27,8 +27,7 @@ record Products(Path agent, Path modules) {
     Command.of("./run", "--package", "--to=target/acceptance/published")
         .in(PROJECT)
         .within(TIMEOUT)
-        .run()
-        .requireSuccess();
+        .check();
     return new Products(agentPackage(), PROJECT.resolve("target/puppet/modules"));
   }
 
@@ -41,16 +40,13 @@ record Products(Path agent, Path modules) {
                 Distribution.BUILT.home().toString(),
                 version,
                 out.toString())
-            .run()
-            .requireSuccess()
-            .out()
+            .text()
             .strip();
     return Path.of(path);
   }
 
   private static Path agentPackage() {
-    String architecture =
-        Command.of("dpkg", "--print-architecture").run().requireSuccess().out().strip();
+    String architecture = Command.of("dpkg", "--print-architecture").text().strip();
     Path directory = PROJECT.resolve("agent/dist/target");
     try (DirectoryStream<Path> found =
         Files.newDirectoryStream(directory, "discovery_*_" + architecture + ".deb")) {

@@ -35,9 +35,7 @@ public final class Repository {
         .with("GIT_AUTHOR_EMAIL", "ops@example.lan")
         .with("GIT_COMMITTER_NAME", "ops")
         .with("GIT_COMMITTER_EMAIL", "ops@example.lan")
-        .run()
-        .requireSuccess()
-        .out();
+        .text();
   }
 
   /** Runs the commands, commits their changes, pushes, and returns the id of the commit. */

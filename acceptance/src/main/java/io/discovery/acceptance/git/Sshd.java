@@ -17,10 +17,7 @@ public final class Sshd implements AutoCloseable {
   public Sshd(Path home) throws IOException {
     this.home = home;
     for (String key : new String[] {"host", "client"}) {
-      Command.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key)
-          .in(home)
-          .run()
-          .requireSuccess();
+      Command.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key).in(home).check();
     }
     if (System.getProperty("user.name").equals("root")) {
       // Its unit creates this directory; a server that runs as root does not start without it.
@@ -45,8 +42,7 @@ public final class Sshd implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
-    Eventually.await(
-        "sshd listens", () -> Files.readString(log), text -> text.contains("listening"));
+    Eventually.awaitText("sshd listens", () -> Files.readString(log), "listening");
     trust("host");
   }
 
@@ -54,8 +50,7 @@ public final class Sshd implements AutoCloseable {
   void replaceClientKey(String options) {
     Command.of("sh", "-c", "rm client && ssh-keygen -q -f client -N '' " + options)
         .in(home)
-        .run()
-        .requireSuccess();
+        .check();
   }
 
   /** Writes known_hosts with the key "host", which is right, or "client", which is wrong. */

@@ -39,7 +39,7 @@ public record Published(Path home, String url) {
   /** Builds the modules of the checkout; returns the directory with their archives for a Forge. */
   public Path buildModules() {
     Path built = home.resolve("puppet");
-    step("spec/bin/build-modules", built.toString()).run().requireSuccess();
+    step("spec/bin/build-modules", built.toString()).check();
     return built;
   }
 

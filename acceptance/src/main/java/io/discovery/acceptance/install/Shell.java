@@ -33,7 +33,7 @@ record Shell(Path directory) {
 
   /** Runs a script that must succeed; returns all its output. */
   String run(String text, Object... arguments) {
-    return script(text, arguments).run().requireSuccess().output().strip();
+    return script(text, arguments).check().output().strip();
   }
 
   /** Runs a script that must fail; returns all its output. */

@@ -56,7 +56,7 @@ final class Alertmanager implements AutoCloseable {
 
   /** The alerts that fire. */
   List<Json> alerts() throws IOException {
-    return http.get("/api/v2/alerts").requireSuccess().json().elements();
+    return http.json("/api/v2/alerts").elements();
   }
 
   void stop() {

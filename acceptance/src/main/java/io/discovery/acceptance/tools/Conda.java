@@ -23,6 +23,6 @@ public final class Conda {
   /** Returns the directory that contains the files of such a package. */
   public static Path prefix(String release) {
     Command fetch = Command.of("src/main/sh/fetch-conda", release).within(TIMEOUT);
-    return Path.of(fetch.run().requireSuccess().out().strip(), "..").normalize();
+    return Path.of(fetch.text().strip(), "..").normalize();
   }
 }

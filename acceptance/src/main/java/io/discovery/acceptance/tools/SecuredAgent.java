@@ -61,9 +61,7 @@ public final class SecuredAgent implements AutoCloseable {
                 file("server.key"),
                 client == ClientCertificate.REQUIRED,
                 managementToken);
-    agent =
-        Agent.server(
-            Distribution.BUILT, Distribution.directory(name), List.of("-hcl=" + configuration));
+    agent = Agent.server(Distribution.directory(name), "-hcl=" + configuration);
     management = agent.http().withToken(managementToken);
     try {
       agent.ready();
@@ -92,7 +90,7 @@ public final class SecuredAgent implements AutoCloseable {
         "openssl req -x509 -nodes -days 9 -newkey ec -pkeyopt ec_paramgen_curve:P-256"
             + " -subj /CN=%1$s -keyout %1$s.key -out %1$s.pem ".formatted(name)
             + String.join(" ", options);
-    Command.of(line.split(" ", -1)).in(certificates).run().requireSuccess();
+    Command.of(line.split(" ", -1)).in(certificates).check();
   }
 
   /** Creates the policy {@code NAME.hcl} of the page and returns the secret of a token with it. */

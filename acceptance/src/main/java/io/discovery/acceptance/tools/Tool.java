@@ -40,7 +40,7 @@ public final class Tool implements AutoCloseable {
   public static Tool unprivileged(String user, Path directory, String... line) throws IOException {
     List<String> all = new ArrayList<>();
     if (ROOT) {
-      String group = Command.of("id", "-g", user).run().requireSuccess().out().strip();
+      String group = Command.of("id", "-g", user).text().strip();
       all.addAll(List.of("setpriv", "--reuid=" + user, "--regid=" + group, "--init-groups"));
     }
     all.addAll(List.of("env", "-i", "PATH=/usr/bin:/bin", "HOME=" + directory));

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.consul;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,10 +49,10 @@ class AclTemplateVerbsTest {
     assertTrue(
         acl(agent, "templated-policy list").startsWith("builtin/api-gateway\nbuiltin/dns\n"));
     String template = acl(agent, "templated-policy read -meta -name=builtin/node");
-    assertTrue(template.contains("Raw Template:\nnode \"{{.Name}}\" {"), template);
+    assertContains(template, "Raw Template:\nnode \"{{.Name}}\" {");
     String preview = acl(agent, "templated-policy preview -name=builtin/node -var=name:db");
-    assertTrue(preview.contains("Rules:\nnode \"db\" {"), preview);
-    assertTrue(run(agent, "token create -var=name:db").err().contains("-var needs a template"));
+    assertContains(preview, "Rules:\nnode \"db\" {");
+    assertContains(run(agent, "token create -var=name:db").err(), "-var needs a template");
   }
 
   private void grant(Agent agent) throws IOException {
@@ -70,10 +71,9 @@ class AclTemplateVerbsTest {
     assertEquals(3, role.get("TemplatedPolicies").elements().size());
     String create = "token create -role-name=nodes -templated-policy=builtin/service -var=name:web";
     String token = acl(agent, create + " -accessor=" + ACCESSOR + " -secret=" + SECRET);
-    assertTrue(
-        token.contains(
-            "Templated Policies:\n   builtin/service\n      Name: web\n      Datacenters: all\n"),
-        token);
+    assertContains(
+        token,
+        "Templated Policies:\n   builtin/service\n      Name: web\n      Datacenters: all\n");
     assertEquals(200, register(agent, "web"));
     assertEquals(403, register(agent, "db"));
     acl(agent, UPDATE + " -append-policy-name=builtin/global-read-only");
@@ -86,13 +86,13 @@ class AclTemplateVerbsTest {
           "\t\t\t\t\tnode \"b\" {\n",
           "Resolved By Agent: \"server1\"\n\nDefault Policy: deny\nDown Policy: deny\n"
         }) {
-      assertTrue(expanded.contains(part), expanded);
+      assertContains(expanded, part);
     }
   }
 
   private void replace(Agent agent) throws IOException {
     String token = acl(agent, UPDATE + " -replace-templated-policy=builtin/service -var=name:db");
-    assertTrue(token.contains(" - nodes") && token.contains(" - builtin/global-read-only"), token);
+    assertContains(token, " - nodes", " - builtin/global-read-only");
     Eventually.awaitTrue("the old template is gone", () -> register(agent, "web") == 403);
     assertEquals(200, register(agent, "db"));
     Files.writeString(directory.resolve("none.hcl"), "");

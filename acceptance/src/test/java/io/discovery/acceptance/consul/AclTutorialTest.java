@@ -1,5 +1,6 @@
 package io.discovery.acceptance.consul;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -72,7 +73,7 @@ class AclTutorialTest extends Scenario {
   void bootstrapGivesOneManagementToken() {
     Agent server = all.getFirst();
     String out = run(server, "", "acl bootstrap").requireSuccess().out();
-    assertTrue(out.contains("00000000-0000-0000-0000-000000000001 - global-management"), out);
+    assertContains(out, "00000000-0000-0000-0000-000000000001 - global-management");
     management = token(out).secret();
     assertRefused("ACL bootstrap no longer allowed", run(server, "", "acl bootstrap"));
     Eventually.awaitTrue(
@@ -173,7 +174,7 @@ class AclTutorialTest extends Scenario {
     String secret = tokenWithPolicy(server, "operator-ui", rules).secret();
     assertEquals(1 + 4, run(server, secret, "catalog nodes").out().lines().count());
     String tokens = run(server, secret, "acl token list").requireSuccess().out();
-    assertTrue(tokens.contains("dns-requests"), tokens);
+    assertContains(tokens, "dns-requests");
     secrets.forEach(each -> assertFalse(tokens.contains(each), tokens));
     assertRefused(DENIED, run(server, secret, "acl policy delete -name=keys"));
     assertRefused(DENIED, run(server, secret, "snapshot save denied.snap"));
@@ -200,7 +201,7 @@ class AclTutorialTest extends Scenario {
     assertTrue(manage(web, "acl policy list").contains("operator-ui:"));
     manage(web, "acl token update -merge-roles -policy-name=web -id=" + clone.accessor());
     String read = manage(web, "acl token read -id=" + clone.accessor().substring(0, 8));
-    assertTrue(read.contains(" - cache") && read.contains(" - web"), read);
+    assertContains(read, " - cache", " - web");
 
     manage(web, "acl token delete -id=" + token.accessor());
     awaitRefusal(UNKNOWN, web, token.secret(), "kv put redis/port 3");
@@ -244,7 +245,7 @@ class AclTutorialTest extends Scenario {
     List<String> texts = new ArrayList<>(List.of(web.logged()));
     texts.add(Command.of("zgrep", "-ao", "[[:print:]]*", directory + "/all.snap").run().out());
     assertTrue(texts.getLast().contains("dns-requests"));
-    texts.add(web.command("why", "dashboard", "-token=" + management).run().requireSuccess().out());
+    texts.add(web.command("why", "dashboard", "-token=" + management).text());
     for (int slot = 0; slot < all.size(); slot++) {
       texts.add(all.get(slot).logged());
       try (Stream<Path> files = Files.walk(servers.data(slot))) {
@@ -329,7 +330,7 @@ class AclTutorialTest extends Scenario {
   }
 
   private void awaitRefusal(String reason, Agent agent, String token, String words) {
-    Eventually.await(words, () -> run(agent, token, words).err(), err -> err.contains(reason));
+    Eventually.awaitText(words, () -> run(agent, token, words).err(), reason);
   }
 
   private static void assertRefused(String reason, Finished finished) {

@@ -78,7 +78,7 @@ class HclFilesTest extends Scenario {
     for (Path each : files(hcl)) {
       Files.writeString(
           json.resolve(each.getFileName() + ".json"),
-          Distribution.BUILT.command("convert", each.toString()).run().requireSuccess().out());
+          Distribution.BUILT.command("convert", each.toString()).text());
     }
     View converted = viewOfConsul(json);
     assertEquals(List.of(), differences(consul.configuration(), converted.configuration()));

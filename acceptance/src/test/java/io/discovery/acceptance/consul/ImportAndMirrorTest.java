@@ -1,7 +1,8 @@
 package io.discovery.acceptance.consul;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
@@ -112,7 +113,7 @@ class ImportAndMirrorTest extends Scenario {
         "-hcl=acl { enabled = true default_policy = \"deny\" tokens { initial_management = \""
             + management
             + "\" } }";
-    Agent agent = Agent.server(Distribution.BUILT, Distribution.directory(name), List.of(acl));
+    Agent agent = Agent.server(Distribution.directory(name), acl);
     agent.ready();
     Eventually.await("the management token exists", () -> get(agent, "acl/tokens"), _ -> true);
     return agent;
@@ -147,7 +148,7 @@ class ImportAndMirrorTest extends Scenario {
     nas("passing");
     awaitPassing("nfs", 1);
     assertContains(run(ours, "why", "web").output(), "comes from Consul", "up to date");
-    assertFalse(ours.logged().contains(reader.get("SecretID").text()));
+    assertLacks(ours.logged(), reader.get("SecretID").text());
   }
 
   @Test
@@ -161,11 +162,7 @@ class ImportAndMirrorTest extends Scenario {
         notes -> notes.startsWith("Not updated since 20"));
     assertContains(run(ours, "why", "web").output(), "comes from Consul", "last read", "s ago");
     assertContains(ours.logged(), "mirror of Consul is not updated", "does not answer");
-    String metrics =
-        ours.http()
-            .get("/v1/agent/metrics?format=prometheus&token=" + management)
-            .requireSuccess()
-            .body();
+    String metrics = ours.http().text("/v1/agent/metrics?format=prometheus&token=" + management);
     String age = metrics.replaceFirst("(?s).*\ndiscovery_mirror_age_seconds (\\S+).*", "$1");
     assertTrue(Double.parseDouble(age) >= 10, age);
     awaitPassing("web", 1);
@@ -231,7 +228,7 @@ class ImportAndMirrorTest extends Scenario {
         "nfs on nas: the address is 192.0.2.9 in Consul, and 192.0.2.10 in discovery",
         "nfs.service.consul A\n  only Consul:    192.0.2.9\n  only discovery: 192.0.2.10\n",
         "nas.node.consul A");
-    assertFalse(planted.out().contains("web"), planted.out());
+    assertLacks(planted.out(), "web");
   }
 
   @Test
@@ -240,8 +237,7 @@ class ImportAndMirrorTest extends Scenario {
     ours.drop("mirror.json", "{\"consul_mirror\": {\"enabled\": false}}");
     Eventually.await(
         "Consul's server is gone",
-        () ->
-            get(ours, "catalog/nodes").elements().stream().map(n -> n.get("Node").text()).toList(),
+        () -> get(ours, "catalog/nodes").texts("Node"),
         List.of("nas", "nodea")::equals);
     awaitPassing("web", 0);
     awaitPassing("nfs", 1);
@@ -326,7 +322,7 @@ class ImportAndMirrorTest extends Scenario {
 
   private Json get(Agent from, String path) throws IOException {
     String token = (path.contains("?") ? "&" : "?") + "token=" + management;
-    return from.http().get("/v1/" + path + token).requireSuccess().json();
+    return from.http().json("/v1/" + path + token);
   }
 
   private Command.Finished run(Agent at, String... words) {
@@ -349,11 +345,5 @@ class ImportAndMirrorTest extends Scenario {
   private static void assertFails(Command.Finished finished, String message) {
     assertEquals(1, finished.status(), finished.output());
     assertContains(finished.err(), message);
-  }
-
-  private static void assertContains(String text, String... parts) {
-    for (String part : parts) {
-      assertTrue(text.contains(part), "no \"" + part + "\" in:\n" + text);
-    }
   }
 }

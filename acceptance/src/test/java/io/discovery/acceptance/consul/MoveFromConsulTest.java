@@ -1,8 +1,8 @@
 package io.discovery.acceptance.consul;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Page;
@@ -155,10 +155,10 @@ class MoveFromConsulTest extends Scenario {
     }
     String install = page.commands("install");
     servers.parallelStream().forEach(each -> each.run(install).requireSuccess());
-    Eventually.await(
+    Eventually.awaitText(
         "discovery has a leader",
         () -> a.run("curl -sSf 127.0.0.1:9500/v1/catalog/service/only-d").out(),
-        instances -> instances.contains("\"source\""));
+        "\"source\"");
   }
 
   @Test
@@ -218,7 +218,7 @@ class MoveFromConsulTest extends Scenario {
   void theKeysHaveMovedAndNoNodeIsMarkedAsMirrored() {
     assertEquals("green\n", last.run("discovery kv get color").requireSuccess().out());
     String catalog = last.run("curl -sSf 127.0.0.1:8500/v1/catalog/nodes").requireSuccess().out();
-    assertFalse(catalog.contains("\"source\""), catalog);
+    assertLacks(catalog, "\"source\"");
   }
 
   @Test
@@ -273,7 +273,7 @@ class MoveFromConsulTest extends Scenario {
     unhealthy.run("touch /run/frail-is-down").requireSuccess();
     Eventually.await("the service is gone", () -> ask(asking, name), List::isEmpty);
     String why = asking.run("discovery why frail" + BESIDE).output();
-    assertTrue(why.contains("it comes from Consul") && why.contains("frail_works"), why);
+    assertContains(why, "it comes from Consul", "frail_works");
     unhealthy.run("rm /run/frail-is-down").requireSuccess();
     Eventually.await(
         "the service is in DNS again",

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.consul;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,7 +36,7 @@ class SameSurfaceTest {
   static void start() throws IOException {
     Path home = Distribution.directory("surface");
     String addresses = "-hcl=addresses { http = \"127.0.0.1 " + socket() + "\" }";
-    agent = Agent.server(Distribution.BUILT, home, List.of(addresses));
+    agent = Agent.server(home, addresses);
     List<String> isolated = List.of("-hcl=disable_update_check = true, ports { serf_wan = -1 }");
     theirs = Agent.server(Consul.distribution(), Distribution.directory("surface"), isolated);
     consul = theirs.http();
@@ -97,8 +98,7 @@ class SameSurfaceTest {
           """)
   void errorsContainConsulsWords(String path, String body, String words) throws IOException {
     for (Http each : List.of(consul, agent.http())) {
-      String answer = each.put("/v1/" + path, body).body();
-      assertTrue(answer.contains(words), answer);
+      assertContains(each.put("/v1/" + path, body).body(), words);
     }
   }
 
@@ -174,12 +174,7 @@ class SameSurfaceTest {
   }
 
   private static String overSocket(String... words) {
-    return Distribution.BUILT
-        .command(words)
-        .with("CONSUL_HTTP_ADDR", socket())
-        .run()
-        .requireSuccess()
-        .out();
+    return Distribution.BUILT.command(words).with("CONSUL_HTTP_ADDR", socket()).text();
   }
 
   @Test
@@ -202,8 +197,7 @@ class SameSurfaceTest {
   void theCommandHasConsulsOptions() throws IOException {
     agent
         .command("services", "register", "-name=far", "-tagged-address=wan=198.51.100.7:80")
-        .run()
-        .requireSuccess();
+        .check();
     assertEquals(
         80,
         agent
@@ -214,16 +208,11 @@ class SameSurfaceTest {
             .get("wan")
             .get("Port")
             .number());
-    assertEquals(
-        "",
-        agent.command("catalog", "services", "-node-meta=rack=none").run().requireSuccess().out());
-    assertTrue(
-        Json.of(agent.command("version", "-format=json").run().out())
-            .get("Version")
-            .text()
-            .contains("."));
+    assertEquals("", agent.command("catalog", "services", "-node-meta=rack=none").text());
+    assertContains(
+        Json.of(agent.command("version", "-format=json").run().out()).get("Version").text(), ".");
     Command.Finished exec = agent.command("exec", "uptime").run();
     assertEquals(2, exec.status());
-    assertTrue(exec.err().contains("never runs a command that another machine sends"), exec.err());
+    assertContains(exec.err(), "never runs a command that another machine sends");
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.consul;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,9 +26,7 @@ class UnreadableEntriesTest extends Scenario {
     consul = closeAtEnd(new SecuredConsul());
     consul.put("kv/shop/a", "1");
     consul.put("kv/other", "2");
-    ours =
-        closeAtEnd(
-            Agent.server(Distribution.BUILT, Distribution.directory("unreadable"), List.of()));
+    ours = closeAtEnd(Agent.server(Distribution.directory("unreadable")));
     ours.ready();
   }
 
@@ -63,10 +62,8 @@ class UnreadableEntriesTest extends Scenario {
           name + " is mirrored",
           () -> ours.http().get("/v1/health/service/" + name).json().elements().size() == 1);
     }
-    Eventually.await(
-        "the log names the others",
-        ours::logged,
-        log -> log.contains("skipped=3 services=\".., /app, a"));
+    Eventually.awaitText(
+        "the log names the others", ours::logged, "skipped=3 services=\".., /app, a");
     String compared = run(consul.token, "compare -with").output();
     assertTrue(compared.matches("(?s).*the service /app;.*answers differ.*"), compared);
 
@@ -100,6 +97,6 @@ class UnreadableEntriesTest extends Scenario {
 
   private static void assertFails(Command.Finished finished, String message) {
     assertEquals(1, finished.status(), finished.output());
-    assertTrue(finished.err().contains(message), finished.err());
+    assertContains(finished.err(), message);
   }
 }

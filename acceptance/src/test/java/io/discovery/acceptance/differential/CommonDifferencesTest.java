@@ -94,11 +94,7 @@ class CommonDifferencesTest {
     assertAnswers(
         "200",
         "403",
-        peer ->
-            Command.of("sh", "-c", put, "127.0.0.1:" + peer.httpPort() + "/v1/kv/a")
-                .run()
-                .requireSuccess()
-                .out());
+        peer -> Command.of("sh", "-c", put, "127.0.0.1:" + peer.httpPort() + "/v1/kv/a").text());
   }
 
   @Test

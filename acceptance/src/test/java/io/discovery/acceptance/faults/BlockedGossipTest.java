@@ -72,13 +72,13 @@ class BlockedGossipTest extends Scenario {
   private void awaitInstances(int count) {
     Eventually.await(
         count + " instances",
-        () -> one.http().get("/v1/health/service/web?passing").requireSuccess().json().elements(),
+        () -> one.http().json("/v1/health/service/web?passing").elements(),
         all -> all.size() == count);
   }
 
   private void firewall(String rules) {
     for (int slot = 1; slot <= MACHINES; slot++) {
-      Command.of("ip", "netns", "exec", network.name(slot), "nft", rules).run().requireSuccess();
+      Command.of("ip", "netns", "exec", network.name(slot), "nft", rules).check();
     }
   }
 

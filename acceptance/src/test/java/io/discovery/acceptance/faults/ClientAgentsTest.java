@@ -166,7 +166,7 @@ class ClientAgentsTest extends Scenario {
       answered(each, "old");
       Eventually.await(
           "the services",
-          () -> each.http().get("/v1/catalog/services").requireSuccess().json().names(),
+          () -> each.http().json("/v1/catalog/services").names(),
           List.of("consul", "new", "web")::equals);
     }
   }
@@ -246,8 +246,7 @@ class ClientAgentsTest extends Scenario {
   /** Returns the index at which the health of each node's agent last changed. */
   private static Map<String, Long> healthSince(Agent at) throws IOException {
     Map<String, Long> all = new TreeMap<>();
-    for (Json check :
-        at.http().get("/v1/health/state/passing").requireSuccess().json().elements()) {
+    for (Json check : at.http().json("/v1/health/state/passing").elements()) {
       if (check.get("CheckID").text().equals("serfHealth")) {
         all.put(check.get("Node").text(), check.get("ModifyIndex").number());
       }
@@ -261,7 +260,7 @@ class ClientAgentsTest extends Scenario {
   private static void explained(Agent at, String text) {
     Eventually.await(
         "the explanation contains " + text,
-        () -> at.http().get("/v1/agent/why/none?node=web1").requireSuccess().body(),
+        () -> at.http().text("/v1/agent/why/none?node=web1"),
         answer -> answer.contains(text));
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.faults;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -105,8 +106,7 @@ class ClosedByDefaultTest extends Scenario {
   void anotherMachineCallsNoRpcMethod() throws IOException {
     int port = servers.serverPort();
     try (Socket socket = network.connect(2, 1, port)) {
-      String refusal = exchange(socket, hello(/* role= */ 1));
-      assertTrue(refusal.contains("certificate"), refusal);
+      assertContains(exchange(socket, hello(/* role= */ 1)), "certificate");
     }
     try (Socket socket = network.connect(2, 1, port)) {
       assertTrue(exchange(socket, hello(/* role= */ 2)).contains("server1"));
@@ -130,8 +130,7 @@ class ClosedByDefaultTest extends Scenario {
         "ip netns exec %s serf agent -node=stranger -bind=%s -tag=role=node -tag=dc=home -join=%s:%d"
             .formatted(
                 network.name(2), network.address(2), network.address(1), servers.gossipPort());
-    String refusal = Command.of(join.split(" ")).run().output();
-    assertTrue(refusal.contains("is not admitted"), refusal);
+    assertContains(Command.of(join.split(" ")).run().output(), "is not admitted");
     InetSocketAddress port =
         new InetSocketAddress(InetAddress.ofLiteral(network.address(1)), servers.gossipPort());
     try (DatagramSocket other = network.datagrams(2);
@@ -142,9 +141,7 @@ class ClosedByDefaultTest extends Scenario {
           () -> {
             other.send(event("other", port));
             local.send(event("local", port));
-            return server.http().get("/v1/event/list").json().elements().stream()
-                .map(event -> event.get("Name").text())
-                .toList();
+            return server.http().get("/v1/event/list").json().texts("Name");
           },
           List.of("local")::equals);
     }
@@ -177,11 +174,9 @@ class ClosedByDefaultTest extends Scenario {
     assertEquals(SECRET, server.http().get("/v1/kv/x?raw").body());
     Path audit = servers.data(0).resolve("audit.log");
     String lines =
-        Eventually.await(
-            "the denials are in the audit log",
-            () -> Files.readString(audit),
-            text -> text.contains("local user nobody"));
-    assertTrue(lines.contains("host " + network.address(2)), lines);
+        Eventually.awaitText(
+            "the denials are in the audit log", () -> Files.readString(audit), "local user nobody");
+    assertContains(lines, "host " + network.address(2));
     assertEquals(1, lines.lines().filter(line -> line.contains("\"done\"")).count(), lines);
     assertFalse((lines + server.logged()).contains(SECRET));
   }

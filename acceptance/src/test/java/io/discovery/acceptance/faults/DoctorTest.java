@@ -1,7 +1,7 @@
 package io.discovery.acceptance.faults;
 
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
@@ -96,7 +96,7 @@ class DoctorTest extends Scenario {
     // The route takes the name of a member and no address, and a machine may name only itself.
     String stranger = agents.getFirst().http().get("/v1/operator/probe?node=10.0.0.3").body();
     assertEquals(2, Json.of(stranger).elements().size(), stranger);
-    assertFalse(stranger.contains("true"), stranger);
+    assertLacks(stranger, "true");
     assertEquals(403, agents.getLast().http().get("/v1/operator/probe?node=m1").status());
   }
 
@@ -217,7 +217,7 @@ class DoctorTest extends Scenario {
     String valid = Files.readString(certificate);
     String expired =
         "openssl x509 -req -days 0 -in m3.csr -CA signing.pem -CAkey signing.key -out m3.pem";
-    Command.of((expired + " -set_serial 99").split(" ", -1)).in(directory).run().requireSuccess();
+    Command.of((expired + " -set_serial 99").split(" ", -1)).in(directory).check();
     String problem = "problem certificate ";
     expect(
         network,
@@ -314,7 +314,7 @@ class DoctorTest extends Scenario {
   private static void block(Namespaces network, int slot, String rule) {
     String chain = "chain input { type filter hook input priority 0; " + rule + "; }";
     String rules = "flush ruleset; table inet planted { " + chain + "; }";
-    Command.of("ip", "netns", "exec", network.name(slot), "nft", rules).run().requireSuccess();
+    Command.of("ip", "netns", "exec", network.name(slot), "nft", rules).check();
   }
 
   private Path machine(int slot) {
@@ -351,7 +351,7 @@ class DoctorTest extends Scenario {
         List.of("unshare", "--mount", "sh", "-c", WITH_FILES, "sh", machine(slot).toString()));
     words.addAll(command);
     Command.Finished found = Command.of(words.toArray(String[]::new)).run();
-    assertFalse(found.output().contains(KEY) || found.output().contains("canary"), found.output());
+    assertLacks(found.output(), KEY, "canary");
     return found;
   }
 

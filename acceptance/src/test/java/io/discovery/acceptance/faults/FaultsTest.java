@@ -104,7 +104,7 @@ class FaultsTest {
   }
 
   private static Set<String> members(Agent at) throws IOException {
-    Json answer = at.http().get("/v1/operator/raft/configuration").requireSuccess().json();
+    Json answer = at.http().json("/v1/operator/raft/configuration");
     Set<String> all = new TreeSet<>();
     answer.get("Servers").elements().forEach(server -> all.add(server.get("ID").text()));
     return all;

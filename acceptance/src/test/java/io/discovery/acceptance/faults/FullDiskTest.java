@@ -1,5 +1,6 @@
 package io.discovery.acceptance.faults;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +10,6 @@ import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Http;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +23,7 @@ class FullDiskTest {
     Assumptions.assumeTrue(Namespaces.ALLOWED, "a small disk is mounted by root");
     Path directory = Distribution.directory("full-disk");
     try (SmallDisk disk = new SmallDisk(directory.resolve("data"));
-        Agent agent =
-            Agent.server(Distribution.BUILT, directory, List.of("-encrypt=" + KEY)).ready()) {
+        Agent agent = Agent.server(directory, "-encrypt=" + KEY).ready()) {
       disk.fill();
       refused(agent, "service/register", "{\"Name\": \"web\", \"Port\": 80}");
       refused(agent, "check/register", "{\"Name\": \"ttl\", \"TTL\": \"1h\"}");
@@ -42,15 +41,14 @@ class FullDiskTest {
       agent.http().put("/v1/agent/service/register", "{\"Name\": \"next\"}").requireSuccess();
       agent.kill();
       agent.start().ready();
-      String services = agent.http().get("/v1/agent/services").requireSuccess().body();
-      assertTrue(services.contains("\"web\"") && services.contains("\"next\""), services);
+      assertContains(agent.http().text("/v1/agent/services"), "\"web\"", "\"next\"");
     }
   }
 
   private static void refused(Agent agent, String target, String body) throws IOException {
     Http.Reply reply = agent.http().put("/v1/agent/" + target, body);
     assertEquals(507, reply.status(), target + ": " + reply.body());
-    assertTrue(reply.body().contains("free some space"), reply.body());
+    assertContains(reply.body(), "free some space");
   }
 
   private static void refused(Command command) {

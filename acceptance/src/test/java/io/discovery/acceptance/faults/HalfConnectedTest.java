@@ -70,7 +70,7 @@ class HalfConnectedTest extends Scenario {
   }
 
   private void nft(int slot, String rules) {
-    Command.of("ip", "netns", "exec", network.name(slot), "nft", rules).run().requireSuccess();
+    Command.of("ip", "netns", "exec", network.name(slot), "nft", rules).check();
   }
 
   private void drop(int slot, String match) {

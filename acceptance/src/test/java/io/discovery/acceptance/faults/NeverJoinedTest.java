@@ -1,6 +1,6 @@
 package io.discovery.acceptance.faults;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.discovery.acceptance.Texts.assertContains;
 
 import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
@@ -36,14 +36,13 @@ class NeverJoinedTest extends Scenario {
             network.name(1),
             "nft",
             BlockedGossipTest.DROP.formatted(servers.gossipPort()))
-        .run()
-        .requireSuccess();
+        .check();
     server = servers.start().ready();
     client = servers.client("new", "\"service\": {\"name\": \"web\", \"port\": 80}");
   }
 
   private String healthy() throws IOException {
-    return server.http().get("/v1/health/service/web?passing").requireSuccess().body();
+    return server.http().text("/v1/health/service/web?passing");
   }
 
   @Test
@@ -56,7 +55,7 @@ class NeverJoinedTest extends Scenario {
         this::healthy,
         it -> it.contains("but gossip does not reach it"));
     String checks = server.http().get("/v1/health/node/new").body();
-    assertTrue(checks.contains("Open port " + servers.gossipPort()), checks);
+    assertContains(checks, "Open port " + servers.gossipPort());
   }
 
   @Test

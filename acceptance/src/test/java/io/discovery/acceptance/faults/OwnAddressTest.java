@@ -48,7 +48,7 @@ class OwnAddressTest extends Scenario {
     start(CLIENT, join);
     start(WITH_TEMPLATE, join + ", bind_addr = '{{ GetPrivateIP }}'");
     awaitAnswer(CLIENT, "A", "10.0.0.1", "10.0.0.2", "10.0.0.3");
-    agent(CLIENT).command("reload").run().requireSuccess();
+    agent(CLIENT).command("reload").check();
   }
 
   @Test
@@ -146,8 +146,6 @@ class OwnAddressTest extends Scenario {
   }
 
   private void ip(int slot, String arguments) {
-    Command.of(("ip -n " + network.name(slot) + " " + arguments).split(" ", -1))
-        .run()
-        .requireSuccess();
+    Command.of(("ip -n " + network.name(slot) + " " + arguments).split(" ", -1)).check();
   }
 }

@@ -36,12 +36,7 @@ class PartitionNotificationTest {
       for (Agent each : all) {
         Eventually.await(
             "five servers",
-            () ->
-                each.http()
-                    .get("/v1/health/service/consul?passing")
-                    .requireSuccess()
-                    .json()
-                    .elements(),
+            () -> each.http().json("/v1/health/service/consul?passing").elements(),
             found -> found.size() == 5);
       }
       network.lose(Losses.between(5, List.of(List.of(1, 2, 3), List.of(4, 5))));

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.faults;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
@@ -54,10 +54,10 @@ class ShortagesTest {
         awaitAnswers(agent, "port", 1);
         awaitAnswers(agent, "named", 1);
         limitProcesses(agent, "1");
-        Eventually.await(
+        Eventually.awaitText(
             "the risk",
             () -> agent.http().get("/v1/health/checks/discovery-risks").body(),
-            it -> it.contains("TasksMax"));
+            "TasksMax");
       }
       awaitAnswers(agent, "port", 0);
       // The agent tries once a second, so runs of both checks have timed out by then.
@@ -74,7 +74,7 @@ class ShortagesTest {
       awaitAnswers(agent, "script", 0);
       Files.createFile(up);
       awaitAnswers(agent, "script", 1);
-      Eventually.await("the log goes on", agent::logged, it -> it.contains("cannot start threads"));
+      Eventually.awaitText("the log goes on", agent::logged, "cannot start threads");
     }
   }
 
@@ -86,7 +86,7 @@ class ShortagesTest {
       client.drop("web.json", "{\"service\": {\"name\": \"web\", \"check\": {\"ttl\": \"1h\"}}}");
       client.kill();
       String data = client.definitions().resolveSibling("data").toString();
-      Command.of("mount", "--bind", "-o", "ro", data, data).run().requireSuccess();
+      Command.of("mount", "--bind", "-o", "ro", data, data).check();
       try {
         client.start().ready();
         Eventually.awaitTrue(
@@ -94,10 +94,9 @@ class ShortagesTest {
             () -> client.http().put("/v1/agent/check/pass/service:web", "").status() == 200);
         awaitAnswers(server, "web", 1);
         awaitAnswers(client, "web", 1);
-        assertTrue(
-            client.logged().contains("the data directory cannot be written"), client.logged());
+        assertContains(client.logged(), "the data directory cannot be written");
       } finally {
-        Command.of("umount", "--lazy", data).run().requireSuccess();
+        Command.of("umount", "--lazy", data).check();
       }
     }
   }
@@ -124,7 +123,6 @@ class ShortagesTest {
             "bash",
             "-c",
             "%s prlimit --pid %d --nproc=%s:".formatted(AS_USER, agent.process().pid(), limit))
-        .run()
-        .requireSuccess();
+        .check();
   }
 }

@@ -1,7 +1,8 @@
 package io.discovery.acceptance.faults;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
@@ -59,7 +60,7 @@ class TwoDatacentersTest extends Scenario {
         """;
     Path file = Files.writeString(Distribution.directory("template").resolve("t.json"), template);
     Command render = paris.getLast().command("template", "render", file.toString());
-    assertEquals("82", render.run().requireSuccess().out());
+    assertEquals("82", render.text());
   }
 
   /**
@@ -114,8 +115,7 @@ class TwoDatacentersTest extends Scenario {
   }
 
   private static String awaitOutput(Command command, String part) {
-    return Eventually.await(
-        "the command prints " + part, () -> command.run().output(), text -> text.contains(part));
+    return Eventually.awaitText("the command prints " + part, () -> command.run().output(), part);
   }
 
   @Test
@@ -123,8 +123,7 @@ class TwoDatacentersTest extends Scenario {
   @Prerequisite
   void everyAgentAnswersTheNamesOfTheOtherDatacenter() {
     for (Agent each : rome) {
-      String answer = awaitAnswer(each, WEB, "1 1 81 n1.node.paris.discovery.");
-      assertFalse(answer.contains(" 82 "), answer);
+      assertLacks(awaitAnswer(each, WEB, "1 1 81 n1.node.paris.discovery."), " 82 ");
       awaitAnswer(each, "web.service.discovery", "1 1 82 n1.node.rome.discovery.");
     }
     for (Agent each : paris) {
@@ -158,7 +157,7 @@ class TwoDatacentersTest extends Scenario {
         Command.of(Consul.command(), "members", "-wan").with("CONSUL_HTTP_ADDR", address);
     String listed = awaitOutput(members, "n3.paris");
     assertEquals(6, listed.lines().filter(line -> line.contains("alive")).count(), listed);
-    assertTrue(listed.contains("192.0.2.2:8300"), listed);
+    assertContains(listed, "192.0.2.2:8300");
     Http.Reply unknown = client().http().get("/v1/kv/motto?dc=oslo");
     assertEquals("No path to datacenter \"oslo\": write paris or rome", unknown.body().strip());
   }
@@ -211,7 +210,7 @@ class TwoDatacentersTest extends Scenario {
         write.status() == 500 && write.body().startsWith("No path to datacenter \"paris\""),
         write.body());
     String metrics = server.http().get("/v1/agent/metrics?format=prometheus").body();
-    assertTrue(metrics.contains("discovery_datacenter_reachable{name=\"paris\"} 0"), metrics);
+    assertContains(metrics, "discovery_datacenter_reachable{name=\"paris\"} 0");
     assertTrue(dig(server, "never-asked.service.paris.discovery").contains("SERVFAIL"));
 
     awaitAnswer(client(), WEB, "SERVFAIL");

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Command.Finished;
 import io.discovery.acceptance.Eventually;
@@ -83,7 +83,7 @@ class BalancersTest extends Scenario {
         apply(
             profiles.replace("'use_backend'", "'use_bakend'")
                 + "class { 'profile::haproxy': pool => 'www' } include profile::apache");
-    assertTrue(run.output().contains("the old content stays"), run::output);
+    assertContains(run.output(), "the old content stays");
     sh("haproxy -c -f /etc/haproxy/haproxy.cfg");
     assertNoRequestHasFailed();
   }
@@ -138,9 +138,7 @@ class BalancersTest extends Scenario {
   }
 
   private void await(String script, String expected) {
-    Eventually.await(
-        script + " prints " + expected,
-        () -> node.shell(script).output(),
-        output -> output.contains(expected));
+    Eventually.awaitText(
+        script + " prints " + expected, () -> node.shell(script).output(), expected);
   }
 }

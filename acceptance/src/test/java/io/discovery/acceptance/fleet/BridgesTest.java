@@ -1,5 +1,6 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -133,7 +134,7 @@ class BridgesTest {
 
       proxy.puppet().requireSuccess();
       String site = proxy.read("/etc/nginx/sites-available/default");
-      assertTrue(site.contains("server " + app.address() + ":8301;"), site);
+      assertContains(site, "server " + app.address() + ":8301;");
       // The default of the profile is the same list.
       environment.data("proxy", "role: role::web\n");
       assertEquals(0, proxy.puppet().status());
@@ -249,7 +250,7 @@ class BridgesTest {
 
   private static void refused(PuppetRun run, String why) {
     assertEquals(1, run.status(), run::output);
-    assertTrue(run.output().contains(why), run::output);
+    assertContains(run.output(), why);
   }
 
   /** Suspends the agent with a signal: it accepts connections and does not answer. */

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
@@ -142,7 +142,7 @@ class CommitsTest {
   private void assertStops(List<PuppetRun> runs) {
     assertEquals(1, runs.stream().filter(run -> !run.errors().isEmpty()).count(), runs::toString);
     assertEquals(2, runs.stream().filter(Shop::isHeld).count(), runs::toString);
-    assertTrue(shop.status().contains("change failed since"), shop::status);
+    assertContains(shop.status(), "change failed since");
   }
 
   @Test

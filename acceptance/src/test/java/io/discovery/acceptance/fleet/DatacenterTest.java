@@ -193,10 +193,8 @@ class DatacenterTest extends Scenario {
         () -> server.journal("discovery"),
         log -> log.contains("policy file refused file=" + file + " line=" + line + " "));
     String place = file + ":" + line + ":";
-    Eventually.await(
-        "the API names the file",
-        () -> server.http().get("/v1/agent/definitions").body(),
-        body -> body.contains(place));
+    Eventually.awaitText(
+        "the API names the file", () -> server.http().get("/v1/agent/definitions").body(), place);
     Finished validation = server.run("discovery", "validate", file);
     assertTrue(validation.err().contains(place), validation::output);
     shop.awaitWrite("shop/open", 200);

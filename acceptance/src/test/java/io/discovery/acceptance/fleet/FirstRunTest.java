@@ -1,5 +1,7 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -42,7 +44,7 @@ class FirstRunTest {
       node.dig(WEB, "SRV", "gone", List::isEmpty);
       assertFalse(node.http("/v1/catalog/services").names().contains("web"));
       assertEquals(List.of(), node.http("/v1/health/service/web").elements());
-      assertFalse(node.shell("ls /etc/discovery/puppet.d").requireSuccess().out().contains("web"));
+      assertLacks(node.shell("ls /etc/discovery/puppet.d").requireSuccess().out(), "web");
       assertEquals(0, node.puppet().status());
     }
   }
@@ -54,11 +56,7 @@ class FirstRunTest {
     String name = fleet.agentPackage().getFileName().toString();
     environment.copy(fleet.agentPackage(), "site-modules/profile/files/" + name);
     String digest =
-        Command.of("sha256sum", fleet.agentPackage().toString())
-            .run()
-            .requireSuccess()
-            .out()
-            .split(" ", 2)[0];
+        Command.of("sha256sum", fleet.agentPackage().toString()).text().split(" ", 2)[0];
     environment.data(
         "filed",
         """
@@ -79,7 +77,7 @@ class FirstRunTest {
     PuppetRun noop = node.puppet("--noop");
     assertEquals(0, noop.status(), noop::output);
     assertEquals(List.of(), noop.errors());
-    assertTrue(noop.output().contains("noop"), noop.output());
+    assertContains(noop.output(), "noop");
     assertNotEquals(0, node.run("test", "-e", "/etc/discovery").status());
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -122,10 +123,10 @@ class ForwarderTest {
     String other = node.address().replaceFirst("\\d+$", "250");
     node.run("curl", "-sSf", "-XPUT", "127.0.0.1:8500/v1/catalog/register", "-d", node(other))
         .requireSuccess();
-    Eventually.await(
+    Eventually.awaitText(
         resolver + " forwards the reverse zone",
         () -> node.run("getent", "hosts", other).out(),
-        found -> found.contains("other.node.home.discovery"));
+        "other.node.home.discovery");
     node.check(CHECK, "passing");
 
     PuppetRun second = node.puppet();
@@ -198,13 +199,13 @@ class ForwarderTest {
         node.run("rm", "-r", dropIns).requireSuccess();
       }
       // The specs test its checker, with a version that does not know all options.
-      case UNBOUND -> assertTrue(before.contains("infra-cache-max-rtt"), before);
+      case UNBOUND -> assertContains(before, "infra-cache-max-rtt");
     }
   }
 
   private static void refused(PuppetRun run, String why) {
     assertEquals(4, run.status() & 4, run::output);
-    assertTrue(run.output().contains(why), run::output);
+    assertContains(run.output(), why);
   }
 
   private static void answersAThousandQueries(Node node) {
@@ -239,8 +240,7 @@ class ForwarderTest {
                 && check.get("Output").text().contains(cause),
         "says that " + cause);
     assertEquals(List.of(node.address()), node.dig(WEB, "A"));
-    String why = node.run("discovery", "why", "web").requireSuccess().out();
-    assertTrue(why.contains(cause), why);
+    assertContains(node.run("discovery", "why", "web").requireSuccess().out(), cause);
     if (resolver == SystemResolver.DNSMASQ) {
       Eventually.await(
           "the fact says that " + cause,

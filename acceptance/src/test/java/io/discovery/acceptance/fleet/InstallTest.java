@@ -1,16 +1,16 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Command.Finished;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.install.Published;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,24 +26,19 @@ class InstallTest {
   @TempDir private static Path home;
   private static Published published;
   private static Path archives;
-  private static Network network;
+  @AutoClose private static Network network;
 
   @BeforeAll
   static void publish() {
     published = new Published(home, "file:///srv/published");
     archives = published.buildModules();
-    published.modules(archives.resolve("modules")).run().requireSuccess();
-    published.packages("apt", "1.0", Distribution.BUILT.home()).run().requireSuccess();
+    published.modules(archives.resolve("modules")).check();
+    published.packages("apt", "1.0", Distribution.BUILT.home()).check();
     network =
         Network.builder()
             .createNetworkCmdModifier(
                 command -> command.withInternal(true).withLabels(Machine.labels()))
             .build();
-  }
-
-  @AfterAll
-  static void removeNetwork() {
-    network.close();
   }
 
   @Test
@@ -58,7 +53,7 @@ class InstallTest {
       machine.shell("cp /srv/published/apt/pool/*_1.0_*.deb /srv/ && " + change).requireSuccess();
       Finished refused = machine.shell("apt-get install -y discovery");
       assertNotEquals(0, refused.status());
-      assertTrue(refused.output().contains("Hash Sum mismatch"), refused::output);
+      assertContains(refused.output(), "Hash Sum mismatch");
 
       machine.shell("cp /srv/*.deb /srv/published/apt/pool/").requireSuccess();
       output += machine.shell("apt-get install -y discovery").requireSuccess().output();
@@ -84,8 +79,7 @@ class InstallTest {
   void aCloneOfTheModuleAddsTheRepositoryAndFindsLaterVersionsInIt() {
     Path clone = home.resolve("clone");
     Command.of("git", "clone", "file://" + published.file("git/discovery.git"), clone.toString())
-        .run()
-        .requireSuccess();
+        .check();
     String repository =
         "repository => { url => '%s', key => file('/srv/published/discovery.asc') },"
             .formatted(published.url());
@@ -100,7 +94,7 @@ class InstallTest {
       apply(machine, repository, 0);
 
       // A lower version, so that the other test installs the same one in any order.
-      published.packages("apt", "0.9", Distribution.BUILT.home()).run().requireSuccess();
+      published.packages("apt", "0.9", Distribution.BUILT.home()).check();
       machine.copy(published.directory(), "/srv/published");
       apply(machine, repository + " package_ensure => '0.9',", CHANGED);
       assertEquals("discovery\t0.9\n", machine.run("dpkg-query", "-W", "discovery").out());

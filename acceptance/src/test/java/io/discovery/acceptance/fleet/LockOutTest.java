@@ -1,7 +1,8 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -50,7 +51,7 @@ class LockOutTest {
       site.commit(List.of(node), "ports: {dns: 8653}; alt_domain: lan");
       assertTrue(node.puppet().changed());
       assertEquals(0, node.run("getent", "hosts", "web.service.lan").status());
-      assertFalse(node.run("discovery", "info").requireSuccess().out().contains("in_force"));
+      assertLacks(node.run("discovery", "info").requireSuccess().out(), "in_force");
     }
   }
 
@@ -85,8 +86,8 @@ class LockOutTest {
     site.commit(List.of(site.client), change);
     PuppetRun run = site.client.puppet();
     assertEquals(4, run.status() & 4, run::output);
-    assertTrue(run.output().contains("is in effect: after the change of " + cause), run::output);
-    assertFalse(run.output().contains("Could not send report"), run::output);
+    assertContains(run.output(), "is in effect: after the change of " + cause);
+    assertLacks(run.output(), "Could not send report");
     site.awaitHealth();
   }
 

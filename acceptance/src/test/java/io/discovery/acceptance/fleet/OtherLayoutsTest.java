@@ -62,7 +62,7 @@ class OtherLayoutsTest extends Scenario {
   @BeforeAll
   void start(@TempDir Path home) throws IOException {
     Published published = new Published(home, "file:///srv/published");
-    published.packages("apt", "1.0", Distribution.BUILT.home()).run().requireSuccess();
+    published.packages("apt", "1.0", Distribution.BUILT.home()).check();
     Environment environment = environment(Files.readString(published.file("discovery.asc")));
     server = closeAtEnd(fleet.debian11Node("bullseye", environment));
     client = closeAtEnd(fleet.node("aio", environment));

@@ -1,7 +1,8 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,7 +31,7 @@ class PackageTest {
       assertEquals("inactive", node.systemctl("is-active", "discovery"), "nothing configures it");
       assertEquals("", node.systemctl("--failed", "--no-legend"));
       assertEquals("discovery", node.run("id", "-un", "discovery").requireSuccess().out().strip());
-      assertTrue(node.run("discovery", "version").requireSuccess().out().contains("iscovery"));
+      assertContains(node.run("discovery", "version").requireSuccess().out(), "iscovery");
       node.run("test", "-s", "/usr/share/man/man1/discovery.1.gz").requireSuccess();
 
       node.write("/etc/discovery/agent.json", AGENT);
@@ -51,7 +52,7 @@ class PackageTest {
     node.write("/etc/discovery/agent.json", AGENT.replace("datacenter", "datacentre"));
     Command.Finished refused = node.run("discovery", "restart");
     assertEquals(1, refused.status());
-    assertTrue(refused.err().contains("did you mean datacenter?"), refused.err());
+    assertContains(refused.err(), "did you mean datacenter?");
     assertEquals(process, node.property("discovery", "MainPID"), "the agent was not restarted");
 
     node.run("systemctl", "restart", "discovery").requireSuccess();
@@ -68,7 +69,7 @@ class PackageTest {
     node.write("/etc/discovery/agent.json", AGENT);
     node.run("discovery", "restart").requireSuccess();
     status = node.property("discovery", "StatusText");
-    assertFalse(status.contains("refused"), status);
+    assertLacks(status, "refused");
     node.dig("web.service.discovery.", "SRV", "answered", answer -> !answer.isEmpty());
   }
 
@@ -86,7 +87,7 @@ class PackageTest {
     assertTrue(loop.end().stream().allMatch(DnsLoop.Answer::answered));
     node.run("systemctl", "restart", "discovery").requireSuccess();
     String output = node.run("journalctl", "--no-pager", "-u", "discovery").requireSuccess().out();
-    assertTrue(output.contains("the service manager starts it again"), output);
+    assertContains(output, "the service manager starts it again");
     assertNotEquals(process, node.property("discovery", "MainPID"));
     node.dig("web.service.discovery.", "SRV", "answered", answer -> !answer.isEmpty());
   }

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -77,11 +78,9 @@ class PluginsTest {
       assertTrue(node.puppet().changed());
       assertEquals("yes", node.property("discovery", "NoNewPrivileges"));
       // sudo itself exits with 1, which is a warning for a plugin.
-      String refused = node.check("root", "warning");
-      assertTrue(refused.contains("no new privileges"), refused);
+      assertContains(node.check("root", "warning"), "no new privileges");
       assertTrue(node.check("disk", "passing").contains("DISK OK"));
-      String hidden = node.check("report", "critical");
-      assertTrue(hidden.contains("No such file"), hidden);
+      assertContains(node.check("report", "critical"), "No such file");
       assertEquals(0, node.puppet().status());
 
       environment.data("plugged", CHECKS);

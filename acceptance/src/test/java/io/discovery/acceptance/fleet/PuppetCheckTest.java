@@ -1,5 +1,6 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,8 +41,7 @@ class PuppetCheckTest {
 
       environment.write(PROFILE, good.stripTrailing().replaceAll("}$", "") + FAILING);
       assertEquals(4, node.puppet().status() & 4);
-      String output = node.check("puppet", "critical");
-      assertTrue(output.contains("1 of "), output);
+      assertContains(node.check("puppet", "critical"), "1 of ");
       node.dig("puppet-agent.service.discovery.", "SRV", "gone", List::isEmpty);
       assertEquals(
           1, node.dig("web.service.discovery.", "SRV").size(), "healthy services stay in DNS");
@@ -61,13 +61,12 @@ class PuppetCheckTest {
       // The server is shared, so only this node loses it.
       node.run("puppet", "config", "set", "server", "localhost").requireSuccess();
       daemonRun(node, "critical", CACHED);
-      assertTrue(node.http("/v1/agent/puppet").get("Failure").text().contains(CACHED));
+      assertContains(node.http("/v1/agent/puppet").get("Failure").text(), CACHED);
       node.run("puppet", "config", "set", "use_cached_catalog", "true").requireSuccess();
       daemonRun(node, "passing", "because use_cached_catalog is set");
 
       node.run("puppet", "agent", "--disable", "the disk is changed").requireSuccess();
-      String disabled = node.check("puppet", "warning");
-      assertTrue(disabled.contains("the disk is changed"), disabled);
+      assertContains(node.check("puppet", "warning"), "the disk is changed");
       node.run("puppet", "agent", "--enable").requireSuccess();
       node.check("puppet", "passing");
     }

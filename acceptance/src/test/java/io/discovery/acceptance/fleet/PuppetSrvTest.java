@@ -1,5 +1,6 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -68,7 +69,7 @@ class PuppetSrvTest {
       Node rome = near.node();
       environment.data("far", HOSTNAME);
       String refusal = paris.puppet("--environment", ENVIRONMENT).output();
-      assertTrue(refusal.contains("its certificate covers only far.example.test"), refusal);
+      assertContains(refusal, "its certificate covers only far.example.test");
       environment.data("far", "{}");
       for (Node server : List.of(rome, paris)) {
         assertTrue(server.puppet("--environment", ENVIRONMENT).changed());

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -87,7 +88,7 @@ class RecipesTest extends Scenario {
       assertFalse(Shop.isHeld(run), run::output);
     }
     primary.shell(page.commands("resume")).requireSuccess();
-    assertFalse(shop.status().contains("allowed"), shop::status);
+    assertLacks(shop.status(), "allowed");
     primary
         .shell("PGPASSWORD=second psql -w -h db1.example.test -U app -c 'select 1' postgres")
         .requireSuccess();

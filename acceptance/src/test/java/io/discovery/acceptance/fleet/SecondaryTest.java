@@ -1,7 +1,8 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
@@ -60,8 +61,8 @@ class SecondaryTest extends Scenario {
         () -> node.shell(dig + " -y hmac-sha256:bind:" + SECRET).output(),
         zone -> zone.contains("10.0.0.2") && zone.contains("XFR size") && !zone.contains("verif"));
     String refused = node.shell(dig).output();
-    assertTrue(refused.contains("Transfer failed"), refused);
-    assertFalse(refused.contains("10.0.0.2"), refused);
+    assertContains(refused, "Transfer failed");
+    assertLacks(refused, "10.0.0.2");
     Eventually.await(
         "the server logs the refusal",
         () -> node.journal("s3"),
@@ -113,7 +114,7 @@ class SecondaryTest extends Scenario {
   @Test
   @Order(5)
   void theServersNotifyBind() {
-    assertTrue(node.journal("named").contains("notify from 127.0.0."), node.journal("named"));
+    assertContains(node.journal("named"), "notify from 127.0.0.");
   }
 
   @Test

@@ -1,11 +1,11 @@
 package io.discovery.acceptance.fleet;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static io.discovery.acceptance.fleet.ShopSite.FIRST;
 import static io.discovery.acceptance.fleet.SiteObserver.FRONT;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.notify.Mail;
@@ -53,7 +53,7 @@ class ShopTest extends Scenario {
     thePromisesAreKept();
     site.commit("unguarded");
     Set<String> findings = observer.takeFindings();
-    assertTrue(findings.toString().contains("notices planned work: balancer"), findings::toString);
+    assertContains(findings.toString(), "notices planned work: balancer");
     observer.undrained = true;
     site.commit("good");
   }
@@ -107,8 +107,7 @@ class ShopTest extends Scenario {
     assertPrints(held, "puppet facts show discovery.restarts.web", "pending");
     String noop = output(held, RUN + "--noop --debug");
     assertContains(noop, "Guarded by web: Package[nginx]", "Service[nginx]: Would have triggered");
-    assertFalse(noop.contains("Guarded by web: Package[discovery]"), noop);
-    assertFalse(noop.contains("Turn of web"), noop);
+    assertLacks(noop, "Guarded by web: Package[discovery]", "Turn of web");
     observer.await("a mail", () -> observer.mails.size() > before);
     assertLinesMatch(List.of(".* web: 1 of 2 down \\(" + down + ".*"), mailsFrom(before));
     assertContains(
@@ -169,9 +168,5 @@ class ShopTest extends Scenario {
 
   private void assertPrints(String host, String command, String part) {
     assertContains(output(host, command), part);
-  }
-
-  private static void assertContains(String text, String... parts) {
-    assertEquals(List.of(), Stream.of(parts).filter(part -> !text.contains(part)).toList(), text);
   }
 }

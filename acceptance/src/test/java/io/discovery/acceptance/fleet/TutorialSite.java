@@ -91,9 +91,9 @@ final class TutorialSite implements AutoCloseable {
     String[] words =
         Stream.concat(Stream.of("-ec", script, archive.toString()), Stream.of(arguments))
             .toArray(String[]::new);
-    Command.of(Path.of("bash"), words).in(Products.PROJECT).within(TIMEOUT).run().requireSuccess();
+    Command.of(Path.of("bash"), words).in(Products.PROJECT).within(TIMEOUT).check();
     machine("puppet").copy(archive, "/srv/delivery.tar");
-    Command.of("rm", archive.toString()).run().requireSuccess();
+    Command.of("rm", archive.toString()).check();
     shell(
         "puppet",
         "rm -rf %1$s; mkdir %1$s; tar -C %1$s -xof /srv/delivery.tar".formatted(directory));

@@ -75,7 +75,7 @@ class GitAtomicityTest {
 
   /** The index that the agent has applied. */
   private static long lastIndex(Agent agent) throws IOException {
-    Json self = agent.http().get("/v1/agent/self").requireSuccess().json();
+    Json self = agent.http().json("/v1/agent/self");
     return Long.parseLong(self.get("Stats").get("raft").get("applied_index").text());
   }
 

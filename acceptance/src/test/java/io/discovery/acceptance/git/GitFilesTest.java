@@ -1,8 +1,8 @@
 package io.discovery.acceptance.git;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
@@ -26,18 +26,16 @@ class GitFilesTest {
     agent.drop(
         name + ".yaml",
         "git_sync: [{name: %s, source: 'file://%s', %s}]".formatted(name, repository.bare(), more));
-    Eventually.await(
-        "the source",
-        () -> agent.http().get("/v1/git/status").body(),
-        text -> text.contains("\"Name\":\"" + name + "\""));
+    Eventually.awaitText(
+        "the source", () -> agent.http().get("/v1/git/status").body(), "\"Name\":\"" + name + "\"");
   }
 
   private static void assertBlocked(Agent agent, String why) throws IOException {
     Map<String, String> before = Keys.below(agent, "", "");
     Command.Finished sync = agent.command("git", "sync", "application").run();
     assertEquals(1, sync.status(), sync.output());
-    assertTrue(sync.err().contains(why), sync.err());
-    assertTrue(agent.logged().contains(why), agent.logged());
+    assertContains(sync.err(), why);
+    assertContains(agent.logged(), why);
     assertEquals(before, Keys.below(agent, "", ""));
   }
 
@@ -53,7 +51,7 @@ class GitFilesTest {
             """);
     try (Agent agent = Agent.server("git-files")) {
       declare(agent, "application", repository, "interval: 1h, validate: true");
-      agent.command("git", "sync").run().requireSuccess();
+      agent.command("git", "sync").check();
       assertEquals(
           Map.of(
               "application/binary",
@@ -67,7 +65,7 @@ class GitFilesTest {
           Keys.below(agent, "", ""));
       assertEquals(
           "u", agent.http().get("/v1/kv/application/a%20dir/%C3%BC%20%3F%23%25+.txt?raw").body());
-      assertTrue(agent.logged().contains("submodules (\"link, module\")"), agent.logged());
+      assertContains(agent.logged(), "submodules (\"link, module\")");
 
       String _ = repository.push("printf new > crlf; head -c 10M /dev/zero > large");
       assertBlocked(agent, "large: the file is larger than 512 KiB");
@@ -77,15 +75,11 @@ class GitFilesTest {
       assertBlocked(agent, "has a character that cannot be printed");
       String _ = repository.push("rm two*; printf 'a: 1\\n b: 2\\n' > broken.yaml");
       assertBlocked(agent, "broken.yaml:2: not valid YAML");
-      assertTrue(agent.command("why", "consul").run().out().contains("broken.yaml:2: "));
-      assertTrue(
-          agent
-              .http()
-              .get("/v1/agent/metrics?format=prometheus")
-              .body()
-              .contains(
-                  "discovery_git_problem{file=\"broken.yaml\",kind=\"file\",line=\"2\",source=\"application\"}"
-                      + " 1"));
+      assertContains(agent.command("why", "consul").run().out(), "broken.yaml:2: ");
+      assertContains(
+          agent.http().get("/v1/agent/metrics?format=prometheus").body(),
+          "discovery_git_problem{file=\"broken.yaml\",kind=\"file\",line=\"2\",source=\"application\"}"
+              + " 1");
 
       declare(
           agent, "application", repository, "interval: 1s, validate: true, exclude: ['broken.*']");
@@ -110,7 +104,7 @@ class GitFilesTest {
           "application-dev",
           repository,
           "path: application-dev, interval: 1s, edits: revert");
-      agent.command("git", "sync").run().requireSuccess();
+      agent.command("git", "sync").check();
       edits(agent);
 
       Path away = Files.move(repository.bare(), home.resolve("away"));
@@ -127,13 +121,9 @@ class GitFilesTest {
       agent.http().put("/v1/kv/application/mine", "by hand").requireSuccess();
       String deletion = repository.push("rm -r application");
       assertBlocked(agent, "the commit deletes 1 of 1 keys");
-      assertTrue(
-          agent
-              .command("git", "diff", "application")
-              .run()
-              .out()
-              .contains("delete  application/a\n"));
-      agent.command("git", "accept", deletion.substring(0, 7)).run().requireSuccess();
+      assertContains(
+          agent.command("git", "diff", "application").run().out(), "delete  application/a\n");
+      agent.command("git", "accept", deletion.substring(0, 7)).check();
       assertEquals(
           Set.of("application-dev/a", "application/mine"), Keys.below(agent, "", "").keySet());
 
@@ -148,24 +138,22 @@ class GitFilesTest {
   private static void edits(Agent agent) throws IOException {
     agent.http().put("/v1/kv/application/a", "edited").requireSuccess();
     agent.http().delete("/v1/kv/application-dev/a").requireSuccess();
-    Eventually.await(
-        "the report",
-        agent::logged,
-        log -> log.contains("keys differ from git name=application keys=application/a"));
+    Eventually.awaitText(
+        "the report", agent::logged, "keys differ from git name=application keys=application/a");
     Map<String, String> expected = Map.of("application/a", "edited", "application-dev/a", "1");
     Eventually.await("the revert", () -> Keys.below(agent, "", ""), expected::equals);
     assertEquals(1, agent.command("git", "status").run().status());
-    agent.command("git", "reset", "application").run().requireSuccess();
+    agent.command("git", "reset", "application").check();
     assertEquals("1", agent.http().get("/v1/kv/application/a?raw").body());
-    agent.command("git", "status").run().requireSuccess();
+    agent.command("git", "status").check();
   }
 
   private static void removal(Agent agent) throws IOException {
     assertEquals(409, agent.http().delete("/v1/git/source/application-dev").status());
     agent.remove("application-dev.yaml");
-    Eventually.await("the removal", agent::logged, log -> log.contains("git source removed"));
-    agent.command("git", "forget", "application-dev").run().requireSuccess();
-    assertFalse(agent.http().get("/v1/git/status").body().contains("application-dev"));
+    Eventually.awaitText("the removal", agent::logged, "git source removed");
+    agent.command("git", "forget", "application-dev").check();
+    assertLacks(agent.http().get("/v1/git/status").body(), "application-dev");
     assertEquals("1", agent.http().get("/v1/kv/application-dev/a?raw").body());
   }
 }

@@ -1,5 +1,7 @@
 package io.discovery.acceptance.git;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -81,8 +83,7 @@ class GitOverSshTest extends Scenario {
   @Test
   @Order(3)
   void aFollowerShowsTheHistoryOfAKey() {
-    String history =
-        follower().command("kv", "history", "hiera/common.yaml").run().requireSuccess().out();
+    String history = follower().command("kv", "history", "hiera/common.yaml").text();
     assertTrue(
         history.matches(
             "(?s)%s  \\S+Z  ops <ops@example.lan>  change\n    motd: two\n\n%s .*motd: one\n"
@@ -106,8 +107,8 @@ class GitOverSshTest extends Scenario {
     String _ = repository.push("echo 'motd: forged' > common.yaml");
     Command.Finished refused = client.command("git", "sync").run();
     assertEquals(1, refused.status());
-    assertTrue(refused.err().contains("presents the host key ssh-ed25519 SHA256:"), refused.err());
-    assertTrue(client.command("git", "status").run().out().contains("blocked: host_key"));
+    assertContains(refused.err(), "presents the host key ssh-ed25519 SHA256:");
+    assertContains(client.command("git", "status").run().out(), "blocked: host_key");
     awaitValue(client, "motd: one\n");
   }
 
@@ -121,7 +122,7 @@ class GitOverSshTest extends Scenario {
   @Test
   @Order(7)
   void theLogHasNoSecret() {
-    assertFalse(servers.leader().logged().contains(SECRET));
+    assertLacks(servers.leader().logged(), SECRET);
   }
 
   /** The distribution has only those parts of SSHD and Bouncy Castle that these keys need. */
@@ -140,7 +141,7 @@ class GitOverSshTest extends Scenario {
     sshd.trust("host");
     sshd.replaceClientKey(options);
     String _ = repository.push("echo 'motd: key %s' > common.yaml".formatted(options));
-    client.command("git", "sync").run().requireSuccess();
+    client.command("git", "sync").check();
     awaitValue(client, "motd: key " + options + "\n");
   }
 
@@ -150,7 +151,7 @@ class GitOverSshTest extends Scenario {
   void aKeyWithAPassphraseIsRefused(String options) {
     sshd.replaceClientKey(options + " -N " + SECRET);
     String error = client.command("git", "sync").run().err();
-    assertTrue(error.contains("a private key without a passphrase"), error);
+    assertContains(error, "a private key without a passphrase");
   }
 
   private Agent follower() {
@@ -238,9 +239,7 @@ class GitOverSshTest extends Scenario {
             "--publicdir=" + home.resolve("var/public"),
             "--modulepath=" + module.getParent())
         .with("LC_ALL", "C.UTF-8")
-        .run()
-        .requireSuccess()
-        .out()
+        .text()
         .strip();
   }
 

@@ -218,7 +218,7 @@ class HostFormsTest {
       await(network, 2, "ip address add fd00::2/64 dev eth0 nodad");
       try (Agent agent =
           Agent.of(network.distribution(1), home, 8500, 8600, "-config-file=agent.json")) {
-        Eventually.await("the agent listens", agent::logged, log -> log.contains("dns listening"));
+        Eventually.awaitText("the agent listens", agent::logged, "dns listening");
         for (String added : List.of("10.0.0.100/32", "fd00::100/64 nodad", "fd00::200/64 nodad")) {
           await(network, 1, "ip address add dev eth0 " + added);
         }
@@ -443,7 +443,7 @@ class HostFormsTest {
           -subj /CN=nodea -addext "subjectAltName=$0" -keyout key.pem -out cert.pem
         openssl pkcs12 -export -in cert.pem -inkey key.pem -out both.p12 -passout pass:password
         """;
-    Command.of("sh", "-ec", script, names).in(home).run().requireSuccess();
+    Command.of("sh", "-ec", script, names).in(home).check();
     char[] password = "password".toCharArray();
     KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
     keys.init(KeyStore.getInstance(home.resolve("both.p12").toFile(), password), password);

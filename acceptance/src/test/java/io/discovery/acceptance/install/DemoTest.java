@@ -1,7 +1,7 @@
 package io.discovery.acceptance.install;
 
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
@@ -63,7 +63,7 @@ class DemoTest {
       continueTo(demo, "for a rendered pool");
     }
     assertListensOnLoopback();
-    assertFalse(output().contains("== 3"), output());
+    assertLacks(output(), "== 3");
     String api = shell.run(". tmp/*/env; echo $DISCOVERY_HTTP_ADDR").strip();
 
     continueTo(demo, "for a look back");
@@ -222,7 +222,7 @@ class DemoTest {
   private void assertEndsCleanly(Process demo, int status) throws IOException {
     Eventually.await("the end", TIMEOUT, this::output, _ -> !demo.isAlive());
     assertEquals(status, demo.exitValue(), output());
-    assertFalse(output().contains("Traceback"), output());
+    assertLacks(output(), "Traceback");
     assertEquals("", shell.run("ls -A tmp"));
     Eventually.await("no process is left", this::processes, List::isEmpty);
   }

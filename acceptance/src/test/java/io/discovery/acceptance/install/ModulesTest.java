@@ -1,9 +1,10 @@
 package io.discovery.acceptance.install;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.git.Sshd;
@@ -36,16 +37,16 @@ class ModulesTest {
   @ParameterizedTest
   @ValueSource(strings = {R10K, "g10k -puppetfile -cachedir cache", "librarian-puppet install"})
   void aToolInstallsAllModulesOverFileAndSshAndACatalogCompiles(String tool) throws IOException {
-    published.modules(modules).run().requireSuccess();
+    published.modules(modules).check();
     String puppetfile = Files.readString(published.file("git/Puppetfile"));
     Shell local = environment("local", puppetfile);
     local.run(tool);
     assertInstalled(local);
     try (Sshd sshd = new Sshd(Files.createDirectory(home.resolve("sshd")))) {
       String overSsh = puppetfile.replace(published.url(), sshd.url(published.directory()));
-      assertFalse(overSsh.contains("file:"), overSsh);
+      assertLacks(overSsh, "file:");
       Shell remote = environment("remote", overSsh);
-      remote.script(tool).with("GIT_SSH_COMMAND", sshd.command()).run().requireSuccess();
+      remote.script(tool).with("GIT_SSH_COMMAND", sshd.command()).check();
       assertInstalled(remote);
       assertCompiles(remote);
     }
@@ -71,7 +72,7 @@ class ModulesTest {
   @Test
   void aWebServerIsEnoughAndAChangedArchiveIsRefused() throws IOException {
     try (WebServer server = new WebServer(home)) {
-      server.published().modules(modules).run().requireSuccess();
+      server.published().modules(modules).check();
       String puppetfile = Files.readString(published.file("archives/Puppetfile"));
       Shell archives = environment("archives", puppetfile);
       archives.run(R10K);
@@ -82,17 +83,16 @@ class ModulesTest {
 
       Shell.changeOneByte(Path.of(git.run("ls $1/discovery_hiera-*", published.file("archives"))));
       Shell changed = environment("changed", puppetfile);
-      String refusal = changed.refuse(R10K);
-      assertTrue(refusal.contains("does not match checksum"), refusal);
+      assertContains(changed.refuse(R10K), "does not match checksum");
       assertFalse(Files.exists(changed.directory().resolve("modules/discovery_hiera")));
     }
   }
 
   @Test
   void equalModulesGetEqualCommitsAndArchivesWhateverTheSettingsOfTheUser() throws IOException {
-    published.modules(modules).run().requireSuccess();
+    published.modules(modules).check();
     String first = identifiers(published);
-    published.modules(published.buildModules().resolve("modules")).run().requireSuccess();
+    published.modules(published.buildModules().resolve("modules")).check();
     assertEquals(first, identifiers(published));
 
     Published other = Published.local(Files.createDirectory(home.resolve("another user")));
@@ -102,14 +102,13 @@ class ModulesTest {
         .with("GIT_CONFIG_GLOBAL", settings.toString())
         .with("GIT_AUTHOR_NAME", "another user")
         .with("TZ", "Asia/Tokyo")
-        .run()
-        .requireSuccess();
+        .check();
     assertEquals(first, identifiers(other));
   }
 
   @Test
   void aChangeContinuesTheHistoryAndNoPublishedVersionChanges() throws IOException {
-    published.modules(modules).run().requireSuccess();
+    published.modules(modules).check();
     List<String> older =
         List.of(
             Files.readString(published.file("git/Puppetfile")),
@@ -119,15 +118,15 @@ class ModulesTest {
     String tag = git.run("git tag");
 
     Files.delete(modules.resolve("discovery_facts/CHANGELOG.md"));
-    String message = published.modules(modules).run().requireSuccess().output();
-    assertTrue(message.contains("The tag " + tag + " stays where it is"), message);
+    String message = published.modules(modules).check().output();
+    assertContains(message, "The tag " + tag + " stays where it is");
     assertEquals(first + "\n" + first, git.run("git rev-parse main~ $1", tag));
     Shell newer = environment("newer", Files.readString(published.file("git/Puppetfile")));
     newer.run(R10K);
     assertInstalled(newer);
 
     git.run("sed -i 's/\"version\": \"/&9/' $1", modules.resolve("discovery_facts/metadata.json"));
-    published.modules(modules).run().requireSuccess();
+    published.modules(modules).check();
     String next = git.run("git tag --points-at main");
     assertEquals(tag.replace("v", "v9"), next);
     assertNotEquals(older.getFirst(), Files.readString(published.file("git/Puppetfile")));
@@ -154,7 +153,7 @@ class ModulesTest {
   /** Compiles a service whose port the Hiera module reads from an agent. */
   private static void assertCompiles(Shell environment) {
     try (Agent agent = Agent.server("modules")) {
-      agent.command("kv", "put", "hiera", "{\"port\": 4711}").run().requireSuccess();
+      agent.command("kv", "put", "hiera", "{\"port\": 4711}").check();
       String catalog =
           environment
               .script(
@@ -174,10 +173,9 @@ class ModulesTest {
                   """,
                   agent.httpPort())
               .withoutCloudFacts()
-              .run()
-              .requireSuccess()
+              .check()
               .output();
-      assertTrue(catalog.contains("\\\"port\\\": 4711"), catalog);
+      assertContains(catalog, "\\\"port\\\": 4711");
     }
   }
 

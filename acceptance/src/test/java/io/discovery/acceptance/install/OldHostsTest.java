@@ -1,7 +1,8 @@
 package io.discovery.acceptance.install;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -65,7 +66,7 @@ class OldHostsTest {
             glibc,
             Distribution.BUILT.home().toString(),
             old.home().toString());
-    String libraries = setup.within(SETUP).run().requireSuccess().out().strip();
+    String libraries = setup.within(SETUP).text().strip();
     Command.Finished version = old.command("version").run();
     assumeFalse(version.err().contains("version `GLIBC_"), "this JDK needs a newer C library");
     version.requireSuccess();
@@ -80,7 +81,7 @@ class OldHostsTest {
       assertMapped(agent, libraries);
       agent.signal("INT");
       agent.awaitEnd();
-      assertFalse(agent.logged().contains("Exception"), agent.logged());
+      assertLacks(agent.logged(), "Exception");
     }
   }
 
@@ -93,8 +94,7 @@ class OldHostsTest {
         "[ \"$1\" != agent ] || [ -e started ] || { : >started; exec 300<started; }";
     String always = "ulimit -n 400; trap '' INT";
     Command.of("sed", "-i", "-e", "1a " + always, "-e", "1a " + firstStart, "" + old.launcher())
-        .run()
-        .requireSuccess();
+        .check();
   }
 
   private static void assertMapped(Agent agent, String libraries) throws IOException {
@@ -161,16 +161,15 @@ class OldHostsTest {
   }
 
   private static void theCommandWorks(Agent agent) {
-    agent.command("kv", "put", "host", "old").run().requireSuccess();
-    assertEquals("old\n", agent.command("kv", "get", "host").run().requireSuccess().out());
-    String locked = agent.command("lock", "jobs", "echo locked").run().requireSuccess().out();
-    assertTrue(locked.contains("locked\n"), locked);
+    agent.command("kv", "put", "host", "old").check();
+    assertEquals("old\n", agent.command("kv", "get", "host").text());
+    assertContains(agent.command("lock", "jobs", "echo locked").text(), "locked\n");
   }
 
   private static void aRestartKeepsNoDescriptor(Agent agent) {
     Command descriptors = Command.of("ls", "-l", "/proc/" + agent.process().pid() + "/fd");
-    assertTrue(descriptors.run().out().contains("/started\n"));
-    agent.command("restart").run().requireSuccess();
+    assertContains(descriptors.run().out(), "/started\n");
+    agent.command("restart").check();
     agent.ready();
     String after = descriptors.run().out();
     assertTrue(after.contains("socket:") && !after.contains("/started\n"), after);

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.install;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,7 +30,7 @@ class OtherHostsTest {
     assumeTrue(System.getProperty("user.name").equals("root"), "debootstrap needs root");
     Shell shell = new Shell(home);
     try (WebServer server = new WebServer(home)) {
-      server.published().packages("apt", "1.0", Distribution.BUILT.home()).run().requireSuccess();
+      server.published().packages("apt", "1.0", Distribution.BUILT.home()).check();
       shell.run(
           """
           . "$1/spec/bin/debian-suite.bash"
@@ -48,7 +49,7 @@ class OtherHostsTest {
               rm -rf --one-file-system root
               """);
       assertFalse(output.matches("(?sm).*(^[WNE]: |[Ww]arning).*"), output);
-      assertTrue(output.contains("Setting up discovery (1.0)"), output);
+      assertContains(output, "Setting up discovery (1.0)");
     }
   }
 
@@ -67,9 +68,8 @@ class OtherHostsTest {
             Published.PROJECT,
             System.getProperty("user.home"))
         .with("JAVA25_HOME", System.getProperty("java.home"))
-        .run()
-        .requireSuccess();
-    Published.local(home).packages("apt", "1.0", home.resolve("arm64")).run().requireSuccess();
+        .check();
+    Published.local(home).packages("apt", "1.0", home.resolve("arm64")).check();
     String depends = shell.run("dpkg-deb --field published/apt/pool/*_arm64.deb Depends");
     assertTrue(depends.matches("libc6 \\(.*\\), libgcc-s1, libstdc\\+\\+6, zlib1g"), depends);
     assertEquals("", shell.run("find arm64 -name '*.debuginfo'"));

@@ -1,5 +1,7 @@
 package io.discovery.acceptance.install;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,7 @@ class PackagesTest {
 
   @TempDir private Path home;
   private Shell shell;
-  private WebServer server;
+  @AutoClose private WebServer server;
   private Published published;
   private Path minimal;
 
@@ -61,15 +63,10 @@ class PackagesTest {
         """);
   }
 
-  @AfterEach
-  void stop() {
-    server.close();
-  }
-
   @Test
   void aptReadsTheIndexByItsHashWithoutAWarningAndRefusesOneChangedByte() throws IOException {
-    published.packages("apt", "1.0", minimal).run().requireSuccess();
-    assertEquals("", shell.script(UPDATE).run().requireSuccess().err());
+    published.packages("apt", "1.0", minimal).check();
+    assertEquals("", shell.script(UPDATE).check().err());
     String index =
         server.requests().stream()
             .filter(path -> path.contains("/by-hash/"))
@@ -78,29 +75,28 @@ class PackagesTest {
 
     Path deb = Path.of(shell.run("ls $PWD/published/apt/pool/*"));
     Shell.changeOneByte(deb);
-    assertContains("Hash Sum mismatch", shell.refuse(APT + "apt-get download discovery"));
+    assertContains(shell.refuse(APT + "apt-get download discovery"), "Hash Sum mismatch");
     Shell.changeOneByte(deb);
     shell.run(APT + "rm -f discovery_*; apt-get download discovery && cmp discovery_*.deb $1", deb);
 
     Shell.changeOneByte(published.file(index.substring(1)));
-    assertContains("Hash Sum mismatch", shell.refuse(UPDATE));
+    assertContains(shell.refuse(UPDATE), "Hash Sum mismatch");
     shell.run("sed -i 's/^Label: d/Label: e/' published/apt/dists/stable/InRelease");
-    assertContains("is not signed", shell.refuse(UPDATE));
+    assertContains(shell.refuse(UPDATE), "is not signed");
   }
 
   @Test
   void eachChangedSnapshotGetsAHigherVersionAndOldVersionsStay() throws IOException {
-    String message =
-        published.packages("apt", "1.0-SNAPSHOT", minimal).run().requireSuccess().err();
-    assertContains("Created a signing key without a passphrase in " + home, message);
+    String message = published.packages("apt", "1.0-SNAPSHOT", minimal).check().err();
+    assertContains(message, "Created a signing key without a passphrase in " + home);
     String indexes = shell.run("find published/apt -path '*/SHA256/*'");
-    message = published.packages("apt", "1.0-SNAPSHOT", minimal).run().requireSuccess().err();
-    assertFalse(message.contains("Created"), message);
+    message = published.packages("apt", "1.0-SNAPSHOT", minimal).check().err();
+    assertLacks(message, "Created");
     assertEquals(List.of("1.0~snapshot1"), versions());
 
     Files.writeString(minimal.resolve("LICENSE"), "second");
-    published.packages("apt", "1.0-SNAPSHOT", minimal).run().requireSuccess();
-    published.packages("apt", "1.0", minimal).run().requireSuccess();
+    published.packages("apt", "1.0-SNAPSHOT", minimal).check();
+    published.packages("apt", "1.0", minimal).check();
     assertEquals(List.of("1.0", "1.0~snapshot2", "1.0~snapshot1"), versions());
     indexes.lines().forEach(index -> assertTrue(Files.exists(home.resolve(index)), index));
     shell.run(APT + "apt-get download discovery=1.0~snapshot1");
@@ -108,7 +104,7 @@ class PackagesTest {
     Files.writeString(minimal.resolve("LICENSE"), "third");
     assertRefused("with --version, such as 1.0+1", published.packages("apt", "1.0", minimal));
     shell.run("rm published/apt/pool/*snapshot1*");
-    published.packages("apt", "1.0+1", minimal).run().requireSuccess();
+    published.packages("apt", "1.0+1", minimal).check();
     assertEquals(List.of("1.0+1", "1.0", "1.0~snapshot2"), versions());
   }
 
@@ -124,7 +120,7 @@ class PackagesTest {
           keyring);
       Command named = published.packages("apt", "1.0", minimal).with("GNUPGHOME", keyring);
       assertRefused("no secret key 'nobody'", named.with("DISCOVERY_KEY", "nobody"));
-      named.with("DISCOVERY_KEY", "ops@example.test").run().requireSuccess();
+      named.with("DISCOVERY_KEY", "ops@example.test").check();
       Command rpm =
           published
               .packages("rpm", "1.0", minimal)
@@ -133,9 +129,9 @@ class PackagesTest {
       assertRefused("Name an RSA key", rpm);
       // A repository that an earlier version has signed with this key still gets updates.
       shell.run("mkdir published/rpm");
-      assertContains("not an RSA key", rpm.run().requireSuccess().err());
+      assertContains(rpm.check().err(), "not an RSA key");
       assertEquals(List.of("1.0"), versions());
-      assertContains("ops@example.test", shell.run("gpg --show-keys published/discovery.asc"));
+      assertContains(shell.run("gpg --show-keys published/discovery.asc"), "ops@example.test");
       assertFalse(Files.exists(home.resolve("data")), "no second key");
     } finally {
       shell.run("GNUPGHOME=$1 gpgconf --kill gpg-agent", keyring);
@@ -146,13 +142,12 @@ class PackagesTest {
 
   @Test
   void theRpmIsSignedAndInstallsTheFilesOfTheDebianPackage() throws IOException {
-    published.packages("apt,rpm", "1.0", Distribution.BUILT.home()).run().requireSuccess();
+    published.packages("apt,rpm", "1.0", Distribution.BUILT.home()).check();
     Path rpm = Path.of(shell.run("ls $PWD/published/rpm/*.rpm"));
     shell.run("rpmkeys --dbpath $PWD/keys --import published/discovery.asc");
     String check = "rpm --dbpath $PWD/keys -Kv $1";
     String checked = shell.run(check, rpm);
-    assertContains("RSA/SHA256 Signature", checked);
-    assertContains("Payload SHA256 digest: OK", checked);
+    assertContains(checked, "RSA/SHA256 Signature", "Payload SHA256 digest: OK");
     checked.lines().skip(1).forEach(line -> assertTrue(line.endsWith(": OK"), checked));
     String query = "rpm --dbpath $PWD/keys -qp $1 --qf \"$2\"";
     assertEquals("8", shell.run(query, rpm, "%{FILEDIGESTALGO}"), "SHA-256");
@@ -170,10 +165,10 @@ class PackagesTest {
             .toList());
     // In an empty database, everything that the package does not provide itself is missing.
     String missing = shell.refuse("rpm --dbpath $PWD/keys --install --test $1", rpm);
-    assertContains("libc.so.6(GLIBC_2.28)", missing);
-    assertFalse(missing.contains("(discovery)") || missing.contains("libj"), missing);
+    assertContains(missing, "libc.so.6(GLIBC_2.28)");
+    assertLacks(missing, "(discovery)", "libj");
     Shell.changeOneByte(rpm);
-    assertContains("BAD", shell.refuse(check, rpm));
+    assertContains(shell.refuse(check, rpm), "BAD");
     Shell.changeOneByte(rpm);
 
     assumeTrue(System.getProperty("user.name").equals("root"), "rpm --root needs root");
@@ -194,18 +189,18 @@ class PackagesTest {
   @Test
   void dnfListsAllVersionsAndRefusesAChangedIndex() throws IOException {
     assumeTrue(System.getProperty("user.name").equals("root"), "dnf --installroot needs root");
-    published.packages("rpm", "1.0-SNAPSHOT", minimal).run().requireSuccess();
-    published.packages("rpm", "1.0", minimal).run().requireSuccess();
+    published.packages("rpm", "1.0-SNAPSHOT", minimal).check();
+    published.packages("rpm", "1.0", minimal).check();
     assertFalse(Files.exists(published.file("apt")));
     String query =
         DNF + "--setopt=discovery.skip_if_unavailable=false repoquery --qf '%{version} '";
-    String listed = shell.script(query).run().requireSuccess().out().strip();
+    String listed = shell.script(query).text().strip();
     assertEquals(List.of("1.0", "1.0~snapshot1"), List.of(listed.split("\\s+")));
     shell.run("rm -r root; sed -i 's/<revision>1/<revision>2/' published/rpm/repodata/repomd.xml");
-    assertContains("signature", shell.refuse(query));
+    assertContains(shell.refuse(query), "signature");
     // Without the option, this repository does not make all of dnf fail.
     Command lenient = shell.script(DNF + "--setopt=skip_if_unavailable=false repoquery");
-    assertEquals("", lenient.run().requireSuccess().out());
+    assertEquals("", lenient.text());
   }
 
   /** Returns the step that makes a release, with another key than that of the site. */
@@ -231,7 +226,7 @@ class PackagesTest {
 
   @Test
   void aReleaseIsCompleteAndJoinsTheOlderVersionsOfASite() throws IOException {
-    release("made", "apt,rpm", "1.1").run().requireSuccess();
+    release("made", "apt,rpm", "1.1").check();
     assertRefused("is not empty", release("made", "apt", "1.2"));
     shell.run(
         """
@@ -262,25 +257,25 @@ class PackagesTest {
     String names = "Maintainer: R & D <ops@example.test>\nHomepage: " + source;
     assertEquals(names, shell.run("dpkg-deb --field moved/apt/pool/*.deb Maintainer Homepage"));
     assertContains(
-        names,
         shell.run(
             "rpm --dbpath ~/keys -qp moved/rpm/*.rpm --qf 'Maintainer: %{PACKAGER}\\n"
-                + "Homepage: %{URL}'"));
+                + "Homepage: %{URL}'"),
+        names);
 
-    published.packages("apt", "1.0", minimal).run().requireSuccess();
+    published.packages("apt", "1.0", minimal).check();
     Shell.changeOneByte(home.resolve("moved/NOTES.md"));
     assertRefused("does not match its SHA256SUMS", publish("moved", "--apt"));
     Shell.changeOneByte(home.resolve("moved/NOTES.md"));
     shell.run("touch moved/apt/pool/unlisted.deb");
-    publish("moved", "--apt --rpm").run().requireSuccess();
+    publish("moved", "--apt --rpm").check();
     assertEquals(List.of("1.1", "1.0"), versions());
     assertFalse(Files.exists(published.file("apt/pool/unlisted.deb")));
     shell.run("rpmkeys --dbpath ~/keys --import published/discovery.asc");
-    assertContains("signatures OK", shell.run("rpm --dbpath ~/keys -K published/rpm/*.rpm"));
-    assertContains(published.url(), Files.readString(published.file("git/Puppetfile")));
+    assertContains(shell.run("rpm --dbpath ~/keys -K published/rpm/*.rpm"), "signatures OK");
+    assertContains(Files.readString(published.file("git/Puppetfile")), published.url());
     assertContains(
-        "\"source\": \"" + source + '"',
-        shell.run("git -C published/git/discovery_hiera.git show main:metadata.json"));
+        shell.run("git -C published/git/discovery_hiera.git show main:metadata.json"),
+        "\"source\": \"" + source + '"');
 
     shell.run("sed -i 's/$/0/' published/versions");
     assertRefused("with other content", publish("moved", "--apt"));
@@ -302,7 +297,7 @@ class PackagesTest {
         "--key ops | --key signs only with --apt or --rpm",
       })
   void aWrongOptionIsRefusedBeforeTheBuild(String options, String message) {
-    assertContains(message, shell.refuse("\"$1/run\" --package $2", Published.PROJECT, options));
+    assertContains(shell.refuse("\"$1/run\" --package $2", Published.PROJECT, options), message);
   }
 
   private List<String> versions() {
@@ -313,10 +308,6 @@ class PackagesTest {
   private static void assertRefused(String message, Command command) {
     Command.Finished finished = command.run();
     assertEquals(1, finished.status(), finished::output);
-    assertContains(message, finished.err());
-  }
-
-  private static void assertContains(String part, String text) {
-    assertTrue(text.contains(part), text);
+    assertContains(finished.err(), message);
   }
 }

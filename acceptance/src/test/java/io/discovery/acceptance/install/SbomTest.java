@@ -1,5 +1,6 @@
 package io.discovery.acceptance.install;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -66,11 +67,10 @@ class SbomTest {
   @Test
   void itHasTheVersionsOfTheAgentAndOfItsJava() {
     String version = Json.of(text).get("metadata").get("component").get("version").text();
-    String agent = Distribution.BUILT.command("version").run().requireSuccess().out();
-    assertTrue(agent.contains(version.replace("-SNAPSHOT", "")), agent);
+    assertContains(Distribution.BUILT.command("version").text(), version.replace("-SNAPSHOT", ""));
     Json runtime = Json.of(text).get("components").where("name", "openjdk");
     String java = Command.of(HOME.resolve("runtime/bin/java"), "-version").run().output();
-    assertTrue(java.contains("version \"" + runtime.get("version").text() + "\""), java);
+    assertContains(java, "version \"" + runtime.get("version").text() + "\"");
   }
 
   @Test
@@ -151,9 +151,7 @@ class SbomTest {
   private static List<String> inImage() {
     Path jimage = Path.of(System.getProperty("java.home"), "bin", "jimage");
     return Command.of(jimage, "list", "--include=/discovery/**", HOME.resolve(IMAGE).toString())
-        .run()
-        .requireSuccess()
-        .out()
+        .text()
         .lines()
         .map(String::strip)
         .toList();

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.notify;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.discovery.acceptance.Agent;
@@ -56,7 +56,7 @@ class AlertmanagerTest {
       db.fail("disk full");
       awaitFiring(alertmanager, "warning");
       Json first = alertmanager.alerts().getFirst();
-      assertTrue(first.get("annotations").get("description").text().contains("disk full"));
+      assertContains(first.get("annotations").get("description").text(), "disk full");
 
       alertmanager.stop();
       alertmanager.start();
@@ -75,7 +75,7 @@ class AlertmanagerTest {
       awaitStatus(agent, 0, "db: 1 of 2 down");
 
       // An acknowledgement does not cover the loss of the last instance.
-      agent.command("ack", "db", "-reason", "known").run().requireSuccess();
+      agent.command("ack", "db", "-reason", "known").check();
       db.set("db2", "critical", "");
       awaitFiring(alertmanager, "urgent");
       db.recover();

@@ -1,5 +1,7 @@
 package io.discovery.acceptance.notify;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -62,8 +64,8 @@ class DeliveryTest {
       assertEquals(
           "\0u\0s3cr3t",
           new String(Base64.getDecoder().decode(smtp.logins.getFirst()), StandardCharsets.UTF_8));
-      String dialogue = agent.command("notify", "-test").run().requireSuccess().out();
-      assertTrue(dialogue.contains("> AUTH PLAIN (hidden)\n< 235"), dialogue);
+      String dialogue = agent.command("notify", "-test").text();
+      assertContains(dialogue, "> AUTH PLAIN (hidden)\n< 235");
 
       smtp.recipientReply = "550 no such user";
       new ExternalService(agent, "web").fail("refused");
@@ -73,17 +75,14 @@ class DeliveryTest {
           text -> text.matches("(?s).*do not reach ops@example.lan.*550 no such user.*"));
       assertTrue(
           agent.logged().matches("(?s).*will be repeated.*550 no such user.*"), agent.logged());
-      assertTrue(
-          agent
-              .http()
-              .get("/v1/agent/metrics?format=prometheus")
-              .body()
-              .contains("discovery_notify_failing{contact=\"ops@example.lan\"} 1"));
+      assertContains(
+          agent.http().get("/v1/agent/metrics?format=prometheus").body(),
+          "discovery_notify_failing{contact=\"ops@example.lan\"} 1");
       smtp.recipientReply = "250 ok";
       Eventually.awaitTrue(
           "the refused mail", () -> smtp.mails.getLast().subject().contains("web: nobody answers"));
       assertFalse((dialogue + agent.logged()).contains(smtp.logins.getFirst()));
-      assertFalse(agent.logged().contains("s3cr3t"));
+      assertLacks(agent.logged(), "s3cr3t");
     }
   }
 
@@ -131,15 +130,12 @@ class DeliveryTest {
       assertTrue(mail.header("Content-Type").startsWith("text/plain"), mail.raw());
       String quoted = "    | <!channel> ```{{since}} $(id)\n    | .\n    | Subject: forged ä\n";
       assertTrue(mail.text().contains(quoted), mail.raw());
-      assertTrue(Json.of(Files.readString(file)).get("Text").text().contains(quoted));
-      assertTrue(
-          Json.of(received.getOrDefault("/chat", ""))
-              .get("text")
-              .text()
-              .contains("&lt;!channel&gt; '''"));
+      assertContains(Json.of(Files.readString(file)).get("Text").text(), quoted);
+      assertContains(
+          Json.of(received.getOrDefault("/chat", "")).get("text").text(), "&lt;!channel&gt; '''");
       Json alert = Json.of(received.getOrDefault("/alerts", "")).get(0);
       assertEquals("urgent", alert.get("labels").get("severity").text());
-      assertTrue(alert.get("annotations").get("description").text().contains(quoted));
+      assertContains(alert.get("annotations").get("description").text(), quoted);
     } finally {
       hooks.stop(0);
     }

@@ -119,7 +119,7 @@ class ExternalFailoverTest {
 
   /** How many services each runner has. */
   private static List<Long> loads(Agent agent) throws IOException {
-    return agent.http().get("/v1/external/services").requireSuccess().json().elements().stream()
+    return agent.http().json("/v1/external/services").elements().stream()
         .collect(Collectors.groupingBy(each -> each.get("Runner").text(), Collectors.counting()))
         .values()
         .stream()
@@ -128,7 +128,7 @@ class ExternalFailoverTest {
   }
 
   private static Stream<Json> checks(Agent agent) throws IOException {
-    return agent.http().get("/v1/health/state/any").requireSuccess().json().elements().stream()
+    return agent.http().json("/v1/health/state/any").elements().stream()
         .filter(each -> each.get("Node").text().startsWith("host"));
   }
 

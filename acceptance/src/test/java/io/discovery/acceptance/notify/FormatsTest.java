@@ -1,5 +1,6 @@
 package io.discovery.acceptance.notify;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -130,7 +131,7 @@ class FormatsTest {
       awaitOpen(open, "warning");
       Json payload = pagerDuty.await("/v2/enqueue", 1).getFirst().json().get("payload");
       assertEquals("db", payload.get("component").text());
-      assertTrue(payload.get("custom_details").get("text").text().contains("disk full"));
+      assertContains(payload.get("custom_details").get("text").text(), "disk full");
       db.set("db2", "critical", "");
       awaitOpen(open, "critical");
       db.recover();

@@ -1,7 +1,8 @@
 package io.discovery.acceptance.notify;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
@@ -58,8 +59,8 @@ class LostMessagesTest {
           "three mails", () -> smtp.mails.size() == 3 || agent.logged().contains("is lost"));
       assertEquals(3, smtp.mails.size(), agent.logged());
       assertTrue(smtp.refusals.isEmpty());
-      assertTrue(agent.logged().contains("cannot decode AUTH PLAIN <hidden>"), agent.logged());
-      assertFalse(agent.logged().contains(smtp.logins.getFirst()), agent.logged());
+      assertContains(agent.logged(), "cannot decode AUTH PLAIN <hidden>");
+      assertLacks(agent.logged(), smtp.logins.getFirst());
     }
   }
 
@@ -75,9 +76,8 @@ class LostMessagesTest {
       new ExternalService(agent, "db").fail("refused");
       hooks.await("/chat", 1);
       // The attempts of the mails end after 30 s, and are logged then.
-      String log =
-          Eventually.await("the delivery", agent::logged, text -> text.contains(" delivered con"));
-      assertFalse(log.contains("not delivered yet"), log);
+      String log = Eventually.awaitText("the delivery", agent::logged, " delivered con");
+      assertLacks(log, "not delivered yet");
     }
   }
 
@@ -90,7 +90,7 @@ class LostMessagesTest {
       ExternalService db = new ExternalService(agent, "db", "chat");
       db.fail("refused");
       Eventually.awaitTrue("the failure", () -> agent.logged().contains("no channel of that name"));
-      assertFalse(agent.logged().contains("is lost"), agent.logged());
+      assertLacks(agent.logged(), "is lost");
       hooks.answer(
           "/chat",
           it ->
@@ -98,12 +98,12 @@ class LostMessagesTest {
       agent.drop(
           "notify.yaml",
           "notify: {hold: 1s, channels: {chat: {url: '%s'}}}".formatted(hooks.url("/chat")));
-      assertTrue(hooks.await("/chat", 1).getFirst().body().contains("db: nobody answers"));
+      assertContains(hooks.await("/chat", 1).getFirst().body(), "db: nobody answers");
       db.recover();
-      Eventually.await(
+      Eventually.awaitText(
           "the count",
           () -> agent.http().get("/v1/agent/metrics?format=prometheus").body(),
-          text -> text.contains("discovery_notify_lost_total 1\n"));
+          "discovery_notify_lost_total 1\n");
     }
   }
 
@@ -122,17 +122,14 @@ class LostMessagesTest {
       agent.drop("notify.yaml", settings.formatted(hooks.url("/"), right));
       awaitFailing(agent);
       assertEquals(right, hooks.requests("/").getLast().json().get("routing_key").text());
-      assertFalse(agent.logged().contains("is lost"), agent.logged());
+      assertLacks(agent.logged(), "is lost");
     }
   }
 
   private static void awaitFailing(Agent agent, String... contacts) {
     Eventually.await(
         "the failures of " + List.of(contacts),
-        () ->
-            agent.http().get("/v1/notify/status").json().get("Failures").elements().stream()
-                .map(each -> each.get("Contact").text())
-                .toList(),
+        () -> agent.http().get("/v1/notify/status").json().get("Failures").texts("Contact"),
         List.of(contacts)::equals);
   }
 
@@ -160,7 +157,7 @@ class LostMessagesTest {
       Eventually.awaitTrue(
           "the end of the failure of a",
           () -> {
-            agent.command("notify", "-test").run().requireSuccess();
+            agent.command("notify", "-test").check();
             return agent.http().get("/v1/notify/status").json().get("Failures").elements().size()
                 == 1;
           });

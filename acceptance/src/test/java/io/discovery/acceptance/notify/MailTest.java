@@ -1,7 +1,8 @@
 package io.discovery.acceptance.notify;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -28,12 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class MailTest {
   private static final String HOLD = System.getProperty("notify.hold", "3s");
-
-  private static void assertContains(String text, String... parts) {
-    for (String part : parts) {
-      assertTrue(text.contains(part), part + " is missing in:\n" + text);
-    }
-  }
 
   private static ServerSocket listen(int port) throws IOException {
     return new ServerSocket(port, 10_000, InetAddress.getLoopbackAddress());
@@ -114,10 +109,7 @@ class MailTest {
   }
 
   private static void acknowledge(Agent client) {
-    client
-        .command("ack", "puppetmaster", "-reason", "new disk", "-author", "ops")
-        .run()
-        .requireSuccess();
+    client.command("ack", "puppetmaster", "-reason", "new disk", "-author", "ops").check();
     Eventually.await(
         "the acknowledgement",
         () -> client.command("why", "puppetmaster").run().out(),
@@ -142,7 +134,7 @@ class MailTest {
     assertEquals(dead.header("Message-ID"), back.header("References"));
 
     // It follows every mail that the steps above may have caused.
-    Command.Finished test = client.command("notify", "-test").run().requireSuccess();
+    Command.Finished test = client.command("notify", "-test").check();
     assertContains(
         test.out(),
         "< 220 mail.example.lan",
@@ -172,10 +164,8 @@ class MailTest {
           "notify: {contacts: [nobody@example.lan, ops@other.example], hold: 1s, smtp: {port: %d}}";
       agent.drop("notify.yaml", settings.formatted(postfix.port()));
       new ExternalService(agent, "db").fail("refused");
-      Eventually.await(
-          "both refusals",
-          () -> agent.command("notify").run().out(),
-          text -> text.contains("550 5.1.1") && text.contains("554 5.7.1"));
+      Eventually.awaitText(
+          "both refusals", () -> agent.command("notify").run().out(), "550 5.1.1", "554 5.7.1");
       assertEquals(1, agent.http().get("/v1/notify/status").json().get("Waiting").number());
       agent.drop("notify.yaml", settings.formatted(relay.port()));
       Eventually.awaitTrue(
@@ -208,17 +198,13 @@ class MailTest {
                   home,
                   List.of("-config-file=" + home.resolve("agent.yaml")))
               .ready()) {
-        Eventually.await(
-            "notifications are on", agent::logged, log -> log.contains("notifications are on"));
+        Eventually.awaitText("notifications are on", agent::logged, "notifications are on");
         Command.Finished unknown = agent.command("notify", "-test").run();
         assertEquals(1, unknown.status(), unknown.output());
-        assertFalse(unknown.out().contains("MAIL FROM"), unknown.out());
+        assertLacks(unknown.out(), "MAIL FROM");
         Files.copy(postfix.certificate(), authorities);
         assertContains(
-            agent.command("notify", "-test").run().requireSuccess().out(),
-            "> STARTTLS",
-            "> MAIL FROM",
-            "delivered");
+            agent.command("notify", "-test").text(), "> STARTTLS", "> MAIL FROM", "delivered");
         assertContains(postfix.await(1).header("Received"), "ESMTPS");
       }
     }

@@ -50,8 +50,7 @@ class MissingServiceTest {
                   .formatted(home, Distribution.BUILT.launcher()))
           .with("DISCOVERY_HTTP_ADDR", "127.0.0.1:" + server.httpPort())
           .with("LC_ALL", "C.UTF-8")
-          .run()
-          .requireSuccess();
+          .check();
       assertEquals(
           "web:1\n", server.http().get("/v1/kv/discovery/expected/web1.example.lan?raw").body());
       Eventually.awaitTrue("a mail", () -> !smtp.mails.isEmpty());

@@ -1,5 +1,7 @@
 package io.discovery.acceptance.notify;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -139,11 +141,11 @@ class WebhookTest {
                   hooks.url("/hooks/s3cr3t-path-0001?key=s3cr3t-query"),
                   "[/bin/ls, /absent/s3cr3t-argument]"));
       String check =
-          Eventually.await(
+          Eventually.awaitText(
               "the check's output",
               () -> agent.http().get("/v1/agent/checks").body(),
-              text -> text.contains("no_service"));
-      assertFalse(check.contains("s3cr3t"), check);
+              "no_service");
+      assertLacks(check, "s3cr3t");
       new ExternalService(agent, "db").fail("refused");
       String status =
           Eventually.await(
@@ -156,14 +158,14 @@ class WebhookTest {
       awaitLog(agent, "watch handler failed[^\n]*ls: ");
       awaitLog(agent, "contact=pager[^\n]*ls: ");
       String shown = status + "\n" + agent.logged() + agent.http().get("/v1/agent/metrics").body();
-      assertFalse(shown.contains("s3cr3t"), shown);
+      assertLacks(shown, "s3cr3t");
       assertFalse(shown.matches("(?s).*(Failures|notify:|watches:)[^\n]*no_service.*"), shown);
-      assertFalse(status.contains("ls: "), status);
+      assertLacks(status, "ls: ");
 
       // An operator needs the receiver's reason.
       String test = agent.command("notify", "-test").run().out();
-      assertTrue(test.contains("< no_service <hidden>") && test.contains("ls: "), test);
-      assertFalse(test.contains("s3cr3t"), test);
+      assertContains(test, "< no_service <hidden>", "ls: ");
+      assertLacks(test, "s3cr3t");
     }
   }
 }

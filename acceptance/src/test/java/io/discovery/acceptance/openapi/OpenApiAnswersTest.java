@@ -40,8 +40,7 @@ class OpenApiAnswersTest {
     Path home = Distribution.directory("openapi");
     Description description;
     try (Agent agent = securedServer(home)) {
-      description =
-          new Description(agent.ready().http().get("/v1/agent/openapi").requireSuccess().body());
+      description = new Description(agent.ready().http().text("/v1/agent/openapi"));
       CheckedClient anonymous = new CheckedClient(description, agent, Map.of());
       String secret = UUID.randomUUID().toString();
       anonymous.put("acl/bootstrap", "{'BootstrapSecret': '" + secret + "'}");
@@ -80,7 +79,7 @@ class OpenApiAnswersTest {
          "policies": [{"name": "web", "certnames": ["web1"], "rules": "operator = \\"read\\""}]}
         """
             .formatted(authority.configuration("nodea"), home));
-    return Agent.server(Distribution.BUILT, home, List.of());
+    return Agent.server(home);
   }
 
   private static void severalServers(Description description) throws IOException {
@@ -122,18 +121,12 @@ class OpenApiAnswersTest {
 
   private static void otherDatacenter(CheckedClient api, int serverPort) throws IOException {
     Path directory = Distribution.directory("openapi-paris");
-    int http = Ports.free();
-    int dns = Ports.free();
-    Path file =
-        Files.writeString(
-            directory.resolve("agent.json"),
-            """
-            {"server": true, "bootstrap_expect": 1, "datacenter": "paris", "node_name": "paris1",
-             "bind_addr": "127.0.0.4", "data_dir": "%s/data", "retry_join_wan": ["127.0.0.1"],
-             "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d}}
-            """
-                .formatted(directory, http, dns, serverPort, Ports.free()));
-    try (Agent paris = Agent.of(directory, http, dns, "-config-file=" + file)) {
+    String keys =
+        """
+        "server": true, "bootstrap_expect": 1, "datacenter": "paris", "node_name": "paris1",
+        "bind_addr": "127.0.0.4", "retry_join_wan": ["127.0.0.1"]
+        """;
+    try (Agent paris = Agent.withKeys(directory, serverPort, Ports.free(), keys)) {
       paris.ready();
       api.await("PUT", "agent/join/127.0.0.4:" + serverPort + "?wan", "");
       api.await("operator/datacenters", "paris1");

@@ -30,8 +30,6 @@ class RouteExamplesTest {
     String script = page.commands(block).replace(":8500/", ":" + agent.httpPort() + "/");
     return Command.of("bash", "-euo", "pipefail", "-c", script)
         .with("no_proxy", "localhost")
-        .run()
-        .requireSuccess()
-        .out();
+        .text();
   }
 }

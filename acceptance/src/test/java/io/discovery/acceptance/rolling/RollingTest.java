@@ -1,7 +1,8 @@
 package io.discovery.acceptance.rolling;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
@@ -19,7 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -28,8 +29,11 @@ class RollingTest {
   private static final int POSTPONED = 75;
   private static final Path HOME = Distribution.directory("rolling-files");
   private static final Path AUDIT = HOME.resolve("audit.log");
+
+  @AutoClose
   private static final Servers servers =
       new Servers("rolling", 1, 1, _ -> "\"audit\": {\"path\": \"%s\"}".formatted(AUDIT));
+
   private static Agent server;
   private static Agent a;
   private static Agent b;
@@ -39,11 +43,6 @@ class RollingTest {
     server = servers.start().ready();
     a = servers.client("a").ready();
     b = servers.client("b").ready();
-  }
-
-  @AfterAll
-  static void stop() {
-    servers.close();
   }
 
   /** The instance is healthy while this file exists. */
@@ -87,23 +86,23 @@ class RollingTest {
   private static void assertSays(int status, String text, Finished run) {
     String output = run.out() + run.err();
     assertEquals(status, run.status(), output);
-    assertTrue(output.contains(text), output);
+    assertContains(output, text);
   }
 
   private static void awaitStatus(String text) {
-    Eventually.await(text, () -> rolling(server, "status").out(), out -> out.contains(text));
+    Eventually.awaitText(text, () -> rolling(server, "status").out(), text);
   }
 
   @Test
   void theCommandRunsWhileTheInstanceIsOutOfDns_andAnOperatorsWeightReturns() throws IOException {
     declare("shop", "1h", a, b);
-    a.command("drain", "-service=shop", "-weight=7").run().requireSuccess();
+    a.command("drain", "-service=shop", "-weight=7").check();
     String dig = "dig +short -p %d @127.0.0.1 shop.service.consul SRV".formatted(server.dnsPort());
 
     Finished run = rolling(a, "-service=shop", "sh", "-c", dig);
 
     assertSays(0, "b.node.home.consul.\nRestarted", run);
-    assertFalse(run.out().contains("a.node"), run.out());
+    assertLacks(run.out(), "a.node");
     awaitAnswers("shop", 2);
     assertTrue(
         server.dig().brief("shop.service.consul", "SRV").contains("1 7 80 a.node.home.consul."));
@@ -162,7 +161,7 @@ class RollingTest {
     assertSays(1, "has not come back", dying.join());
     assertSays(POSTPONED, "a has not come back", rolling(b, "-service=app -wait=1s", "true"));
     String metrics = a.http().get("/v1/agent/metrics?format=prometheus").body();
-    assertTrue(metrics.contains("discovery_turn_failed{service=\"app\"} 1"), metrics);
+    assertContains(metrics, "discovery_turn_failed{service=\"app\"} 1");
 
     assertSays(0, "is allowed for 1h", rolling(b, "allow -service=app -author=kim -reason=move"));
     awaitStatus("An outage is allowed until");
@@ -178,7 +177,7 @@ class RollingTest {
     Agent stopped = servers.client("stopped").ready();
     Agent retired = servers.client("retired").ready();
     declare("ldap", "1s", a, stopped, retired);
-    retired.command("leave").run().requireSuccess();
+    retired.command("leave").check();
     stopped.signal("TERM");
     awaitAnswers("ldap", 1);
     assertSays(
@@ -222,8 +221,7 @@ class RollingTest {
   }
 
   private static void awaitTurn(String path, String text) {
-    Eventually.await(
-        text, () -> a.http().put(path + "?step=await", "").body(), it -> it.contains(text));
+    Eventually.awaitText(text, () -> a.http().put(path + "?step=await", "").body(), text);
   }
 
   @Test
@@ -259,7 +257,7 @@ class RollingTest {
         1, "db: down, because no other machine", a.command("rolling", "-reboot", "-dry-run").run());
     String last = "Warning: this removes the last healthy instance of db.";
     assertSays(0, last, a.command("drain", "-service=db").run());
-    a.command("drain", "-disable", "-service=db").run().requireSuccess();
+    a.command("drain", "-disable", "-service=db").check();
     assertSays(0, last, a.command("maint", "-enable", "-service=db").run());
     a.remove("db.json");
   }
@@ -287,7 +285,7 @@ class RollingTest {
     awaitAnswers("queue", 2);
 
     assertSays(0, "The machine is rebooting", rolling(c, "-reboot", "true"));
-    c.command("leave").run().requireSuccess();
+    c.command("leave").check();
     assertSays(0, "Restarted", rolling(b, "-service=cache", "true"));
     b.remove("cache.json");
     b.remove("queue.json");

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.secrets;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -100,13 +101,10 @@ class CanaryTest extends Scenario {
   @Order(1)
   void onlyRootGetsTheCommand() throws IOException {
     String why = "/v1/agent/why/" + Samples.SERVICE;
-    String ofRoot = client.http().get(why).body();
-    assertTrue(ofRoot.contains("/bin/sh -c 'exit 2' -p " + Canary.MARKER), ofRoot);
+    assertContains(client.http().get(why).body(), "/bin/sh -c 'exit 2' -p " + Canary.MARKER);
     String ofNobody = asNobody(List.of("http://127.0.0.1:" + client.httpPort() + why));
     String place = client.definitions().resolve("0.json") + ":1";
-    assertTrue(
-        ofNobody.contains("run /bin/sh yourself (the check is declared in " + place + ")"),
-        ofNobody);
+    assertContains(ofNobody, "run /bin/sh yourself (the check is declared in " + place + ")");
   }
 
   /** A monitor writes back what it has read, so it must never get the answer of another client. */
@@ -292,7 +290,7 @@ class CanaryTest extends Scenario {
         List.of("pagerduty", "failing", "moved", "heartbeat", "watch", "git", "slash", "v1")) {
       Eventually.awaitTrue("a request to " + part, () -> !web.requests("/" + part).isEmpty());
     }
-    Eventually.await("the program fails", server::logged, log -> log.contains("cannot run"));
+    Eventually.awaitText("the program fails", server::logged, "cannot run");
   }
 
   /** The commands of two templates fail, and quote their arguments and the file. */
@@ -321,7 +319,7 @@ class CanaryTest extends Scenario {
 
   private static void awaitFailedTemplates(Agent server) throws IOException {
     String output =
-        Eventually.await(
+        Eventually.awaitText(
             "both commands have failed",
             () ->
                 server
@@ -331,19 +329,18 @@ class CanaryTest extends Scenario {
                     .get(0)
                     .get("Output")
                     .text(),
-            text ->
-                text.contains("validate_cmd has failed with status 3")
-                    && text.contains("reload has failed with status 3"));
+            "validate_cmd has failed with status 3",
+            "reload has failed with status 3");
     String kept =
         Files.readString(Path.of(output.replaceFirst("(?s).*output is in (\\S+).*", "$1")));
-    assertTrue(kept.contains("a%3Bb%20" + Canary.MARKER), kept);
+    assertContains(kept, "a%3Bb%20" + Canary.MARKER);
   }
 
   private static void awaitExternalCheck(Agent server) {
-    Eventually.await(
+    Eventually.awaitText(
         "the answer of the external service",
         () -> server.http().get("/v1/health/checks/" + EXTERNAL).body(),
-        text -> text.contains("Internal Server Error"));
+        "Internal Server Error");
   }
 
   /** Adds files with mistakes in the keys that a running server reads. */
@@ -420,15 +417,15 @@ class CanaryTest extends Scenario {
             .with("DISCOVERY_HTTP_ADDR", "127.0.0.1:" + agent.httpPort())
             .run()
             .output();
-    assertTrue(printed.contains(CLIENT), printed);
+    assertContains(printed, CLIENT);
     return printed;
   }
 
   private static String auditLog(Path data) {
-    return Eventually.await(
+    return Eventually.awaitText(
         "the audit log has the denials",
         () -> Files.readString(data.resolve("audit.log")),
-        text -> text.contains("nobody"));
+        "nobody");
   }
 
   private void search(String where, String text) {

@@ -151,7 +151,7 @@ class OutgoingTlsTest {
     List<String> line = new ArrayList<>(List.of("openssl", "pkcs12", "-export"));
     line.addAll(List.of("-in", files + ".pem", "-inkey", files + ".key", "-out", files + ".p12"));
     line.addAll(List.of("-passout", "pass:" + TlsServer.PASSWORD));
-    Command.of(line.toArray(String[]::new)).run().requireSuccess();
+    Command.of(line.toArray(String[]::new)).check();
     return TlsServer.context(Path.of(files + ".p12"));
   }
 
@@ -270,8 +270,7 @@ class OutgoingTlsTest {
             each("discovery_hiera", "PORT"),
             each("discovery_key_value", "PORT"))
         .with("LC_ALL", "C.UTF-8")
-        .run()
-        .requireSuccess()
+        .check()
         .output();
   }
 }

@@ -1,9 +1,9 @@
 package io.discovery.acceptance.secrets;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Distribution;
@@ -95,7 +95,7 @@ class ProxyTest {
             List.of(true, false),
             List.of(server("pager").wasTrusted(), server("forged").wasTrusted()),
             printed);
-        assertTrue(printed.contains("through the proxy http://proxy.test:"), printed);
+        assertContains(printed, "through the proxy http://proxy.test:");
         assertFalse((printed + agent.logged()).matches("(?s).*(se(/|%2F)same|" + LOGIN + ").*"));
       }
     } finally {

@@ -1,12 +1,12 @@
 package io.discovery.acceptance.secrets;
 
+import io.discovery.acceptance.Unchecked;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Hello;
 import io.discovery.rpc.wire.TlsOffer;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -48,11 +48,7 @@ final class TlsServer implements AutoCloseable {
   TlsServer(SSLContext context, Protocol protocol) {
     this.context = context;
     this.protocol = protocol;
-    try {
-      listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    listener = Unchecked.get(() -> new ServerSocket(0, 0, InetAddress.getLoopbackAddress()));
     Thread.ofVirtual().start(this::accept);
   }
 

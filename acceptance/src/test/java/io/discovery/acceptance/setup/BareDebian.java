@@ -56,7 +56,7 @@ final class BareDebian implements AutoCloseable {
     Path directory = Distribution.directory("bare-" + suite);
     Path clone = directory.resolve("clone");
     name = "discovery-" + directory.getFileName();
-    bash(COPY, clone.toString()).run().requireSuccess();
+    bash(COPY, clone.toString()).check();
     mirror.pin(clone, Runtime.version().feature());
     bash(START, "start")
         .with("SUITE", suite)
@@ -64,8 +64,7 @@ final class BareDebian implements AutoCloseable {
         .with("CLONE", clone.toString())
         .with("RUN", System.getProperty("acceptance.run", "by-hand"))
         .with("DISCOVERY_JDK_MIRROR", mirror.url())
-        .run()
-        .requireSuccess();
+        .check();
   }
 
   private static Command bash(String script, String argument) {
@@ -94,6 +93,6 @@ final class BareDebian implements AutoCloseable {
 
   @Override
   public void close() {
-    Command.of("docker", "rm", "-f", name).run().requireSuccess();
+    Command.of("docker", "rm", "-f", name).check();
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.setup;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static io.discovery.acceptance.setup.ScriptedHost.QUESTION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -80,8 +81,7 @@ class BareDebianTest {
             host::terminal,
             seen -> seen.contains(text) || ENDED.matcher(seen).find());
     System.out.println(shown);
-    assertTrue(shown.contains(text), shown);
-    assertTrue(shown.contains(QUESTION), shown);
+    assertContains(shown, text, QUESTION);
     assertEquals(shown.indexOf(QUESTION), shown.lastIndexOf(QUESTION), shown);
     return shown;
   }

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.setup;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -80,8 +81,7 @@ class BuildProgressTest {
       Files.createFile(host.path("broken"));
       Finished run = host.run("./run --build --yes");
       assertEquals(1, run.status());
-      assertTrue(run.err().contains(DOWNLOADING), run.err());
-      assertTrue(run.err().contains("a compiler error\nThe build failed"), run.err());
+      assertContains(run.err(), DOWNLOADING, "a compiler error\nThe build failed");
       assertEquals(
           List.of("[WARNING] a warning", "[ERROR] a compiler error"),
           Files.readAllLines(host.path("project/target/build.log")));
@@ -91,10 +91,7 @@ class BuildProgressTest {
   private static Finished shell(String script) {
     String start =
         "set -euo pipefail; unset PROGRESS_FD; . agent/dist/src/main/sh/prerequisites.bash; ";
-    return Command.of("bash", "-c", start + script, OUTPUT)
-        .in(ScriptedHost.PROJECT)
-        .run()
-        .requireSuccess();
+    return Command.of("bash", "-c", start + script, OUTPUT).in(ScriptedHost.PROJECT).check();
   }
 
   private static List<String> states(Finished shown) {

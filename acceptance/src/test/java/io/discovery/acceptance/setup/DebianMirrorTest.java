@@ -28,6 +28,6 @@ class DebianMirrorTest {
   void theArchiveIsUsedIfTheMirrorLacksTheSuite(
       String hosts, String named, String chosen, @TempDir Path root) {
     Command find = Command.of("bash", "-c", SCRIPT, root.toString(), hosts, named);
-    assertEquals(chosen, find.run().requireSuccess().out().strip());
+    assertEquals(chosen, find.text().strip());
   }
 }

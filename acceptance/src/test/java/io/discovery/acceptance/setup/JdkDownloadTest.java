@@ -1,5 +1,7 @@
 package io.discovery.acceptance.setup;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,16 +25,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JdkDownloadTest {
   private static final String BUILD = "./run --build --yes";
 
-  private final ScriptedHost host;
+  @AutoClose private final ScriptedHost host;
 
   JdkDownloadTest() throws IOException {
     host = new ScriptedHost(ScriptedHost.Kind.OTHER);
     host.installBuildTools();
-  }
-
-  @AfterEach
-  void stopMirror() throws IOException {
-    host.close();
   }
 
   @ParameterizedTest
@@ -50,7 +47,7 @@ class JdkDownloadTest {
     setMachine("riscv64");
     Finished run = host.run(BUILD);
     assertEquals(1, run.status());
-    assertTrue(run.err().contains("riscv64") && run.err().contains("JAVA_HOME"), run.err());
+    assertContains(run.err(), "riscv64", "JAVA_HOME");
     host.run("JAVA_HOME=" + host.path("jdk") + " " + BUILD).requireSuccess();
     assertEquals(List.of(), host.mirror().requests());
   }
@@ -61,7 +58,7 @@ class JdkDownloadTest {
     host.mirror().answer(answer);
     Finished run = host.run(BUILD);
     assertEquals(1, run.status());
-    assertTrue(run.err().contains(reason + ", and nothing was kept"), run.err());
+    assertContains(run.err(), reason + ", and nothing was kept");
     assertEquals(List.of(), host.cached());
     assertFalse(Files.exists(host.path("java-home")), "Maven has run");
   }
@@ -93,8 +90,8 @@ class JdkDownloadTest {
     String url = host.mirror().url();
     String err =
         host.run("DISCOVERY_JDK_MIRROR=" + url.replace("//", "//me:s3cr3t@") + " " + BUILD).err();
-    assertTrue(err.contains(url), err);
-    assertFalse(err.contains("s3cr3t"), err);
+    assertContains(err, url);
+    assertLacks(err, "s3cr3t");
   }
 
   private void setMachine(String machine) throws IOException {

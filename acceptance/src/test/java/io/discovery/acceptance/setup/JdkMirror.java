@@ -36,7 +36,7 @@ final class JdkMirror implements AutoCloseable {
     this.archive = archive;
     // The JDK of a package links to files of its host.
     String pack = "tar -chf \"$0\" -I 'gzip -1' --ignore-failed-read -C \"${1%/*}\" \"${1##*/}\"";
-    Command.of("sh", "-c", pack, archive.toString(), jdk.toString()).run().requireSuccess();
+    Command.of("sh", "-c", pack, archive.toString(), jdk.toString()).check();
     server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     server.createContext("/", this::serve);
     server.start();
@@ -82,7 +82,7 @@ final class JdkMirror implements AutoCloseable {
 
   /** Pins a copy of the project to this archive, as version {@code FEATURE.0.1+2}. */
   void pin(Path project, int feature) throws IOException {
-    String digest = Command.of("sha256sum", archive.toString()).run().requireSuccess().out();
+    String digest = Command.of("sha256sum", archive.toString()).text();
     Path file = project.resolve("agent/dist/src/main/sh/temurin.bash");
     Files.writeString(
         file,

@@ -1,5 +1,7 @@
 package io.discovery.acceptance.setup;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static io.discovery.acceptance.setup.ScriptedHost.QUESTION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -29,7 +31,7 @@ class MissingToolsTest {
       String out = host.answering("y", "./run --build").requireSuccess().out();
       assertEquals(1, questions(out), out);
       String plan = out.substring(0, out.indexOf(QUESTION));
-      assertTrue(plan.contains("maven binutils") && plan.contains(host.mirror().url()), plan);
+      assertContains(plan, "maven binutils", host.mirror().url());
       assertEquals(List.of(UPDATE, APT + "maven binutils"), host.calls());
       assertEquals(List.of(host.javaHome()), host.cached());
 
@@ -65,7 +67,7 @@ class MissingToolsTest {
       Files.createFile(host.path("broken"));
       Finished test = host.run("./test --yes");
       assertFailure(test, "dnf could not install");
-      assertTrue(test.err().contains("No package of dnf is known for serf"), test.err());
+      assertContains(test.err(), "No package of dnf is known for serf");
       List<String> words = List.of(host.calls().getFirst().split(" ", -1));
       assertTrue(words.containsAll(List.of("maven", "bind-utils", "puppet")), words.toString());
       assertFalse(words.contains("bind9-dnsutils") || words.contains("serf"), words.toString());
@@ -80,7 +82,7 @@ class MissingToolsTest {
       assertFailure(refused, "Nothing was installed");
       assertEquals(1, questions(refused.out()), refused.out());
       for (String each : List.of(" maven", " " + tool, "JDK 99")) {
-        assertTrue(refused.out().contains(each), refused.out());
+        assertContains(refused.out(), each);
       }
       assertEquals(List.of(), host.calls());
       assertEquals(List.of(), host.mirror().requests());
@@ -102,7 +104,7 @@ class MissingToolsTest {
       Files.delete(host.path("bin/sudo"));
       Finished run = host.run("./run --build --yes");
       assertFailure(run, "sudo is not installed");
-      assertTrue(run.err().contains("dnf install maven binutils"), run.err());
+      assertContains(run.err(), "dnf install maven binutils");
       host.installBuildTools();
       host.run("./run --build --yes").requireSuccess();
     }
@@ -113,8 +115,8 @@ class MissingToolsTest {
     try (var host = new ScriptedHost(Kind.OTHER)) {
       Finished run = host.run("./run --build --yes");
       assertFailure(run, "neither apt nor dnf");
-      assertTrue(run.err().contains("maven binutils"), run.err());
-      assertFalse(run.err().contains("apt-get"), run.err());
+      assertContains(run.err(), "maven binutils");
+      assertLacks(run.err(), "apt-get");
     }
   }
 
@@ -124,6 +126,6 @@ class MissingToolsTest {
 
   private static void assertFailure(Finished finished, String reason) {
     assertEquals(1, finished.status(), finished.output());
-    assertTrue(finished.output().contains(reason), finished.output());
+    assertContains(finished.output(), reason);
   }
 }

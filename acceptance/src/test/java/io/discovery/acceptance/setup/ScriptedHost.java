@@ -33,8 +33,7 @@ final class ScriptedHost implements AutoCloseable {
   ScriptedHost(Kind kind) throws IOException {
     Command.of("bash", "acceptance/src/test/resources/setup/host.bash", root + "", kind.name())
         .in(PROJECT)
-        .run()
-        .requireSuccess();
+        .check();
     mirror = new JdkMirror(path("jdk"), path("jdk.tar.gz"));
     mirror.pin(path("project"), 99);
   }

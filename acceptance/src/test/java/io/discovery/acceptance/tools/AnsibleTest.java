@@ -50,9 +50,7 @@ class AnsibleTest {
             .with("ANSIBLE_HOME", home.toString())
             .with("ANSIBLE_PIPELINING", "true")
             .with("ANSIBLE_STDOUT_CALLBACK", "ansible.posix.json")
-            .run()
-            .requireSuccess()
-            .out();
+            .text();
     return Json.of(report).get("plays").get(0).get("tasks").elements().stream()
         .filter(each -> each.get("hosts").get("localhost").get("changed").text().equals("true"))
         .map(each -> each.get("task").get("name").text())

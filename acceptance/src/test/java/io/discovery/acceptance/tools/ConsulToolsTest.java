@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,16 +28,11 @@ import org.junit.jupiter.api.Test;
 @Tag("release")
 class ConsulToolsTest {
   private static final Path HOME = Distribution.directory("tools");
-  private static SecuredAgent agent;
+  @AutoClose private static SecuredAgent agent;
 
   @BeforeAll
   static void start() throws IOException {
     agent = new SecuredAgent("tools-agent", HOME, ClientCertificate.REQUIRED);
-  }
-
-  @AfterAll
-  static void stop() {
-    agent.close();
   }
 
   private static String write(String name, String text) throws IOException {
@@ -227,9 +222,7 @@ class ConsulToolsTest {
     return Command.of(Path.of(vaultProgram()), words)
         .with("VAULT_ADDR", "http://127.0.0.1:" + port)
         .with("VAULT_TOKEN", token)
-        .run()
-        .requireSuccess()
-        .out();
+        .text();
   }
 
   private static void awaitActive(Tool vault, int port) {

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.tools;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,16 +27,11 @@ import org.junit.jupiter.api.Test;
 @Tag("release")
 class DrainTest {
   private static final Path HOME = Distribution.directory("drain");
-  private static Agent agent;
+  @AutoClose private static Agent agent;
 
   @BeforeAll
   static void start() {
-    agent = Agent.server(Distribution.BUILT, HOME, List.of()).ready();
-  }
-
-  @AfterAll
-  static void stop() {
-    agent.close();
+    agent = Agent.server(HOME).ready();
   }
 
   /** How many of some requests through a load balancer each instance answers. */
@@ -64,7 +59,7 @@ class DrainTest {
   }
 
   private static List<String> statuses(Json checks) {
-    return checks.elements().stream().map(each -> each.get("Status").text()).toList();
+    return checks.texts("Status");
   }
 
   @Test
@@ -122,7 +117,7 @@ class DrainTest {
     assertEquals(List.of("passing", "critical", "passing"), statuses(checks));
     assertEquals("maintenance", checks.get(1).get("Type").text());
     String left = run("maint -disable -service=db").requireSuccess().err();
-    assertTrue(left.contains("drained by al") && left.contains("drain\" with -disable"), left);
+    assertContains(left, "drained by al", "drain\" with -disable");
 
     run("drain -service=db -weight=1").requireSuccess();
     assertEquals(200, http.get("/v1/agent/health/service/id/db").status());
@@ -163,10 +158,10 @@ class DrainTest {
 
       register("shop-a", "shop", a.port(), 100);
       String advice = run("drain -service=shop-b -weight=10").requireSuccess().err();
-      assertTrue(advice.contains("HAProxy") && advice.contains("multiples of 256"), advice);
+      assertContains(advice, "HAProxy", "multiples of 256");
       haproxy.await("each gets a half again", ofB, count -> Math.abs(count - 22) <= 1);
       advice = run("drain -service=shop-b -weight=100").requireSuccess().err();
-      assertTrue(advice.contains("does not lower the instance's share of the traffic"), advice);
+      assertContains(advice, "does not lower the instance's share of the traffic");
 
       run("drain -service=shop-b").requireSuccess();
       haproxy.await("the drained one gets nothing", ofB, count -> count == 0);
@@ -178,7 +173,7 @@ class DrainTest {
     for (String verb : List.of("drain", "maint")) {
       Command.Finished finished = run(verb + " -disable -service=misspelt");
       assertEquals(1, finished.status(), finished.output());
-      assertTrue(finished.err().contains("misspelt"), finished.err());
+      assertContains(finished.err(), "misspelt");
     }
   }
 
@@ -194,7 +189,7 @@ class DrainTest {
 
       Command.Finished finished = client.command("drain", "-service=web").run();
       assertEquals(1, finished.status(), finished.output());
-      assertTrue(finished.err().contains("the servers do not have it"), finished.err());
+      assertContains(finished.err(), "the servers do not have it");
 
       server.start().ready();
       Eventually.awaitTrue(

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.tools;
 
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class InventoryTest {
   private static final String TEMPLATE = "{{ 6 * 7 }}";
 
   private final Path home = Distribution.directory("inventory");
-  private final Agent agent = Agent.server("inventory-agent").ready();
+  @AutoClose private final Agent agent = Agent.server("inventory-agent").ready();
 
   @BeforeEach
   void register() throws IOException {
@@ -53,11 +53,6 @@ class InventoryTest {
               .formatted(words[0], words[1], TEMPLATE, words[2]);
       agent.http().put("/v1/catalog/register", body.replace('\'', '"')).requireSuccess();
     }
-  }
-
-  @AfterEach
-  void stop() {
-    agent.close();
   }
 
   private Command withAgent(Command command) {
@@ -94,9 +89,7 @@ class InventoryTest {
         withAgent(Command.of(program, "-i", script.toString(), "-clocal", "play.yml"))
             .with("ANSIBLE_HOME", home.toString())
             .with("ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED", "true")
-            .run()
-            .requireSuccess()
-            .out();
+            .text();
 
     assertEquals(
         Stream.of("web1 192.0.2.1", "web3 2001:db8::3")
@@ -112,7 +105,7 @@ class InventoryTest {
 
   @Test
   void theVariablesOfOneHostAreThoseOfTheWholeInventory() {
-    Json all = Json.of(agent.command("inventory", "--list").run().requireSuccess().out());
+    Json all = Json.of(agent.command("inventory", "--list").text());
     Json hosts = all.get("_meta").get("hostvars");
     assertEquals(List.of("nodea", "web1", "web2", "web3"), hosts.names());
     assertEquals(hosts.get("web2"), variables("web2"));
@@ -120,7 +113,7 @@ class InventoryTest {
   }
 
   private Json variables(String host) {
-    return Json.of(agent.command("inventory", "--host", host).run().requireSuccess().out());
+    return Json.of(agent.command("inventory", "--host", host).text());
   }
 
   private Command reference(String parameters) {
@@ -134,9 +127,9 @@ class InventoryTest {
   }
 
   private List<String> uris(String parameters) {
-    String out = reference(parameters).run().requireSuccess().out();
-    assertFalse(out.contains("_plugin"), out);
-    return Json.of(out).get("value").elements().stream().map(it -> it.get("uri").text()).toList();
+    String out = reference(parameters).text();
+    assertLacks(out, "_plugin");
+    return Json.of(out).get("value").texts("uri");
   }
 
   @Test

@@ -96,10 +96,7 @@ class NomadTest extends Scenario {
   }
 
   private void run(String... words) {
-    Command.of(home.resolve("nomad"), words)
-        .with("NOMAD_ADDR", "http://127.0.0.1:" + api)
-        .run()
-        .requireSuccess();
+    Command.of(home.resolve("nomad"), words).with("NOMAD_ADDR", "http://127.0.0.1:" + api).check();
   }
 
   /** Nomad calls a deployment successful when it has read that all checks pass. */

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.tools;
 
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -88,9 +89,7 @@ class PatroniTest {
   private static String sql(int port, String statement) {
     return Command.of(
             "psql", "-XAt", "-h", "127.0.0.2", "-p", "" + port, "-U", "postgres", "-c", statement)
-        .run()
-        .requireSuccess()
-        .out()
+        .text()
         .strip();
   }
 
@@ -138,8 +137,7 @@ class PatroniTest {
             restartDuringRequests(servers, http, round);
             http.put("/v1/kv/round", "" + round).requireSuccess();
             watch.await("the watch runs", watch::logged, lines -> lines.size() > seen);
-            String checks = http.get("/v1/health/state/critical").requireSuccess().body();
-            assertFalse(checks.contains("\"job\""), checks);
+            assertLacks(http.text("/v1/health/state/critical"), "\"job\"");
           }
           assertEquals(started, sql(one, "select pg_postmaster_start_time()"));
           assertEquals("t", sql(two, "select pg_is_in_recovery()"));
@@ -184,10 +182,10 @@ class PatroniTest {
           restarted.awaitEnd();
           restarted.start().ready();
         }
-        Eventually.await(
+        Eventually.awaitText(
             "three healthy voters",
             () -> other.get("/v1/operator/autopilot/health").body(),
-            health -> health.contains("\"FailureTolerance\":1"));
+            "\"FailureTolerance\":1");
       } finally {
         over.set(true);
       }

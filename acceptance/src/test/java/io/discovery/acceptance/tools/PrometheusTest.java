@@ -27,10 +27,7 @@ import org.junit.jupiter.api.Test;
 class PrometheusTest {
   private static final Path EXAMPLES = Path.of("../examples/monitoring").toAbsolutePath();
   private static final Path PROGRAMS =
-      Path.of(
-          Command.of("src/main/sh/fetch-debian", "prometheus").run().requireSuccess().out().strip(),
-          "usr",
-          "bin");
+      Path.of(Command.of("src/main/sh/fetch-debian", "prometheus").text().strip(), "usr", "bin");
 
   private final Path home = Distribution.directory("prometheus");
 
@@ -38,8 +35,7 @@ class PrometheusTest {
   void everyAlertIsTestedAndFires() throws IOException {
     Command.of(PROGRAMS.resolve("promtool"), "test", "rules", "alerts_test.yml")
         .in(EXAMPLES)
-        .run()
-        .requireSuccess();
+        .check();
 
     String rules = Files.readString(EXAMPLES.resolve("alerts.yml"));
     assertEquals(
@@ -86,9 +82,7 @@ class PrometheusTest {
       assertEquals(
           "critical", target.get("discoveredLabels").get("__meta_discovery_health").text());
       assertEquals("a", target.get("discoveredLabels").get("__meta_discovery_meta_rack_id").text());
-      assertEquals(
-          Json.of("[]"),
-          agent.http().get("/v1/sd/prometheus?filter=Service.Port==2").requireSuccess().json());
+      assertEquals(Json.of("[]"), agent.http().json("/v1/sd/prometheus?filter=Service.Port==2"));
 
       everyQueryHasData(prometheus, http, agent);
 
@@ -108,9 +102,7 @@ class PrometheusTest {
         prometheus.await(
             query + " has data",
             () ->
-                http.get("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
-                    .requireSuccess()
-                    .json()
+                http.json("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
                     .get("data")
                     .get("result")
                     .elements(),

@@ -36,9 +36,7 @@ class TerraformTest {
         .with("CONSUL_CA_FILE", agent.file("ca.pem"))
         .with("CONSUL_CERT_FILE", agent.file("client.pem"))
         .with("CONSUL_KEY_FILE", agent.file("client.key"))
-        .run()
-        .requireSuccess()
-        .out();
+        .text();
   }
 
   /** Returns the outputs. */

@@ -15,7 +15,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -24,18 +24,13 @@ import org.junit.jupiter.api.Test;
  * consul-template 0.42 and consul-esm 0.10. Each has its policy from docs/integrate/tools.md.
  */
 class WatcherRequestsTest {
-  private static SecuredAgent agent;
+  @AutoClose private static SecuredAgent agent;
 
   @BeforeAll
   static void start() throws IOException {
     agent =
         new SecuredAgent(
             "watchers", Distribution.directory("watchers-tls"), ClientCertificate.OPTIONAL);
-  }
-
-  @AfterAll
-  static void stop() {
-    agent.close();
   }
 
   /** A blocking query as Go's client repeats it. It ignores an answer with the index it sent. */
@@ -165,8 +160,7 @@ class WatcherRequestsTest {
     String commands = new Page(Path.of("../docs/integrate/tools.md")).commands("external-node");
     Command.of("sh", "-ec", commands.replace(":8500", ":" + agent.agent().httpPort()))
         .with("TOKEN", token)
-        .run()
-        .requireSuccess();
+        .check();
     String external = "?node-meta=external-node%3Atrue";
     assertEquals(
         List.of("printer"), texts(new Watch(client, "catalog/nodes" + external).next(), "Node"));

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.web;
 
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -12,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.openqa.selenium.Keys;
@@ -20,12 +21,7 @@ import org.openqa.selenium.Keys;
 /** The web page of an agent that a test configures for itself. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SingleAgentPageTest {
-  private final Browser browser = new Browser();
-
-  @AfterAll
-  void close() {
-    browser.close();
-  }
+  @AutoClose private final Browser browser = new Browser();
 
   @Test
   void theReadOnlyPortFollowsTokensOffersNoActionAndReportsALostAgent() throws IOException {
@@ -38,8 +34,7 @@ class SingleAgentPageTest {
             {"ports": {"ui": %d}, "acl": {"enabled": true, "default_policy": "deny", "tokens": {"initial_management": "root"}}}
             """
                 .formatted(readOnly));
-    try (Agent agent =
-        Agent.server(Distribution.BUILT, directory, List.of("-config-file=" + config)).ready()) {
+    try (Agent agent = Agent.server(directory, "-config-file=" + config).ready()) {
       Eventually.await(
           "a write",
           () -> agent.http().put("/v1/kv/db?token=root", "s3cr3t").body(),
@@ -70,14 +65,8 @@ class SingleAgentPageTest {
         String service = "{\"ID\": \"%s\", \"Name\": \"web\"}".formatted(id);
         agent.http().put("/v1/agent/service/register", service).requireSuccess();
       }
-      agent
-          .command("rolling", "-service=web1", "-grace=0s", "-min-healthy=0s", "true")
-          .run()
-          .requireSuccess();
-      agent
-          .command("rolling", "-reboot", "-grace=0s", "-reason=<b>new</b>", "true")
-          .run()
-          .requireSuccess();
+      agent.command("rolling", "-service=web1", "-grace=0s", "-min-healthy=0s", "true").check();
+      agent.command("rolling", "-reboot", "-grace=0s", "-reason=<b>new</b>", "true").check();
       browser.open(agent.httpPort(), "services/web");
       browser.await("main", "restarted, waiting for nodea", "reboot in progress", "(<b>new</b>)");
       assertEquals("nodea in turn", browser.text(".cells"));
@@ -134,10 +123,7 @@ class SingleAgentPageTest {
                 .formatted(status);
         agent.http().put("/v1/catalog/register", body).requireSuccess();
       }
-      Eventually.await(
-          "the event",
-          () -> agent.http().get("/v1/timeline").body(),
-          it -> it.contains("left DNS"));
+      Eventually.awaitText("the event", () -> agent.http().get("/v1/timeline").body(), "left DNS");
       browser.zone("Asia/Tokyo");
       browser.open(agent.httpPort(), "services/web");
       browser.await(".availability", "of the recorded", "down for", "at worst 0 of 1 healthy");
@@ -182,7 +168,7 @@ class SingleAgentPageTest {
           "the check has failed for three seconds",
           () -> agent.http().get("/v1/agent/why/ill").body(),
           Pattern.compile("is critical for ([3-9]|\\d\\d)s").asPredicate());
-      assertFalse(agent.http().get("/v1/overview").body().contains("\"SinceExact\":true"));
+      assertLacks(agent.http().get("/v1/overview").body(), "\"SinceExact\":true");
       browser.open(agent.httpPort(), "");
       // Ages must not depend on the browser's clock.
       String _ =

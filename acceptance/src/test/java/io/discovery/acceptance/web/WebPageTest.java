@@ -1,8 +1,9 @@
 package io.discovery.acceptance.web;
 
+import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
@@ -65,8 +66,7 @@ class WebPageTest extends Scenario {
             """)
         .in(home)
         .with("GIT_CONFIG_GLOBAL", "/dev/null")
-        .run()
-        .requireSuccess();
+        .check();
     Files.writeString(
         home.resolve("last_run_summary.yaml"),
         """
@@ -108,9 +108,7 @@ class WebPageTest extends Scenario {
     browser.await("h1", "All 3 services are healthy");
     web1.drop("postgres.json", service("postgres", closedPort));
     web2.drop("web.json", service("web", Ports.free()));
-    web2.command("maint", "-enable", "-service=cache", "-reason=new disk", "-for=2h")
-        .run()
-        .requireSuccess();
+    web2.command("maint", "-enable", "-service=cache", "-reason=new disk", "-for=2h").check();
     browser.await(
         ".problem.critical",
         "postgres is down: 0 of 1 instance",
@@ -140,10 +138,8 @@ class WebPageTest extends Scenario {
                 .equals("true"));
     // If web2 takes longer than a second to answer, either of the two lacks the file.
     String printed =
-        Eventually.await(
-            "why names the file",
-            () -> web1.command("why", "queue").run().out(),
-            out -> out.contains("queue.json"));
+        Eventually.awaitText(
+            "why names the file", () -> web1.command("why", "queue").run().out(), "queue.json");
     String cause =
         printed
             .lines()
@@ -214,8 +210,7 @@ class WebPageTest extends Scenario {
     assertEquals("first\r\nline", server.http().get("/v1/kv/shared?raw").body());
     browser.click("Replace their version");
     browser.await(".value", "second");
-    assertTrue(
-        server.http().get("/v1/kv/shared").body().contains("\"Flags\":18446744073709551615"));
+    assertContains(server.http().get("/v1/kv/shared").body(), "\"Flags\":18446744073709551615");
     browser.click("Delete");
     browser.click("Delete");
     browser.await("main", "There is no such key");
@@ -260,10 +255,8 @@ class WebPageTest extends Scenario {
               .formatted(leaderOf(server)));
       String join = "/v1/agent/join/" + leaderOf(paris) + "?wan=1";
       Eventually.await("a join", () -> server.http().put(join, ""), it -> it.status() == 200);
-      Eventually.await(
-          "paris",
-          () -> web1.http().get("/v1/catalog/datacenters").body(),
-          all -> all.contains("paris"));
+      Eventually.awaitText(
+          "paris", () -> web1.http().get("/v1/catalog/datacenters").body(), "paris");
       browser.open(port, "services");
       browser.click("home");
       browser.click("paris");
@@ -271,12 +264,12 @@ class WebPageTest extends Scenario {
       browser.await(".instance.passing", "web2", "in DNS");
       browser.click("web2");
       String machine = browser.await("main", "bakery", "Only the page of an agent in paris");
-      assertFalse(machine.contains("7184b12") || machine.contains("Maintenance"), machine);
+      assertLacks(machine, "7184b12", "Maintenance");
       browser.click("paris");
       browser.click("home");
       browser.await(".table", "server1");
     }
-    server.command("operator", "datacenters", "-remove=paris").run().requireSuccess();
+    server.command("operator", "datacenters", "-remove=paris").check();
   }
 
   private static String leaderOf(Agent agent) throws IOException {
@@ -358,7 +351,7 @@ class WebPageTest extends Scenario {
     browser.fill("[name=author]", "dba");
     browser.click("Acknowledge");
     browser.await(".incident", "Acknowledged by dba", "restoring it");
-    assertTrue(web1.command("why", "postgres").run().out().contains("restoring it"));
+    assertContains(web1.command("why", "postgres").run().out(), "restoring it");
     browser.click("Withdraw");
     browser.click("Withdraw");
     browser.await(".incident", "Not acknowledged");
@@ -383,7 +376,7 @@ class WebPageTest extends Scenario {
     String _ = browser.run("location.hash = '#/'");
     String summary = "ledger is down: machine db1 is down";
     browser.await(".problem.critical", summary, "silenced");
-    assertTrue(web1.command("status", "-timeout=50s").run().out().contains(summary));
+    assertContains(web1.command("status", "-timeout=50s").run().out(), summary);
     Eventually.await("no violation", browser::violations, String::isEmpty);
     browser.click("Retire db1");
     browser.fill("[name=author]", "dba");
@@ -428,7 +421,7 @@ class WebPageTest extends Scenario {
     String loaded =
         browser.run(
             "return performance.getEntriesByType('resource').map((each) => each.name).join('\\n')");
-    assertTrue(loaded.contains("uPlot"), loaded);
+    assertContains(loaded, "uPlot");
     assertFalse(
         loaded.lines().anyMatch(each -> !each.startsWith("http://127.0.0.1:" + port + "/")),
         loaded);
