@@ -1,5 +1,6 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -164,7 +165,6 @@ class ArticleExampleTest {
 
   @Test
   void legacyFactsAreUnknownToPuppet8() {
-    String message = Puppet.of(PuppetVersion.PUPPET_8).refuse(CLIENT);
-    assertTrue(message.contains("Unknown variable: '::fqdn'"), message);
+    assertContains(Puppet.of(PuppetVersion.PUPPET_8).refuse(CLIENT), "Unknown variable: '::fqdn'");
   }
 }

@@ -1,12 +1,14 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
+import static io.discovery.spec.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,7 @@ class CleanTest {
   private static final String CALL = "/v1/agent/force-leave/" + NODE + "?prune=1";
 
   @TempDir private Path home;
+  @AutoClose private final FakeAgent agent = FakeAgent.answering();
 
   private String clean(PuppetVersion version, int port) throws IOException {
     return clean(version, "127.0.0.1:" + port);
@@ -29,17 +32,8 @@ class CleanTest {
     Path configuration = Files.createDirectories(home.resolve("conf"));
     Files.writeString(
         configuration.resolve("puppet.conf"), "[server]\nreports = store,discovery\n");
-    return Ruby.command(
-            version,
-            home,
-            "puppet",
-            "node",
-            "clean",
-            NODE,
-            "--modulepath=" + SpecPaths.modulePath(),
-            "--confdir=" + configuration,
-            "--vardir=" + home.resolve("var"),
-            "--publicdir=" + home.resolve("var/public"))
+    return Ruby.puppet(
+            version, home, "node", "clean", NODE, "--modulepath=" + SpecPaths.modulePath())
         .with("DISCOVERY_HTTP_ADDR", address)
         .run()
         .expectSuccess()
@@ -48,74 +42,64 @@ class CleanTest {
 
   @OnEachPuppet
   void aCleanedNodeIsRemovedFromServiceDiscovery(PuppetVersion version) throws IOException {
-    try (FakeAgent agent = FakeAgent.answering().with(CALL, "")) {
-      String output = clean(version, agent.port());
-      assertEquals(List.of(CALL), agent.requests(), output);
-      assertTrue(!output.contains("Warning"), output);
-    }
+    agent.with(CALL, "");
+    String output = clean(version, agent.port());
+    assertEquals(List.of(CALL), agent.requests(), output);
+    assertLacks(output, "Warning");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"http://127.0.0.1:%d/", "HTTP://u:p@127.0.0.1:%d?x#y", " 127.1:%d "})
   void theAddressOfTheAgentMayBeAnyUrlThatCurlAccepts(String address) throws IOException {
-    try (FakeAgent agent = FakeAgent.answering().with(CALL, "")) {
-      String output = clean(PuppetVersion.oldest(), address.formatted(agent.port()));
-      assertEquals(List.of(CALL), agent.requests(), output);
-    }
+    agent.with(CALL, "");
+    String output = clean(PuppetVersion.oldest(), address.formatted(agent.port()));
+    assertEquals(List.of(CALL), agent.requests(), output);
   }
 
   @Test
   void deniedAccessCausesAWarningWithThePolicyThatIsNeeded() throws IOException {
-    try (FakeAgent agent = FakeAgent.answering().with(CALL, 403, "Permission denied")) {
-      String output = clean(PuppetVersion.oldest(), agent.port());
-      assertTrue(output.contains("discovery::policy with operator => 'write'"), output);
-      assertEquals(List.of("local"), agent.tokens());
-    }
+    agent.with(CALL, 403, "Permission denied");
+    String output = clean(PuppetVersion.oldest(), agent.port());
+    assertContains(output, "discovery::policy with operator => 'write'");
+    assertEquals(List.of("local"), agent.tokens());
   }
 
   @Test
   void anHttpsAddressCausesAWarning() throws IOException {
     String output = clean(PuppetVersion.oldest(), "https://127.0.0.1:8501");
-    assertTrue(output.contains("HTTPS is not supported here: set DISCOVERY_HTTP_ADDR"), output);
+    assertContains(output, "HTTPS is not supported here: set DISCOVERY_HTTP_ADDR");
   }
 
   private String cleanUnknown(String... members) throws IOException {
     String unknown = "agent: No node found with name '" + NODE + "'";
     String names = String.join("\"}, {\"Name\": \"", members);
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .with(CALL, 500, unknown)
-            .with("/v1/agent/members", "[{\"Name\": \"" + names + "\"}]")) {
-      String output = clean(PuppetVersion.oldest(), agent.port());
-      assertEquals(List.of(CALL, "/v1/agent/members"), agent.requests(), output);
-      return output;
-    }
+    agent.with(CALL, 500, unknown).with("/v1/agent/members", "[{\"Name\": \"" + names + "\"}]");
+    String output = clean(PuppetVersion.oldest(), agent.port());
+    assertEquals(List.of(CALL, "/v1/agent/members"), agent.requests(), output);
+    return output;
   }
 
   @Test
   void anUnknownNodeCausesNoWarning() throws IOException {
-    String output = cleanUnknown("web10", "web1.example.test");
-    assertTrue(!output.contains("Warning"), output);
+    assertLacks(cleanUnknown("web10", "web1.example.test"), "Warning");
   }
 
   @Test
   void aNodeThatIsRegisteredWithoutItsDomainCausesAWarning() throws IOException {
     String output = cleanUnknown("db1", "web1");
-    assertTrue(output.contains("discovery force-leave -prune web1"), output);
-    assertTrue(!output.contains("db1"), output);
+    assertContains(output, "discovery force-leave -prune web1");
+    assertLacks(output, "db1");
   }
 
   @Test
   void theCommandInAWarningIsQuotedForTheShell() throws IOException {
-    String output = cleanUnknown(NODE + ".a;echo hi");
-    assertTrue(output.contains("-prune " + NODE + ".a\\;echo\\ hi"), output);
+    assertContains(cleanUnknown(NODE + ".a;echo hi"), "-prune " + NODE + ".a\\;echo\\ hi");
   }
 
   @Test
   @Tag(OnEachPuppet.TAG)
   void anUnreachableAgentCausesAWarningAndTheNodeIsCleaned() throws IOException {
     String output = clean(PuppetVersion.oldest(), FakeAgent.closedPort());
-    assertTrue(output.contains("discovery force-leave -prune " + NODE), output);
-    assertTrue(output.contains("did not answer"), output);
+    assertContains(output, "discovery force-leave -prune " + NODE, "did not answer");
   }
 }

@@ -20,9 +20,7 @@ final class Compilers {
 
   /** Starts a separate process, which ends with this one. */
   static UnaryOperator<String> onThisMachinesRuby(PuppetVersion version) {
-    Path home = SpecPaths.home(version.suite);
-    return Ruby.script(version, home, SCRIPT, home.toString(), SpecPaths.modulePath().toString())
-        .start();
+    return Ruby.withModules(version, SpecPaths.home(version.suite), SCRIPT).start();
   }
 
   /** Starts JRuby in this JVM. */

@@ -1,5 +1,7 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
+import static io.discovery.spec.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -62,8 +64,7 @@ class DeferredSecretsTest {
   void theNodeWritesTheSecretsAndDoesNotLogThem(PuppetVersion version) throws IOException {
     for (String preprocess : List.of("true", "false")) {
       Path config = home.resolve(preprocess);
-      String output = apply(version, SITE.formatted(config), preprocess);
-      assertFalse(output.contains("s3cr3t"), output);
+      assertLacks(apply(version, SITE.formatted(config), preprocess), "s3cr3t");
       for (Map.Entry<String, Integer> each : SECRETS.entrySet()) {
         Path file = config.resolve(each.getKey());
         String text = Files.readString(file);
@@ -86,15 +87,14 @@ class DeferredSecretsTest {
     String secret = "Sensitive('" + SECRET + "')";
     apply(version, site.formatted(config, "encrypt => " + secret, secret), "true");
     String removal = apply(version, site.formatted(config, "", "'http://a.example.lan'"), "true");
-    assertFalse(removal.contains("s3cr3t"), removal);
+    assertLacks(removal, "s3cr3t");
     String later = apply(version, site.formatted(config, "", "'http://a.example.lan/b'"), "true");
-    assertFalse(later.contains("s3cr3t"), later);
-    assertTrue(later.contains("http://a.example.lan/b"), later);
+    assertLacks(later, "s3cr3t");
+    assertContains(later, "http://a.example.lan/b");
   }
 
   private String apply(PuppetVersion version, String site, String preprocess) {
-    String modules = SpecPaths.modulePath().toString();
-    return Ruby.script(version, home, "agent.rb", home.toString(), modules, preprocess)
+    return Ruby.withModules(version, home, "agent.rb", preprocess)
         .reading(site)
         .run()
         .expectSuccess()

@@ -1,5 +1,6 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,15 +50,7 @@ class DeferredTest {
   }
 
   private Ruby.Finished apply(PuppetVersion version, boolean preprocess, String manifest) {
-    return Ruby.script(
-            version,
-            home,
-            "agent.rb",
-            home.toString(),
-            SpecPaths.modulePath().toString(),
-            String.valueOf(preprocess))
-        .reading(manifest)
-        .run();
+    return Ruby.withModules(version, home, "agent.rb", "" + preprocess).reading(manifest).run();
   }
 
   private String deferred(String file, int port, String options) {
@@ -98,12 +91,11 @@ class DeferredTest {
               + "\"port\":5432,\"tags\":[]}]";
       assertEquals("[\"none\"]", written("early"), output);
       assertEquals(preprocess ? "[\"none\"]" : found, written("late"), output);
-      assertTrue(
-          output.contains(
-              "discovery::endpoints('db'): the agent at 127.0.0.1:%d answered with status 500 (No"
-                      .formatted(agent.port())
-                  + " cluster leader); the default is used"),
-          output);
+      assertContains(
+          output,
+          "discovery::endpoints('db'): the agent at 127.0.0.1:%d answered with status 500 (No"
+                  .formatted(agent.port())
+              + " cluster leader); the default is used");
       if (version != PuppetVersion.PUPPET_8) {
         // The start of Ruby takes seconds, and the next run is the same for all versions.
         return;
@@ -136,7 +128,7 @@ class DeferredTest {
               preprocess,
               deferred("three", agent.port(), "timeout => 0.4, on_error => 'fail'"));
       assertFalse(failed.status() == 0, failed.output());
-      assertTrue(failed.output().contains("did not answer within 0.4 s, so the"), failed.output());
+      assertContains(failed.output(), "did not answer within 0.4 s, so the");
       assertFalse(Files.exists(home.resolve("three")));
     }
   }

@@ -1,5 +1,6 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,75 +18,69 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeniedLookupTest extends HieraSpec {
   private static final String OPTIONS = LONG_TIMEOUT + "\n      ";
 
-  private static String endpoints(FakeAgent agent, String options) {
+  @AutoClose private final FakeAgent agent = FakeAgent.answering();
+
+  private String endpoints(String options) {
     return "notice(discovery::endpoints('app', { port => %d, timeout => 20, passing => false, %s }))"
         .formatted(agent.port(), options);
   }
 
   @Test
   void aLookupNamesTheMachineOfItsCatalog() throws IOException {
-    try (FakeAgent agent = FakeAgent.answering().with(COMMON, "a: b").with(APP, ONE)) {
-      assertEquals("b", level(PuppetVersion.PUPPET_8, agent.port(), OPTIONS).lookup("'a'"));
-      puppet.compile(endpoints(agent, ""));
-      List<String> sent = agent.userAgents();
-      assertTrue(sent.stream().allMatch(it -> it.matches("discovery-puppet/.+")), sent::toString);
-    }
+    agent.with(COMMON, "a: b").with(APP, ONE);
+    assertEquals("b", level(PuppetVersion.PUPPET_8, agent.port(), OPTIONS).lookup("'a'"));
+    puppet.compile(endpoints(""));
+    List<String> sent = agent.userAgents();
+    assertTrue(sent.stream().allMatch(it -> it.matches("discovery-puppet/.+")), sent::toString);
   }
 
   @Test
   void aTokenIsSentOnlyIfItIsConfigured(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("token"), "filed\r\n");
-    try (FakeAgent agent = FakeAgent.answering().with(COMMON, "a: b").with(APP, ONE)) {
-      for (String option : List.of("", "token: local", "token_file: " + file)) {
-        assertEquals(
-            "b", level(PuppetVersion.PUPPET_8, agent.port(), OPTIONS + option).lookup("'a'"));
-      }
-      puppet.compile(endpoints(agent, "token => Sensitive('s3cr3t')"));
-      assertEquals(List.of("local", "filed", "s3cr3t"), agent.tokens());
+    agent.with(COMMON, "a: b").with(APP, ONE);
+    for (String option : List.of("", "token: local", "token_file: " + file)) {
+      assertEquals(
+          "b", level(PuppetVersion.PUPPET_8, agent.port(), OPTIONS + option).lookup("'a'"));
     }
+    puppet.compile(endpoints("token => Sensitive('s3cr3t')"));
+    assertEquals(List.of("local", "filed", "s3cr3t"), agent.tokens());
   }
 
   @Test
   void anInvalidTokenFailsTheCatalogAndIsNotShown() {
-    try (FakeAgent agent = FakeAgent.answering()) {
-      String ofFunction = puppet.refuse(endpoints(agent, "token => \"s3cr3t\\nx\""));
-      level(PuppetVersion.PUPPET_8, agent.port(), "token: [s3cr3t]");
-      for (String message : List.of(ofFunction, refusal("a"))) {
-        assertTrue(message.contains("has no valid token") && !message.contains("s3cr3t"), message);
-      }
-      level(PuppetVersion.PUPPET_8, agent.port(), "token_file: /dev/null/token");
-      assertTrue(refusal("a").contains("the token_file /dev/null/token cannot be read"));
+    String ofFunction = puppet.refuse(endpoints("token => \"s3cr3t\\nx\""));
+    level(PuppetVersion.PUPPET_8, agent.port(), "token: [s3cr3t]");
+    for (String message : List.of(ofFunction, refusal("a"))) {
+      assertTrue(message.contains("has no valid token") && !message.contains("s3cr3t"), message);
     }
+    level(PuppetVersion.PUPPET_8, agent.port(), "token_file: /dev/null/token");
+    assertTrue(refusal("a").contains("the token_file /dev/null/token cannot be read"));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {200, 403, 404})
   void aDeniedOrFilteredAnswerFailsTheCatalogWithTheRemedy(int status) {
-    try (FakeAgent agent = FakeAgent.answering()) {
-      for (String path : List.of(NODE, APP)) {
-        var _ =
-            status == 403
-                ? agent.with(path, status, "Permission denied")
-                : agent.withFiltered(path, status, "[]");
-      }
-      String ofFunction = puppet.refuse(endpoints(agent, ""));
-      level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT);
-      for (String message : List.of(ofFunction, refusal("a"))) {
-        assertTrue(message.contains("denied access") && message.contains(": grant "), message);
-      }
+    for (String path : List.of(NODE, APP)) {
+      var _ =
+          status == 403
+              ? agent.with(path, status, "Permission denied")
+              : agent.withFiltered(path, status, "[]");
+    }
+    String ofFunction = puppet.refuse(endpoints(""));
+    level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT);
+    for (String message : List.of(ofFunction, refusal("a"))) {
+      assertContains(message, "denied access", ": grant ");
     }
   }
 
   @OnEachPuppet
   void withDefaultsADeniedDocumentCausesOneWarningAndOthersAreRead(PuppetVersion version) {
-    try (FakeAgent agent =
-        FakeAgent.answering().with(NODE, 403, "Permission denied").with(COMMON, "a: b")) {
-      Outcome.Compiled compiled =
-          level(version, agent.port(), OPTIONS + "on_error: default").compile("'a'");
-      assertEquals("b", value(compiled));
-      assertEquals(1, compiled.warnings().size(), compiled.warnings()::toString);
-      assertTrue(compiled.warnings().getFirst().contains("discovery::policy"));
-      assertEquals(List.of(NODE, COMMON), agent.requests());
-    }
+    agent.with(NODE, 403, "Permission denied").with(COMMON, "a: b");
+    Outcome.Compiled compiled =
+        level(version, agent.port(), OPTIONS + "on_error: default").compile("'a'");
+    assertEquals("b", value(compiled));
+    assertEquals(1, compiled.warnings().size(), compiled.warnings()::toString);
+    assertTrue(compiled.warnings().getFirst().contains("discovery::policy"));
+    assertEquals(List.of(NODE, COMMON), agent.requests());
   }
 }

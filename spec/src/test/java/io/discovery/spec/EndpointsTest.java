@@ -1,12 +1,15 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.HieraSpec.endpoint;
+import static io.discovery.spec.HieraSpec.value;
+import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,47 +35,27 @@ class EndpointsTest {
         "Service":{"ID":"db-1","Service":"db","Tags":[],"Address":"2001:db8::1","Port":0}}]
       """;
 
+  @AutoClose private final FakeAgent agent = FakeAgent.answering();
+
   private static Outcome.Compiled compileNotify(Puppet puppet, String call) {
     return puppet.compile("notify { 'n': message => " + call + " }");
   }
 
-  private static Object value(Outcome.Compiled compiled) {
-    return compiled.catalog().resource("Notify", "n").parameters().getOrDefault("message", "");
-  }
-
-  private static Map<String, Object> endpoint(
-      String node, String address, int port, String id, List<String> tags) {
-    return Map.of(
-        "node",
-        node,
-        "address",
-        address,
-        "port",
-        (long) port,
-        "id",
-        id,
-        "tags",
-        tags,
-        "datacenter",
-        "home");
-  }
-
   @OnEachPuppet
   void endpointsAreSortedAndHaveTheAddressOfTheInstanceOrItsNode(PuppetVersion version) {
-    try (FakeAgent agent = FakeAgent.answering().with("/v1/health/service/db?passing", THREE)) {
-      Outcome.Compiled compiled =
-          compileNotify(
-              Puppet.server(version),
-              "discovery::endpoints('db', { 'port' => %d, %s })"
-                  .formatted(agent.port(), LONG_TIMEOUT));
-      assertEquals(
-          List.of(
-              endpoint("web1", "2001:db8::1", 0, "db-1", List.of()),
-              endpoint("web1", "198.51.100.7", 5433, "db-2", List.of()),
-              endpoint("web2", "192.0.2.2", 5432, "db", List.of("b", "a"))),
-          value(compiled));
-      assertEquals(List.of(), compiled.warnings());
-    }
+    agent.with("/v1/health/service/db?passing", THREE);
+    Outcome.Compiled compiled =
+        compileNotify(
+            Puppet.server(version),
+            "discovery::endpoints('db', { 'port' => %d, %s })"
+                .formatted(agent.port(), LONG_TIMEOUT));
+    assertEquals(
+        List.of(
+            endpoint("web1", "2001:db8::1", 0, "db-1"),
+            endpoint("web1", "198.51.100.7", 5433, "db-2"),
+            endpoint("web2", "192.0.2.2", 5432, "db", "b", "a")),
+        value(compiled));
+    assertEquals(List.of(), compiled.warnings());
   }
 
   @ParameterizedTest
@@ -88,16 +71,15 @@ class EndpointsTest {
         "'a/b?c ü' | '' | /v1/health/service/a%2Fb%3Fc%20%C3%BC?passing",
       })
   void optionsBecomeParametersOfTheRequest(String name, String options, String path) {
-    try (FakeAgent agent = FakeAgent.answering().with(path, "[]")) {
-      assertEquals(
-          List.of(),
-          value(
-              compileNotify(
-                  Puppet.server(),
-                  "discovery::endpoints('%s', { port => %d, %s, %s })"
-                      .formatted(name, agent.port(), LONG_TIMEOUT, options))));
-      assertEquals(List.of(path), agent.requests());
-    }
+    agent.with(path, "[]");
+    assertEquals(
+        List.of(),
+        value(
+            compileNotify(
+                Puppet.server(),
+                "discovery::endpoints('%s', { port => %d, %s, %s })"
+                    .formatted(name, agent.port(), LONG_TIMEOUT, options))));
+    assertEquals(List.of(path), agent.requests());
   }
 
   /** The results that docs/operate/puppet.md gives for an outage. */
@@ -124,10 +106,10 @@ class EndpointsTest {
   void failuresOfTheAgentAreHandledAsDocumented(
       String behavior, String options, @Nullable String value, int warnings) {
     boolean down = behavior.equals("DOWN");
-    try (FakeAgent agent =
+    try (FakeAgent other =
         FakeAgent.of(down ? FakeAgent.Behavior.ANSWERS : FakeAgent.Behavior.valueOf(behavior))
             .with("/v1/health/service/db?passing", "[]")) {
-      int port = down ? FakeAgent.closedPort() : agent.port();
+      int port = down ? FakeAgent.closedPort() : other.port();
       String call =
           "discovery::endpoints('db', { port => %d, %s, %s })"
               .formatted(
@@ -138,14 +120,13 @@ class EndpointsTest {
                   options);
       if (value == null) {
         String message = Puppet.server().refuse("notice(" + call + ")");
-        assertTrue(
-            message.contains(
-                "discovery::endpoints('db'): the agent at 127.0.0.1:"
-                    + port
-                    + " did not answer "
-                    + (down ? "(Connection refused)" : "within 0.3 s")
-                    + ", so the endpoints are unknown: run 'discovery info'"),
-            message);
+        assertContains(
+            message,
+            "discovery::endpoints('db'): the agent at 127.0.0.1:"
+                + port
+                + " did not answer "
+                + (down ? "(Connection refused)" : "within 0.3 s")
+                + ", so the endpoints are unknown: run 'discovery info'");
       } else {
         Outcome.Compiled compiled = compileNotify(Puppet.server(), call);
         assertEquals(value, value(compiled).toString());
@@ -161,33 +142,33 @@ class EndpointsTest {
             FakeAgent.Behavior.SILENT,
             FakeAgent.Behavior.SLOW_HEADERS,
             FakeAgent.Behavior.SLOW_BODY)) {
-      try (FakeAgent agent = FakeAgent.of(behavior)) {
+      try (FakeAgent other = FakeAgent.of(behavior)) {
         Puppet.server(version).version();
         long begun = System.nanoTime();
         String message =
             Puppet.server(version)
                 .refuse(
                     "notice(discovery::endpoints('db', { timeout => 0.4, port => %d }))"
-                        .formatted(agent.port()));
+                        .formatted(other.port()));
         Duration took = Duration.ofNanos(System.nanoTime() - begun);
-        assertTrue(message.contains("did not answer within 0.4 s"), message);
+        assertContains(message, "did not answer within 0.4 s");
         assertTrue(took.compareTo(TIME_LIMIT) < 0, behavior + " delayed the catalog by " + took);
-        assertEquals(1, agent.requests().size(), "a retry would double the timeout");
+        assertEquals(1, other.requests().size(), "a retry would double the timeout");
       }
     }
   }
 
   @Test
   void aCatalogWithManyCallsWaitsForAStalledAgentOnce() {
-    try (FakeAgent agent = FakeAgent.of(FakeAgent.Behavior.SILENT)) {
+    try (FakeAgent other = FakeAgent.of(FakeAgent.Behavior.SILENT)) {
       String manifest =
           "Integer[1, 30].each |$i| { notice(discovery::endpoints(\"s${i}\", { timeout => 0.4,"
-              + " default => [], port => %d })) }".formatted(agent.port());
+              + " default => [], port => %d })) }".formatted(other.port());
       assertEquals(30, Puppet.server().compile(manifest).warnings().size());
-      assertEquals(1, agent.requests().size());
+      assertEquals(1, other.requests().size());
       // The next catalog sends a new request.
       Puppet.server().compile(manifest);
-      assertEquals(2, agent.requests().size());
+      assertEquals(2, other.requests().size());
     }
   }
 
@@ -200,11 +181,10 @@ class EndpointsTest {
         "INCOMPLETE | did not answer (the response is incomplete)",
       })
   void anInvalidResponseIsAFailure(FakeAgent.Behavior behavior, String part) {
-    try (FakeAgent agent = FakeAgent.of(behavior)) {
+    try (FakeAgent other = FakeAgent.of(behavior)) {
       String timeout = behavior == FakeAgent.Behavior.INCOMPLETE ? RETRY_TIMEOUT : LONG_TIMEOUT;
-      String call = "notice(discovery::endpoints('db', { " + timeout + ", port => " + agent.port();
-      String message = Puppet.server().refuse(call + " }))");
-      assertTrue(message.contains(part), message);
+      String call = "notice(discovery::endpoints('db', { " + timeout + ", port => " + other.port();
+      assertContains(Puppet.server().refuse(call + " }))"), part);
       assertEquals(1, Puppet.server().compile(call + ", default => [] }))").warnings().size());
     }
   }
@@ -220,14 +200,11 @@ class EndpointsTest {
         "500 | 'No cluster leader' | answered with status 500 (No cluster leader)",
       })
   void aResponseWithoutAListOfInstancesIsAFailure(int status, String body, String part) {
-    try (FakeAgent agent =
-        FakeAgent.answering().with("/v1/health/service/db?passing", status, body)) {
-      String timeout = status == 500 ? RETRY_TIMEOUT : LONG_TIMEOUT;
-      String call = "notice(discovery::endpoints('db', { " + timeout + ", port => " + agent.port();
-      String message = Puppet.server().refuse(call + " }))");
-      assertTrue(message.contains(part), message);
-      assertEquals(1, Puppet.server().compile(call + ", default => [] }))").warnings().size());
-    }
+    agent.with("/v1/health/service/db?passing", status, body);
+    String timeout = status == 500 ? RETRY_TIMEOUT : LONG_TIMEOUT;
+    String call = "notice(discovery::endpoints('db', { " + timeout + ", port => " + agent.port();
+    assertContains(Puppet.server().refuse(call + " }))"), part);
+    assertEquals(1, Puppet.server().compile(call + ", default => [] }))").warnings().size());
   }
 
   @ParameterizedTest
@@ -256,6 +233,6 @@ class EndpointsTest {
       })
   void anInvalidOptionIsRefused(String arguments, String part) {
     String message = Puppet.server().refuse("notice(discovery::endpoints(" + arguments + "))");
-    assertTrue(message.contains(part), message);
+    assertContains(message, part);
   }
 }

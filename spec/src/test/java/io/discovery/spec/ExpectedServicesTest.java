@@ -85,17 +85,13 @@ class ExpectedServicesTest {
     String key = "/v1/kv/discovery/expected/web1.example.lan";
     try (FakeAgent agent = FakeAgent.answering().with(key, "true")) {
       String output =
-          Ruby.command(
+          Ruby.puppet(
                   PuppetVersion.oldest(),
                   home,
-                  "puppet",
                   "apply",
                   "--certname=web1.example.lan",
                   "--reports=discovery_expected",
                   "--modulepath=" + SpecPaths.modulePath(),
-                  "--confdir=" + home.resolve("conf"),
-                  "--vardir=" + home.resolve("var"),
-                  "--publicdir=" + home.resolve("var/public"),
                   "--execute",
                   """
                   class { 'discovery': install_method => none, config_dir => '%s/etc', validate => false }

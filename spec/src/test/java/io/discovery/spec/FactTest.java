@@ -1,5 +1,6 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,7 @@ class FactTest {
   private static final String TIME_LIMIT = "time_limit = 5";
 
   @TempDir private Path home;
+  @AutoClose private final FakeAgent agent = FakeAgent.answering();
 
   /** The value of DISCOVERY_HTTP_ADDR. */
   private String address = "";
@@ -55,6 +58,7 @@ class FactTest {
         SpecPaths.read(SpecPaths.FACTS.resolve("lib/facter/discovery.rb"))
             .replace("'/etc/", "'" + home + "/etc/")
             .replace("'/usr/", "'" + home + "/usr/")
+            .replace("8500", "" + FakeAgent.closedPort())
             .replace(TIME_LIMIT, timeLimit);
     assertFalse(
         text.contains("'/etc/") || text.contains("'/usr/"),
@@ -84,29 +88,25 @@ class FactTest {
 
   @OnEachPuppet
   void theFactDescribesARunningAgent(PuppetVersion version) throws IOException {
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .with("/v1/agent/self", self(true))
-            .with(
-                "/v1/agent/definitions",
-                "{\"InForce\":3,\"Quarantined\":[{\"File\":\"b.json\",\"Problems\":[\"x\"]},"
-                    + "{\"File\":\"a.json\",\"Problems\":[]}]}")) {
-      configured("{\"ports\": {\"http\": " + agent.port() + "}, \"client_addr\": \"0.0.0.0\"}");
-      assertEquals(
-          "{\"datacenter\":\"home\",\"node\":\"web1\",\"quarantined\":[\"a.json\",\"b.json\"],"
-              + "\"role\":\"server\",\"running\":true,\"version\":\"0.1.0\"}",
-          factOfAnsweringAgent(version));
-    }
+    agent
+        .with("/v1/agent/self", self(true))
+        .with(
+            "/v1/agent/definitions",
+            "{\"InForce\":3,\"Quarantined\":[{\"File\":\"b.json\",\"Problems\":[\"x\"]},"
+                + "{\"File\":\"a.json\",\"Problems\":[]}]}");
+    configured("{\"ports\": {\"http\": " + agent.port() + "}, \"client_addr\": \"0.0.0.0\"}");
+    assertEquals(
+        "{\"datacenter\":\"home\",\"node\":\"web1\",\"quarantined\":[\"a.json\",\"b.json\"],"
+            + "\"role\":\"server\",\"running\":true,\"version\":\"0.1.0\"}",
+        factOfAnsweringAgent(version));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"http://127.0.0.1:%d/", "HTTP://u:p@127.0.0.1:%d?x#y", "my_agent:%d"})
   void theAddressOfTheAgentMayBeAnyUrlThatCurlAccepts(String url) throws IOException {
-    try (FakeAgent agent = FakeAgent.answering().with("/v1/agent/self", self(true))) {
-      address = url.formatted(agent.port());
-      String fact = factOfAnsweringAgent(PuppetVersion.oldest());
-      assertTrue(fact.contains("\"running\":true"), fact);
-    }
+    agent.with("/v1/agent/self", self(true));
+    address = url.formatted(agent.port());
+    assertContains(factOfAnsweringAgent(PuppetVersion.oldest()), "\"running\":true");
   }
 
   @OnEachPuppet
@@ -124,8 +124,8 @@ class FactTest {
   @EnumSource(names = {"SILENT", "SLOW_HEADERS", "SLOW_BODY"})
   @Tag(OnEachPuppet.TAG)
   void aSlowAgentIsRunning(FakeAgent.Behavior behavior) throws IOException {
-    try (FakeAgent agent = FakeAgent.of(behavior)) {
-      configured("{\"ports\": {\"http\": " + agent.port() + "}}");
+    try (FakeAgent other = FakeAgent.of(behavior)) {
+      configured("{\"ports\": {\"http\": " + other.port() + "}}");
       assertEquals(
           "{\"running\":true,\"timed_out\":true}", fact(PuppetVersion.oldest(), "time_limit = 2"));
     }
@@ -140,34 +140,31 @@ class FactTest {
          "Datacenters": ["home", "paris"], "Services": {"web": "critical", "db": "passing"},
          "Members": {"Alive": 7, "Failed": 1}}
         """;
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .first(200, self(false))
-            .first(404, "")
-            .first(200, "{\"Joined\": false, \"Starting\": true}")
-            .with("/v1/agent/cluster", cluster)) {
-      address = "127.0.0.1:" + agent.port();
-      assertEquals(
-          "{\"datacenter\":\"home\",\"datacenters\":[\"home\",\"paris\"],\"joined\":true,"
-              + "\"node\":\"web1\",\"role\":\"client\",\"running\":true,\"servers\":[\"a\",\"b\"],"
-              + "\"services\":[\"db\",\"web\"],\"version\":\"0.1.0\"}",
-          factOfAnsweringAgent(version));
-      name = "discovery_status";
-      assertEquals("null", factOfAnsweringAgent(version));
-      Files.createFile(
-          Files.createDirectories(home.resolve("etc/discovery")).resolve("status-fact"));
-      assertEquals(
-          "{\"leader\":\"b\",\"members\":{\"alive\":7,\"failed\":1},"
-              + "\"services\":{\"db\":\"passing\",\"web\":\"critical\"}}",
-          factOfAnsweringAgent(version));
-    }
+    agent
+        .first(200, self(false))
+        .first(404, "")
+        .first(200, "{\"Joined\": false, \"Starting\": true}")
+        .with("/v1/agent/cluster", cluster);
+    address = "127.0.0.1:" + agent.port();
+    assertEquals(
+        "{\"datacenter\":\"home\",\"datacenters\":[\"home\",\"paris\"],\"joined\":true,"
+            + "\"node\":\"web1\",\"role\":\"client\",\"running\":true,\"servers\":[\"a\",\"b\"],"
+            + "\"services\":[\"db\",\"web\"],\"version\":\"0.1.0\"}",
+        factOfAnsweringAgent(version));
+    name = "discovery_status";
+    assertEquals("null", factOfAnsweringAgent(version));
+    Files.createFile(Files.createDirectories(home.resolve("etc/discovery")).resolve("status-fact"));
+    assertEquals(
+        "{\"leader\":\"b\",\"members\":{\"alive\":7,\"failed\":1},"
+            + "\"services\":{\"db\":\"passing\",\"web\":\"critical\"}}",
+        factOfAnsweringAgent(version));
   }
 
   @ParameterizedTest
   @EnumSource(names = {"TOO_LONG", "NOT_HTTP", "INCOMPLETE"})
   void anAgentWithAnInvalidResponseIsNotRunning(FakeAgent.Behavior behavior) throws IOException {
-    try (FakeAgent agent = FakeAgent.of(behavior)) {
-      configured("{\"ports\": {\"http\": " + agent.port() + "}}");
+    try (FakeAgent other = FakeAgent.of(behavior)) {
+      configured("{\"ports\": {\"http\": " + other.port() + "}}");
       assertEquals("{\"running\":false}", factOfAnsweringAgent(PuppetVersion.oldest()));
     }
   }
@@ -175,36 +172,33 @@ class FactTest {
   @Test
   @Tag(OnEachPuppet.TAG)
   void anAgentThatDeniesAccessIsRunning() throws IOException {
-    try (FakeAgent agent = FakeAgent.answering().with("/v1/agent/self", 403, "Permission denied")) {
-      address = "127.0.0.1:" + agent.port();
-      assertEquals(
-          "{\"denied\":true,\"running\":true}", factOfAnsweringAgent(PuppetVersion.oldest()));
-      assertEquals(List.of("local"), agent.tokens());
-    }
+    agent.with("/v1/agent/self", 403, "Permission denied");
+    address = "127.0.0.1:" + agent.port();
+    assertEquals(
+        "{\"denied\":true,\"running\":true}", factOfAnsweringAgent(PuppetVersion.oldest()));
+    assertEquals(List.of("local"), agent.tokens());
   }
 
   @Test
   void theFactHasOnlyValuesThatPuppetCanSend() throws IOException {
     String deep = "[".repeat(97) + "]".repeat(97);
     String self = "{\"Config\":{\"Datacenter\":1e999,\"NodeName\":" + deep + "}}";
-    try (FakeAgent agent = FakeAgent.answering().with("/v1/agent/self", self)) {
-      address = "127.0.0.1:" + agent.port();
-      String fact = factOfAnsweringAgent(PuppetVersion.oldest());
-      assertTrue(fact.startsWith("{\"datacenter\":null,\"node\":[[null]],"), fact);
-    }
+    agent.with("/v1/agent/self", self);
+    address = "127.0.0.1:" + agent.port();
+    String fact = factOfAnsweringAgent(PuppetVersion.oldest());
+    assertTrue(fact.startsWith("{\"datacenter\":null,\"node\":[[null]],"), fact);
   }
 
   @Test
   void theFactHasNoDefinitionsIfTheAgentDoesNotReportThem() throws IOException {
-    try (FakeAgent agent = FakeAgent.answering().with("/v1/agent/self", self(false))) {
-      configured(
-          "{\"addresses\": {\"http\": \"127.0.0.1\"}, \"ports\": {\"http\": \"%d\"}}"
-              .formatted(agent.port()));
-      assertEquals(
-          "{\"datacenter\":\"home\",\"node\":\"web1\",\"role\":\"client\",\"running\":true,"
-              + "\"version\":\"0.1.0\"}",
-          factOfAnsweringAgent(PuppetVersion.oldest()));
-    }
+    agent.with("/v1/agent/self", self(false));
+    configured(
+        "{\"addresses\": {\"http\": \"127.0.0.1\"}, \"ports\": {\"http\": \"%d\"}}"
+            .formatted(agent.port()));
+    assertEquals(
+        "{\"datacenter\":\"home\",\"node\":\"web1\",\"role\":\"client\",\"running\":true,"
+            + "\"version\":\"0.1.0\"}",
+        factOfAnsweringAgent(PuppetVersion.oldest()));
   }
 
   @ParameterizedTest
@@ -219,7 +213,6 @@ class FactTest {
       })
   void anInvalidConfigurationOfTheAgentCausesNoError(String text) throws IOException {
     configured(text);
-    // A development agent may answer at the default port.
     String fact = fact(PuppetVersion.oldest());
     assertFalse(fact.equals("null"), fact);
   }

@@ -35,9 +35,7 @@ class GoodCommitsTest {
 
   private static UnaryOperator<String> start(PuppetVersion version) {
     Path home = SpecPaths.home("good-commits-" + version.suite);
-    String modules = SpecPaths.modulePath().toString();
-    return Ruby.script(version, home, "guard/differential/cases.rb", home.toString(), modules)
-        .start();
+    return Ruby.withModules(version, home, "guard/differential/cases.rb").start();
   }
 
   @OnEachPuppet

@@ -42,9 +42,7 @@ class GuardTest {
 
   private static UnaryOperator<String> start(PuppetVersion version) {
     Path home = SpecPaths.home("guard-" + version.suite);
-    return Ruby.script(
-            version, home, "guard/cases.rb", home.toString(), SpecPaths.modulePath().toString())
-        .start();
+    return Ruby.withModules(version, home, "guard/cases.rb").start();
   }
 
   @OnEachPuppet
@@ -60,11 +58,8 @@ class GuardTest {
   @Tag("long")
   void theCostOfAnUnchangedRunIsMeasured() {
     Path home = SpecPaths.home("guard-cost");
-    String modules = SpecPaths.modulePath().toString();
     String figures =
-        Ruby.script(PuppetVersion.PUPPET_8, home, "guard/cost.rb", home.toString(), modules)
-            .start()
-            .apply("");
+        Ruby.withModules(PuppetVersion.PUPPET_8, home, "guard/cost.rb").start().apply("");
     System.out.println(figures);
     assertTrue(figures.endsWith("no process was started"), figures);
   }

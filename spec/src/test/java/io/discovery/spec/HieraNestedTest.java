@@ -1,8 +1,8 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Base64;
 import java.util.Map;
@@ -13,34 +13,21 @@ import org.junit.jupiter.api.Test;
 class HieraNestedTest extends HieraSpec {
   /** Returns an agent whose folder {@code common} has these entries, each as KEY=VALUE. */
   private FakeAgent level(PuppetVersion version, boolean nested, String... entries) {
-    String json =
-        Json.write(
-            Stream.of(entries)
-                .map(entry -> entry.split("=", 2))
-                .map(
-                    entry ->
-                        Map.of(
-                            "Key",
-                            "common/" + entry[0],
-                            "Value",
-                            Base64.getEncoder().encodeToString(entry[1].getBytes(UTF_8))))
-                .toList());
+    String json = Json.write(Stream.of(entries).map(HieraNestedTest::entry).toList());
     FakeAgent agent =
         FakeAgent.answering()
             .with("/v1/kv/common/?recurse", json)
             .with("/v1/kv/defaults?raw", "db: { user: shop, a/b: c }");
-    hiera(
-        version,
-        """
-        version: 5
-        hierarchy:
-          - name: discovery
-            lookup_key: discovery_hiera
-            uris: ["kv:common/", "kv:missing/", "kv:defaults"]
-            options: { port: %d, timeout: 20, nested: %b }
-        """
-            .formatted(agent.port(), nested));
+    String uris = "uris: ['kv:common/', 'kv:missing/', 'kv:defaults'], ";
+    levelWith(
+        version, agent.port(), uris + "options: { port: %d, timeout: 20, nested: " + nested + " }");
     return agent;
+  }
+
+  private static Map<String, String> entry(String text) {
+    String[] parts = text.split("=", 2);
+    String value = Base64.getEncoder().encodeToString(parts[1].getBytes(UTF_8));
+    return Map.of("Key", "common/" + parts[0], "Value", value);
   }
 
   @OnEachPuppet
@@ -70,17 +57,14 @@ class HieraNestedTest extends HieraSpec {
   void aKeyThatIsAlsoAFolderFailsTheCatalog() {
     try (FakeAgent _ = level(PuppetVersion.PUPPET_8, true, "db/pool=1", "db/pool/size=2")) {
       String message = refusal("db");
-      assertTrue(
-          message.contains("the folder kv:common/ has 'db/pool' both as a key and as a folder"),
-          message);
+      assertContains(message, "the folder kv:common/ has 'db/pool' both as a key and as a folder");
     }
   }
 
   @Test
   void theDepthIsLimited() {
     try (FakeAgent _ = level(PuppetVersion.PUPPET_8, true, "a/".repeat(33) + "b=1")) {
-      String message = refusal("a");
-      assertTrue(message.contains("is more than 32 folders deep"), message);
+      assertContains(refusal("a"), "is more than 32 folders deep");
     }
   }
 }

@@ -1,9 +1,11 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,15 +24,10 @@ class HieraServiceKeyTest extends HieraSpec {
         "Service":{"ID":"db","Address":"2001:db8::1","Port":5433}}]
       """;
 
+  @AutoClose private final FakeAgent agent = FakeAgent.answering();
+
   private void withoutDocuments(int port, String options) {
-    hiera(
-        PuppetVersion.PUPPET_8,
-        """
-        version: 5
-        hierarchy:
-          - { name: discovery, lookup_key: discovery_hiera, options: { port: %d, %s } }
-        """
-            .formatted(port, options));
+    levelWith(PuppetVersion.PUPPET_8, port, "options: { port: %d, " + options + " }");
   }
 
   @OnEachPuppet
@@ -40,16 +37,15 @@ class HieraServiceKeyTest extends HieraSpec {
         pool: "%{alias('discovery::host_ports::db?min=2')}"
         first: "%{lookup('discovery::endpoints::db.0.node')}"
         """;
-    try (FakeAgent agent = FakeAgent.answering().with(COMMON, data).with(DB, THREE)) {
-      level(version, agent.port(), "");
-      String all =
-          "[lookup('pool'), lookup('first'), lookup('discovery::endpoints::db', Array,"
-              + " 'unique').size]";
-      assertEquals(
-          List.of(List.of("[2001:db8::1]:5433", "192.0.2.2:5432"), "web1", 3L),
-          value(puppet.compile("notify { 'n': message => " + all + " }")));
-      assertEquals(List.of(NODE, COMMON, DB), agent.requests());
-    }
+    agent.with(COMMON, data).with(DB, THREE);
+    level(version, agent.port(), "");
+    String all =
+        "[lookup('pool'), lookup('first'), lookup('discovery::endpoints::db', Array,"
+            + " 'unique').size]";
+    assertEquals(
+        List.of(List.of("[2001:db8::1]:5433", "192.0.2.2:5432"), "web1", 3L),
+        value(puppet.compile("notify { 'n': message => " + all + " }")));
+    assertEquals(List.of(NODE, COMMON, DB), agent.requests());
   }
 
   @ParameterizedTest
@@ -62,10 +58,9 @@ class HieraServiceKeyTest extends HieraSpec {
         "a::b | a%3A%3Ab?passing",
       })
   void optionsInTheKeyBecomeParametersOfTheRequest(String key, String request) {
-    try (FakeAgent agent = FakeAgent.answering().with("/v1/health/service/" + request, ONE)) {
-      withoutDocuments(agent.port(), "");
-      assertEquals(List.of("192.0.2.1:80"), lookup("'discovery::host_ports::" + key + "'"));
-    }
+    agent.with("/v1/health/service/" + request, ONE);
+    withoutDocuments(agent.port(), "");
+    assertEquals(List.of("192.0.2.1:80"), lookup("'discovery::host_ports::" + key + "'"));
   }
 
   @ParameterizedTest
@@ -87,16 +82,12 @@ class HieraServiceKeyTest extends HieraSpec {
         "host_ports::portless | has the instance 'app' on web1, which has no port",
       })
   void anInvalidKeyOrTooFewEndpointsFailTheCatalogWhateverThePolicy(String key, String part) {
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .with(DB, THREE)
-            .with("/v1/health/service/a%3Bb?passing", "[]")
-            .with("/v1/health/service/portless?passing", ONE.replace(":80", ":0"))) {
-      withoutDocuments(agent.port(), "on_error: default");
-      String message = refusal("discovery::" + key);
-      assertTrue(message.contains("the key 'discovery::" + key + "'"), message);
-      assertTrue(message.contains(part), message);
-    }
+    agent
+        .with(DB, THREE)
+        .with("/v1/health/service/a%3Bb?passing", "[]")
+        .with("/v1/health/service/portless?passing", ONE.replace(":80", ":0"));
+    withoutDocuments(agent.port(), "on_error: default");
+    assertContains(refusal("discovery::" + key), "the key 'discovery::" + key + "'", part);
   }
 
   @Test
@@ -104,23 +95,20 @@ class HieraServiceKeyTest extends HieraSpec {
     withoutDocuments(FakeAgent.closedPort(), "timeout: 0.3, on_error: default");
     assertEquals("none", lookup("'discovery::endpoints::db', { default_value => none }"));
     String message = refusal("discovery::endpoints::db?min=0");
-    assertTrue(message.contains("so the service 'db' is not available: run"), message);
+    assertContains(message, "so the service 'db' is not available: run");
   }
 
   @Test
   void aListedServiceAndTheFunctionHaveAMinimumToo() {
-    try (FakeAgent agent = FakeAgent.answering().with(DB, ONE)) {
-      withoutDocuments(agent.port(), "services: { pool: { service: db, min: 2 } }");
-      String call = "notice(discovery::endpoints('db', { port => %d, min => %d, %s }))";
-      puppet.compile(call.formatted(agent.port(), 1, ""));
-      for (String message :
-          List.of(
-              refusal("pool"), puppet.refuse(call.formatted(agent.port(), 2, "default => []")))) {
-        assertTrue(message.contains("has 1 healthy endpoint, fewer than"), message);
-      }
-      String down =
-          call.formatted(FakeAgent.closedPort(), 1, "on_error => default, timeout => 0.3");
-      assertTrue(puppet.refuse(down).contains("so the endpoints are unknown"));
+    agent.with(DB, ONE);
+    withoutDocuments(agent.port(), "services: { pool: { service: db, min: 2 } }");
+    String call = "notice(discovery::endpoints('db', { port => %d, min => %d, %s }))";
+    puppet.compile(call.formatted(agent.port(), 1, ""));
+    for (String message :
+        List.of(refusal("pool"), puppet.refuse(call.formatted(agent.port(), 2, "default => []")))) {
+      assertContains(message, "has 1 healthy endpoint, fewer than");
     }
+    String down = call.formatted(FakeAgent.closedPort(), 1, "on_error => default, timeout => 0.3");
+    assertTrue(puppet.refuse(down).contains("so the endpoints are unknown"));
   }
 }

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +37,14 @@ abstract class HieraSpec {
           ? Puppet.server()
           : Puppet.of(PuppetVersion.oldest());
 
+  /** Returns an endpoint of the datacenter {@code home}, as lookups do. */
+  static Map<String, Object> endpoint(
+      String node, String address, long port, String id, String... tags) {
+    Map<String, Object> endpoint = new HashMap<>(Map.of("node", node, "address", address));
+    endpoint.putAll(Map.of("port", port, "id", id, "tags", List.of(tags), "datacenter", "home"));
+    return endpoint;
+  }
+
   @AfterEach
   void resetHiera() {
     puppet.useHiera(null);
@@ -56,6 +67,13 @@ abstract class HieraSpec {
               %s
         """
             .formatted(port, options));
+  }
+
+  /** Configures one level; its keys are in the flow style of YAML, with {@code %d} for the port. */
+  HieraSpec levelWith(PuppetVersion version, int port, String keys) {
+    String level =
+        "{ name: discovery, lookup_key: discovery_hiera, " + keys.replace("%d", "" + port) + " }";
+    return hiera(version, "version: 5\nhierarchy:\n  - " + level);
   }
 
   HieraSpec hiera(PuppetVersion version, String text) {

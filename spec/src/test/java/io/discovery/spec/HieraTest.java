@@ -1,46 +1,34 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Hiera level {@code discovery_hiera} on a Puppet server. */
 class HieraTest extends HieraSpec {
+  private static final String PORT = "options: { port: %d, timeout: 20 }";
+
+  @AutoClose private final FakeAgent agent = FakeAgent.answering();
+
   @OnEachPuppet
   void documentsAreSearchedInTheirOrderAndMergedByHiera(PuppetVersion version) {
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .with(NODE, "{\"a\": \"of %{facts.networking.hostname}\", \"h\": {\"x\": 1}}")
-            .with(
-                COMMON, "a: common\nb: [1, 2]\nh: { y: 2 }\nlookup_options: { h: { merge: deep } }")
-            .with(ALL_OF_APP, ONE)) {
-      HieraSpec level = level(version, agent.port(), LONG_TIMEOUT);
-      assertEquals("of puppetmaster", level.lookup("'a'"));
-      assertEquals(List.of(1L, 2L), level.lookup("'b'"));
-      assertEquals(Map.of("x", 1L, "y", 2L), level.lookup("'h'"));
-      assertEquals("nothing", level.lookup("'c', { default_value => 'nothing' }"));
-      assertEquals(
-          List.of(
-              Map.of(
-                  "node",
-                  "web1",
-                  "address",
-                  "192.0.2.1",
-                  "port",
-                  80L,
-                  "id",
-                  "app",
-                  "tags",
-                  List.of("a"),
-                  "datacenter",
-                  "home")),
-          level.lookup("'web::backends'"));
-    }
+    agent
+        .with(NODE, "{\"a\": \"of %{facts.networking.hostname}\", \"h\": {\"x\": 1}}")
+        .with(COMMON, "a: common\nb: [1, 2]\nh: { y: 2 }\nlookup_options: { h: { merge: deep } }")
+        .with(ALL_OF_APP, ONE);
+    HieraSpec level = level(version, agent.port(), LONG_TIMEOUT);
+    assertEquals("of puppetmaster", level.lookup("'a'"));
+    assertEquals(List.of(1L, 2L), level.lookup("'b'"));
+    assertEquals(Map.of("x", 1L, "y", 2L), level.lookup("'h'"));
+    assertEquals("nothing", level.lookup("'c', { default_value => 'nothing' }"));
+    assertEquals(
+        List.of(endpoint("web1", "192.0.2.1", 80, "app", "a")), level.lookup("'web::backends'"));
   }
 
   @ParameterizedTest
@@ -50,121 +38,86 @@ class HieraTest extends HieraSpec {
     "'datacenter: away, passing: false', /v1/health/service/app?dc=away&include-absent",
   })
   void optionsOfAServiceBecomeParametersOfTheRequest(String options, String path) {
-    try (FakeAgent agent = FakeAgent.answering().with(path, ONE)) {
-      hiera(
-          PuppetVersion.PUPPET_8,
-          """
-          version: 5
-          hierarchy:
-            - name: discovery
-              lookup_key: discovery_hiera
-              options:
-                port: %d
-                %s
-                services: { backends: { service: app, %s } }
-          """
-              .formatted(agent.port(), LONG_TIMEOUT, options));
-      assertEquals(80L, lookup("'backends.0.port'"));
-      assertEquals(List.of(path), agent.requests());
-    }
+    agent.with(path, ONE);
+    String services = "services: { backends: { service: app, " + options + " } }";
+    levelWith(
+        PuppetVersion.PUPPET_8,
+        agent.port(),
+        "options: { port: %d, timeout: 20, " + services + " }");
+    assertEquals(80L, lookup("'backends.0.port'"));
+    assertEquals(List.of(path), agent.requests());
   }
 
   @Test
   void everyDocumentIsRequestedOnceForEachCatalog() {
-    try (FakeAgent agent =
-        FakeAgent.answering().with(NODE, "a: 1").with(COMMON, "b: 2").with(ALL_OF_APP, ONE)) {
-      level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT);
-      String manifest =
-          "Integer[1, 20].each |$i| { notice(lookup('a'), lookup('b'), lookup('web::backends'),"
-              + " lookup(\"c${i}\", { default_value => 0 })) }";
-      puppet.compile(manifest);
-      assertEquals(List.of(NODE, COMMON, ALL_OF_APP), agent.requests());
-      puppet.compile(manifest);
-      assertEquals(List.of(NODE, COMMON, ALL_OF_APP, NODE, COMMON, ALL_OF_APP), agent.requests());
-    }
+    agent.with(NODE, "a: 1").with(COMMON, "b: 2").with(ALL_OF_APP, ONE);
+    level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT);
+    String manifest =
+        "Integer[1, 20].each |$i| { notice(lookup('a'), lookup('b'), lookup('web::backends'),"
+            + " lookup(\"c${i}\", { default_value => 0 })) }";
+    puppet.compile(manifest);
+    assertEquals(List.of(NODE, COMMON, ALL_OF_APP), agent.requests());
+    puppet.compile(manifest);
+    assertEquals(List.of(NODE, COMMON, ALL_OF_APP, NODE, COMMON, ALL_OF_APP), agent.requests());
   }
 
   @Test
   void aMissingDocumentIsEmpty() {
-    try (FakeAgent agent = FakeAgent.answering().with(COMMON, "a: 1")) {
-      assertEquals(1L, level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT).lookup("'a'"));
-      assertEquals(List.of(NODE, COMMON), agent.requests());
-    }
+    agent.with(COMMON, "a: 1");
+    assertEquals(1L, level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT).lookup("'a'"));
+    assertEquals(List.of(NODE, COMMON), agent.requests());
   }
 
   /** The layout of hiera-consul, whose values are strings, too. */
   @Test
   void aFolderHasAnEntryForEachKey() {
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .with("/v1/kv/conf/node/?recurse", "[{\"Key\": \"conf/node/\", \"Value\": null}]")
-            .with(
-                "/v1/kv/conf/f%C3%BCr%20alle/?recurse",
-                """
-                [{"Key": "conf/für alle/app::port", "Value": "ODE0MA=="},
-                 {"Key": "conf/für alle/app::motto", "Value": "Z3LDvG4="}]
-                """)) {
-      hiera(
-          PuppetVersion.PUPPET_8,
-          """
-          version: 5
-          hierarchy:
-            - name: one
-              lookup_key: discovery_hiera
-              uris: ["kv:conf/none/", "kv:conf/node/", "kv:conf/f%%C3%%BCr%%20alle/"]
-              options: { port: %d, timeout: 20 }
-          """
-              .formatted(agent.port()));
-      assertEquals("8140", lookup("'app::port'"));
-      assertEquals("grün", lookup("'app::motto'"));
-      assertEquals("nothing", lookup("'app', { default_value => 'nothing' }"));
-    }
+    agent
+        .with("/v1/kv/conf/node/?recurse", "[{\"Key\": \"conf/node/\", \"Value\": null}]")
+        .with(
+            "/v1/kv/conf/f%C3%BCr%20alle/?recurse",
+            """
+            [{"Key": "conf/für alle/app::port", "Value": "ODE0MA=="},
+             {"Key": "conf/für alle/app::motto", "Value": "Z3LDvG4="}]
+            """);
+    String uris = "uris: ['kv:conf/none/', 'kv:conf/node/', 'kv:conf/f%C3%BCr%20alle/'], ";
+    levelWith(PuppetVersion.PUPPET_8, agent.port(), uris + PORT);
+    assertEquals("8140", lookup("'app::port'"));
+    assertEquals("grün", lookup("'app::motto'"));
+    assertEquals("nothing", lookup("'app', { default_value => 'nothing' }"));
   }
 
   @OnEachPuppet
   void anUndefinedLastNameDoesNotReadTheFolderAbove(PuppetVersion version) {
     String folder = "/v1/kv/all/?recurse";
-    try (FakeAgent agent =
-        FakeAgent.answering().with(folder, "[{\"Key\": \"all/a\", \"Value\": \"eA==\"}]")) {
-      hiera(
-          version,
-          """
-          version: 5
-          hierarchy:
-            - name: one
-              lookup_key: discovery_hiera
-              uris:
-                - "kv:roles/%%{facts.none}"
-                - "kv:roles/%%{facts.none}/"
-                - "kv:%%{facts.networking.hostname}/%%{facts.none}%%{facts.neither}"
-                - "kv:%%{facts.none}"
-                - "kv:all/%%{facts.none}"
-                - "kv:nodes/%%{facts.networking.hostname}/"
-                - "kv:all/"
-              options: { port: %d, timeout: 20 }
-          """
-              .formatted(agent.port()));
-      assertEquals("x", lookup("'a'"));
-      assertEquals(List.of("/v1/kv/nodes/puppetmaster/?recurse", folder), agent.requests());
-    }
+    agent.with(folder, "[{\"Key\": \"all/a\", \"Value\": \"eA==\"}]");
+    hiera(
+        version,
+        """
+        version: 5
+        hierarchy:
+          - name: one
+            lookup_key: discovery_hiera
+            uris:
+              - "kv:roles/%%{facts.none}"
+              - "kv:roles/%%{facts.none}/"
+              - "kv:%%{facts.networking.hostname}/%%{facts.none}%%{facts.neither}"
+              - "kv:%%{facts.none}"
+              - "kv:all/%%{facts.none}"
+              - "kv:nodes/%%{facts.networking.hostname}/"
+              - "kv:all/"
+            options: { port: %d, timeout: 20 }
+        """
+            .formatted(agent.port()));
+    assertEquals("x", lookup("'a'"));
+    assertEquals(List.of("/v1/kv/nodes/puppetmaster/?recurse", folder), agent.requests());
   }
 
   @Test
   void anUndefinedVariableLeavesNoEmptyPartInTheKey() {
-    try (FakeAgent agent = FakeAgent.answering().with(COMMON, "a: 1")) {
-      hiera(
-          PuppetVersion.PUPPET_8,
-          """
-          version: 5
-          hierarchy:
-            - name: one
-              lookup_key: discovery_hiera
-              uri: "kv:hiera/%%{facts.site}/common"
-              options: { port: %d, timeout: 20 }
-          """
-              .formatted(agent.port()));
-      assertEquals(1L, lookup("'a'"));
-    }
+    agent.with(COMMON, "a: 1");
+    levelWith(
+        PuppetVersion.PUPPET_8, agent.port(), "uri: 'kv:hiera/%{facts.site}/common', " + PORT);
+    assertEquals(1L, lookup("'a'"));
   }
 
   @ParameterizedTest
@@ -180,28 +133,24 @@ class HieraTest extends HieraSpec {
         "'a: *x' | cannot be read as JSON or YAML: an alias has no anchor: quote",
       })
   void aMalformedDocumentFailsTheCatalogWhateverThePolicy(String document, String part) {
-    try (FakeAgent agent = FakeAgent.answering().with(COMMON, document.replace("\\n", "\n"))) {
-      level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT + "\n      on_error: default");
-      String message = refusal("a");
-      assertTrue(message.contains(part), message);
-    }
+    agent.with(COMMON, document.replace("\\n", "\n"));
+    level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT + "\n      on_error: default");
+    assertContains(refusal("a"), part);
   }
 
   @Test
   void aliasesDatesAndSymbolsAreRead() {
     String document = "x: &x\n  listen: ::1\na: {<<: *x, expires: 2030-01-01}";
-    try (FakeAgent agent = FakeAgent.answering().with(COMMON, document)) {
-      assertEquals(
-          Map.of("listen", "::1", "expires", "2030-01-01"),
-          level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT).lookup("'a'"));
-    }
+    agent.with(COMMON, document);
+    assertEquals(
+        Map.of("listen", "::1", "expires", "2030-01-01"),
+        level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT).lookup("'a'"));
   }
 
   @Test
   void anEmptyDocumentHasNoKeys() {
-    try (FakeAgent agent = FakeAgent.answering().with(NODE, "").with(COMMON, "a: 1")) {
-      assertEquals(1L, level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT).lookup("'a'"));
-    }
+    agent.with(NODE, "").with(COMMON, "a: 1");
+    assertEquals(1L, level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT).lookup("'a'"));
   }
 
   @ParameterizedTest
@@ -238,7 +187,6 @@ class HieraTest extends HieraSpec {
         PuppetVersion.PUPPET_8,
         "version: 5\nhierarchy:\n  - name: discovery\n    lookup_key: discovery_hiera\n    "
             + level.replace("\\n", "\n"));
-    String message = refusal("x");
-    assertTrue(message.contains(part), message);
+    assertContains(refusal("x"), part);
   }
 }

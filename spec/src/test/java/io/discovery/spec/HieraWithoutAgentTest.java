@@ -1,5 +1,6 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -70,7 +71,7 @@ class HieraWithoutAgentTest extends HieraSpec {
                   : "discovery_hiera: the agent at 127.0.0.1:%d did not answer %s, so the document"
                           .formatted(port, down ? "(Connection refused)" : "within 0.3 s")
                       + " kv:hiera/nodes/puppetmaster.example.lan is not available: run";
-          assertTrue(message.contains(part), message);
+          assertContains(message, part);
         }
       }
     }
@@ -112,8 +113,7 @@ class HieraWithoutAgentTest extends HieraSpec {
     assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(kept)));
 
     hiera(version, text.formatted("never-asked-for", port, service));
-    String message = refusal("a");
-    assertTrue(message.contains("is not available, and no answer is stored: run"), message);
+    assertContains(refusal("a"), "is not available, and no answer is stored: run");
   }
 
   @OnEachPuppet

@@ -1,5 +1,6 @@
 package io.discovery.spec;
 
+import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,32 +33,18 @@ class HostFactTest {
   private Map<?, ?> fact(String name, PuppetVersion version, String certificate, String settings)
       throws IOException {
     write("conf/puppet.conf", "[main]\ncertname = a.lan\nserver = p.lan\n" + settings + "\n");
-    write(
-        "fact.rb",
-        SpecPaths.read(SpecPaths.MODULE.resolve("lib/facter/" + name + ".rb"))
-            .replaceAll("'/(etc|usr|var)/", "'" + home + "/$1/"));
-    String output =
-        Ruby.script(version, home, "host_fact.rb", home.toString(), certificate, name)
-            .run()
-            .expectSuccess()
-            .output();
-    return (Map<?, ?>) Objects.requireNonNull(Json.read(output.lines().toList().getLast()), output);
+    return Ruby.fact(version, home, home, name, certificate).json();
   }
 
   @OnEachPuppet
   void theFactNamesTheCertificateAndItsAuthority(PuppetVersion version) throws IOException {
     assertEquals(
-        Map.of(
-            "certname",
-            "a.lan",
-            "ssldir",
-            home + "/var/lib/puppet/ssl",
-            "state_dirs",
-            List.of("/srv/public", home + "/var/state"),
-            "crl_url",
-            "https://p.lan:8140" + CRL,
-            "own_tls",
-            false),
+        Map.ofEntries(
+            entry("certname", "a.lan"),
+            entry("ssldir", home + "/var/lib/puppet/ssl"),
+            entry("state_dirs", List.of("/srv/public", home + "/var/state")),
+            entry("crl_url", "https://p.lan:8140" + CRL),
+            entry("own_tls", false)),
         fact(version, "valid", "publicdir = /srv/public"));
   }
 

@@ -1,8 +1,8 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
+import static io.discovery.spec.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -48,10 +48,7 @@ class HttpsLookupTest extends HieraSpec {
             .map(each -> each.getKey() + ": '" + each.getValue() + "'")
             .collect(Collectors.joining(", ", "{ timeout: 20, port: " + agent.port() + ", ", " }"))
             .replace("'true'", "true");
-    hiera(
-        version,
-        "version: 5\nhierarchy:\n- { name: d, lookup_key: discovery_hiera, options: %s }"
-            .formatted(text));
+    levelWith(version, agent.port(), "options: " + text);
     return List.of(LOOKUP, "discovery::endpoints('app', " + text.replace(": ", " => ") + ")");
   }
 
@@ -65,8 +62,8 @@ class HttpsLookupTest extends HieraSpec {
   private void assertRefused(List<String> calls, String part) {
     for (String call : calls) {
       String message = puppet.refuse("notice(" + call + ")");
-      assertTrue(message.contains(part), message);
-      assertFalse(message.contains("-----"), message);
+      assertContains(message, part);
+      assertLacks(message, "-----");
     }
   }
 

@@ -1,11 +1,13 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
+import static io.discovery.spec.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,11 +25,11 @@ class KeyValueTest {
       "[{\"Key\":\"%s\",\"Value\":\"b2xk\",\"Flags\":3,\"ModifyIndex\":5}]";
 
   @TempDir private Path home;
+  @AutoClose private final FakeAgent agent = FakeAgent.answering();
 
   private Ruby.Finished run(
       PuppetVersion version, String script, boolean preprocess, FakeAgent agent, String manifest) {
-    return Ruby.script(
-            version, home, script, "" + home, "" + SpecPaths.modulePath(), "" + preprocess)
+    return Ruby.withModules(version, home, script, "" + preprocess)
         .reading("Discovery_key_value { port => " + agent.port() + " }\n" + manifest)
         .run();
   }
@@ -41,10 +43,10 @@ class KeyValueTest {
   @OnEachPuppet
   void deferredAndSensitiveValuesAndTokensAreSentAndNotShown(PuppetVersion version) {
     for (boolean preprocess : List.of(true, false)) {
-      try (FakeAgent agent = FakeAgent.answering()) {
+      try (FakeAgent other = FakeAgent.answering()) {
         for (String key : List.of("a", "b", "c", "d")) {
-          agent.with("/v1/kv/" + key, OLD.formatted(key));
-          agent.with("/v1/kv/" + key + "?cas=5&flags=3", "true");
+          other.with("/v1/kv/" + key, OLD.formatted(key));
+          other.with("/v1/kv/" + key + "?cas=5&flags=3", "true");
         }
         String manifest =
             """
@@ -57,11 +59,11 @@ class KeyValueTest {
             }
             """;
         String output =
-            run(version, "agent.rb", preprocess, agent, manifest).expectSuccess().output();
-        assertEquals(List.of("hidden a", "hidden b", "hidden c", "\u00ff\0\n"), agent.bodies());
-        assertEquals(List.of("hidden-token"), agent.tokens());
-        assertFalse(output.contains("hidden") || output.contains("Warning"), output);
-        assertTrue(output.contains("value changed 'old' to '{sha256}"), output);
+            run(version, "agent.rb", preprocess, other, manifest).expectSuccess().output();
+        assertEquals(List.of("hidden a", "hidden b", "hidden c", "\u00ff\0\n"), other.bodies());
+        assertEquals(List.of("hidden-token"), other.tokens());
+        assertLacks(output, "hidden", "Warning");
+        assertContains(output, "value changed 'old' to '{sha256}");
       }
     }
   }
@@ -69,12 +71,10 @@ class KeyValueTest {
   @OnEachPuppet
   void theNextRunOfAProcessReadsTheStoreAgain(PuppetVersion version) {
     String folder = "/v1/kv/app/?recurse";
-    try (FakeAgent agent = FakeAgent.answering()) {
-      String manifest = "8.each |$n| { discovery_key_value { \"app/${n}\": ensure => absent } }";
-      run(version, "two_runs.rb", true, agent, manifest).expectSuccess();
-      String token = "/v1/acl/token/self";
-      assertEquals(List.of(folder, token, folder, token), agent.requests());
-    }
+    String manifest = "8.each |$n| { discovery_key_value { \"app/${n}\": ensure => absent } }";
+    run(version, "two_runs.rb", true, agent, manifest).expectSuccess();
+    String token = "/v1/acl/token/self";
+    assertEquals(List.of(folder, token, folder, token), agent.requests());
   }
 
   @Test
@@ -87,27 +87,25 @@ class KeyValueTest {
 
   @Test
   void aWriteWhoseAnswerIsLostSucceedsIfTheKeyHasItsValue() {
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .first(404, "") // the key
-            .first(200, "[]") // Git sources
-            .first(401, "") // the token
-            .first(FakeAgent.NO_RESPONSE, "")
-            .with("/v1/kv/k?cas=0&flags=3&dc=paris", "false")
-            .with("/v1/kv/k?dc=paris", OLD.formatted("k"))) {
-      String manifest = "discovery_key_value { k: value => old, flags => 3, datacenter => paris }";
-      run(PuppetVersion.oldest(), "agent.rb", true, agent, manifest).expectSuccess();
-      assertEquals(List.of("old", "old"), agent.bodies());
-    }
+    agent
+        .first(404, "") // the key
+        .first(200, "[]") // Git sources
+        .first(401, "") // the token
+        .first(FakeAgent.NO_RESPONSE, "")
+        .with("/v1/kv/k?cas=0&flags=3&dc=paris", "false")
+        .with("/v1/kv/k?dc=paris", OLD.formatted("k"));
+    String manifest = "discovery_key_value { k: value => old, flags => 3, datacenter => paris }";
+    run(PuppetVersion.oldest(), "agent.rb", true, agent, manifest).expectSuccess();
+    assertEquals(List.of("old", "old"), agent.bodies());
   }
 
   @ParameterizedTest
   @EnumSource(names = {"SILENT", "SLOW_BODY"})
   void aRunWaitsOnceForAnAgentThatStalls(FakeAgent.Behavior behavior) {
-    try (FakeAgent agent = FakeAgent.of(behavior)) {
-      String output = failure(agent, "discovery_key_value { [a, b, c]: timeout => 1 }");
+    try (FakeAgent other = FakeAgent.of(behavior)) {
+      String output = failure(other, "discovery_key_value { [a, b, c]: timeout => 1 }");
       assertEquals(3, output.split("did not answer within 1 s", -1).length - 1, output);
-      assertTrue(agent.requests().size() <= 1, agent.requests()::toString);
+      assertTrue(other.requests().size() <= 1, other.requests()::toString);
     }
   }
 
@@ -115,28 +113,22 @@ class KeyValueTest {
   @CsvSource({"500, No cluster leader", "403, Permission denied", "200, <html>", "200, {}"})
   void nothingIsPurgedAfterAFailedRead(int status, String body) {
     String folder = "/v1/kv/app/?recurse";
-    try (FakeAgent agent = FakeAgent.answering().with(folder, status, body)) {
-      String output = failure(agent, "discovery_key_value { 'app/': purge => true, timeout => 2 }");
-      assertTrue(output.contains("the agent at 127.0.0.1:" + agent.port()), output);
-      assertEquals(List.of(), agent.bodies());
-    }
+    agent.with(folder, status, body);
+    String output = failure(agent, "discovery_key_value { 'app/': purge => true, timeout => 2 }");
+    assertContains(output, "the agent at 127.0.0.1:" + agent.port());
+    assertEquals(List.of(), agent.bodies());
   }
 
   @Test
   void aPurgeFailsIfAKeyHasChangedSinceItWasRead() {
     String stale =
         "{\"Errors\":[{\"OpIndex\":0,\"What\":\"failed to delete key, index is stale\"}]}";
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .with("/v1/kv/app/?recurse", OLD.formatted("app/k"))
-            .with("/v1/txn", 409, stale)) {
-      String output = failure(agent, "discovery_key_value { 'app/': purge => true }");
-      assertTrue(
-          output.contains("0 of 1 keys are purged; another client has changed app/k"), output);
-      assertEquals(
-          List.of("[{\"KV\":{\"Verb\":\"delete-cas\",\"Key\":\"app/k\",\"Index\":5}}]"),
-          agent.bodies());
-    }
+    agent.with("/v1/kv/app/?recurse", OLD.formatted("app/k")).with("/v1/txn", 409, stale);
+    String output = failure(agent, "discovery_key_value { 'app/': purge => true }");
+    assertContains(output, "0 of 1 keys are purged; another client has changed app/k");
+    assertEquals(
+        List.of("[{\"KV\":{\"Verb\":\"delete-cas\",\"Key\":\"app/k\",\"Index\":5}}]"),
+        agent.bodies());
   }
 
   @ParameterizedTest
@@ -154,10 +146,8 @@ class KeyValueTest {
         "k: ca_file => '/ca.pem' | ca_file has no effect without HTTPS",
       })
   void invalidParametersAreRefusedWithoutARequest(String resource, String part) {
-    try (FakeAgent agent = FakeAgent.answering()) {
-      String output = failure(agent, "discovery_key_value { " + resource + " }");
-      assertTrue(output.contains(part) && !output.contains("hidden"), output);
-      assertEquals(List.of(), agent.requests());
-    }
+    String output = failure(agent, "discovery_key_value { " + resource + " }");
+    assertTrue(output.contains(part) && !output.contains("hidden"), output);
+    assertEquals(List.of(), agent.requests());
   }
 }

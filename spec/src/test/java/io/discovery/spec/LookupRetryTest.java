@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,17 +15,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LookupRetryTest extends HieraSpec {
   private static final String PATH = APP + "?passing";
 
+  @AutoClose private final FakeAgent agent = FakeAgent.answering();
+
   private String call(PuppetVersion version, boolean hiera, int port, String timeout) {
-    hiera(
+    levelWith(
         version,
-        """
-        version: 5
-        hierarchy:
-          - name: discovery
-            lookup_key: discovery_hiera
-            options: { port: %d, services: { pool: { service: app } }, %s }
-        """
-            .formatted(port, timeout));
+        port,
+        "options: { port: %d, services: { pool: { service: app } }, " + timeout + " }");
     String list =
         hiera
             ? "lookup('pool')"
@@ -36,7 +33,7 @@ class LookupRetryTest extends HieraSpec {
   @OnEachPuppet
   void aRequestIsRepeatedThroughEveryStageOfARestart(PuppetVersion version) {
     for (boolean hiera : List.of(true, false)) {
-      try (FakeAgent agent =
+      try (FakeAgent other =
           FakeAgent.answering()
               .first(FakeAgent.NO_RESPONSE, "")
               .first(503, "the agent stops")
@@ -44,11 +41,11 @@ class LookupRetryTest extends HieraSpec {
               .first(400, "No path to datacenter \"paris\"")
               .first(429, "too many requests in progress")
               .with(PATH, ONE)) {
-        String manifest = call(version, hiera, agent.port(), "");
+        String manifest = call(version, hiera, other.port(), "");
         Outcome.Compiled compiled = puppet.compile(manifest);
         assertEquals(1L, value(compiled));
         assertEquals(List.of(), compiled.warnings());
-        assertEquals(6, agent.requests().size());
+        assertEquals(6, other.requests().size());
       }
     }
   }
@@ -56,37 +53,35 @@ class LookupRetryTest extends HieraSpec {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anInvalidRequestIsNotRepeated(boolean hiera) {
-    try (FakeAgent agent = FakeAgent.answering().first(400, "Bad request").with(PATH, ONE)) {
-      String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "");
-      assertTrue(puppet.refuse(manifest).contains("status 400 (Bad request)"));
-    }
+    agent.first(400, "Bad request").with(PATH, ONE);
+    String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "");
+    assertTrue(puppet.refuse(manifest).contains("status 400 (Bad request)"));
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void onlyOneCatalogWaitsForAnOutage_andTheNextRestartIsAwaitedAgain(boolean hiera) {
     String outage = "No known Consul servers";
-    try (FakeAgent agent = FakeAgent.answering().with(PATH, 500, outage)) {
-      String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "timeout: 4");
-      assertTrue(puppet.refuse(manifest).contains(outage));
-      int repeated = agent.requests().size();
-      assertTrue(repeated > 1, repeated + " requests");
-      assertTrue(puppet.refuse(manifest).contains(outage));
-      assertEquals(repeated + 1, agent.requests().size());
+    agent.with(PATH, 500, outage);
+    String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "timeout: 4");
+    assertTrue(puppet.refuse(manifest).contains(outage));
+    int repeated = agent.requests().size();
+    assertTrue(repeated > 1, repeated + " requests");
+    assertTrue(puppet.refuse(manifest).contains(outage));
+    assertEquals(repeated + 1, agent.requests().size());
 
-      // Another failure shows that the agent is on its way back.
-      agent.first(500, "No cluster leader").with(PATH, ONE);
-      assertEquals(1L, value(puppet.compile(manifest)));
-      agent.first(500, outage);
-      assertEquals(1L, value(puppet.compile(manifest)));
-    }
+    // Another failure shows that the agent is on its way back.
+    agent.first(500, "No cluster leader").with(PATH, ONE);
+    assertEquals(1L, value(puppet.compile(manifest)));
+    agent.first(500, outage);
+    assertEquals(1L, value(puppet.compile(manifest)));
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void onlyOneCatalogWaitsTheWholeTimeoutForAStalledAgent(boolean hiera) {
-    try (FakeAgent agent = FakeAgent.of(FakeAgent.Behavior.SILENT)) {
-      String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "timeout: 1.5");
+    try (FakeAgent other = FakeAgent.of(FakeAgent.Behavior.SILENT)) {
+      String manifest = call(PuppetVersion.PUPPET_8, hiera, other.port(), "timeout: 1.5");
       assertTrue(puppet.refuse(manifest).contains("did not answer within 1.5 s"));
       assertTrue(puppet.refuse(manifest).contains("did not answer within 1.0 s"));
     }
@@ -95,53 +90,45 @@ class LookupRetryTest extends HieraSpec {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anAnswerThatPermissionsEmptyCompilesWithAWarning(boolean hiera) {
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .with(PATH, "[]")
-            .withHeaders(PATH, "X-Discovery-Hidden-By-ACLs: true")) {
-      String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "");
-      Outcome.Compiled compiled = puppet.compile(manifest);
-      assertEquals(0L, value(compiled));
-      assertTrue(compiled.warnings().getFirst().contains("denied access"));
-    }
+    agent.with(PATH, "[]").withHeaders(PATH, "X-Discovery-Hidden-By-ACLs: true");
+    String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "");
+    Outcome.Compiled compiled = puppet.compile(manifest);
+    assertEquals(0L, value(compiled));
+    assertTrue(compiled.warnings().getFirst().contains("denied access"));
   }
 
   @Test
   void theFailureOfADatacenterOrOfOneRequestHidesNothingElse() {
     String remote = APP + "?dc=paris&passing";
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .with(remote, 500, "No path to datacenter: server a")
-            .with(APP + "?tag=x&passing", 400, "Bad request")
-            .with(PATH, ONE)) {
-      String local =
-          call(PuppetVersion.PUPPET_8, true, agent.port(), "timeout: 3, on_error: default");
-      String manifest =
-          "['datacenter=paris', 'tag=x'].each |$o| { lookup(\"discovery::endpoints::app?${o}\","
-              + " undef, undef, []) }\n"
-              + local;
-      Outcome.Compiled compiled = puppet.compile(manifest);
-      assertEquals(1L, value(compiled));
-      assertTrue(compiled.warnings().getFirst().contains("'app' in paris"));
+    agent
+        .with(remote, 500, "No path to datacenter: server a")
+        .with(APP + "?tag=x&passing", 400, "Bad request")
+        .with(PATH, ONE);
+    String local =
+        call(PuppetVersion.PUPPET_8, true, agent.port(), "timeout: 3, on_error: default");
+    String manifest =
+        "['datacenter=paris', 'tag=x'].each |$o| { lookup(\"discovery::endpoints::app?${o}\","
+            + " undef, undef, []) }\n"
+            + local;
+    Outcome.Compiled compiled = puppet.compile(manifest);
+    assertEquals(1L, value(compiled));
+    assertTrue(compiled.warnings().getFirst().contains("'app' in paris"));
 
-      int before = agent.requests().size();
-      agent.with(remote, 500, "No path to datacenter: server b");
-      assertEquals(1L, value(puppet.compile(manifest)));
-      assertEquals(before + 3, agent.requests().size(), "the same outage is not awaited again");
-    }
+    int before = agent.requests().size();
+    agent.with(remote, 500, "No path to datacenter: server b");
+    assertEquals(1L, value(puppet.compile(manifest)));
+    assertEquals(before + 3, agent.requests().size(), "the same outage is not awaited again");
   }
 
   @Test
   void theLastKnownEndpointsComeWithTheirAge() {
     String remote = APP + "?dc=paris&passing&cached";
-    try (FakeAgent agent =
-        FakeAgent.answering()
-            .with(remote, ONE)
-            .withHeaders(remote, "X-Consul-Knownleader: false", "X-Consul-Lastcontact: 90000")) {
-      String manifest = call(PuppetVersion.PUPPET_8, false, agent.port(), "dc: paris");
-      Outcome.Compiled compiled = puppet.compile(manifest);
-      assertEquals(1L, value(compiled));
-      assertTrue(compiled.warnings().getFirst().contains("90 s ago"));
-    }
+    agent
+        .with(remote, ONE)
+        .withHeaders(remote, "X-Consul-Knownleader: false", "X-Consul-Lastcontact: 90000");
+    String manifest = call(PuppetVersion.PUPPET_8, false, agent.port(), "dc: paris");
+    Outcome.Compiled compiled = puppet.compile(manifest);
+    assertEquals(1L, value(compiled));
+    assertTrue(compiled.warnings().getFirst().contains("90 s ago"));
   }
 }

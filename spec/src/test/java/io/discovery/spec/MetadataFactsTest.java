@@ -14,13 +14,11 @@ class MetadataFactsTest {
   @OnEachPuppet
   void theConfigurationOfTheTestsBlocksEveryFactThatSendsARequest(
       PuppetVersion version, @TempDir Path home) {
-    String output = Ruby.script(version, home, "metadata_facts.rb").run().expectSuccess().output();
-    Map<?, ?> facts =
-        (Map<?, ?>) Objects.requireNonNull(Json.read(output.lines().toList().getLast()), output);
-    List<?> asking = (List<?>) Objects.requireNonNull(facts.get("asking"), output);
+    Map<?, ?> facts = Ruby.script(version, home, "metadata_facts.rb").json();
+    List<?> asking = (List<?>) Objects.requireNonNull(facts.get("asking"), facts::toString);
     assertTrue(
         asking.containsAll(List.of("ec2_metadata", "az_metadata", "gce", "cloud.provider")),
-        output);
+        facts::toString);
     assertEquals(List.of(), facts.get("enabled"));
   }
 }

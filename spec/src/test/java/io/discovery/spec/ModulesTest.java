@@ -1,5 +1,6 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -114,7 +116,7 @@ class ModulesTest {
           links(built.resolve(module)).stream().filter(link -> link.contains("..")).toList());
     }
     String readme = Files.readString(built.resolve("discovery/README.md")).replace('\n', ' ');
-    assertTrue(readme.contains(" docs/operate/backups.md of the project describes"), readme);
+    assertContains(readme, " docs/operate/backups.md of the project describes");
   }
 
   @Test
@@ -137,34 +139,26 @@ class ModulesTest {
   void puppetInstallsTheArchivesWithoutTheForgeAndReportsNoChanges(PuppetVersion version)
       throws IOException, InterruptedException {
     Path built = build("built");
-    String[] places = {
-      "--confdir=" + home.resolve("conf"),
-      "--vardir=" + home.resolve("var"),
-      "--publicdir=" + home.resolve("var/public"),
-      "--color=false"
-    };
     for (String module : MODULES) {
       module(
               version,
-              places,
               "install",
               "--ignore-dependencies",
               "--target-dir=" + home.resolve("modules"),
               built.resolve(archive(module)).toString())
           .expectSuccess();
       String changes =
-          module(version, places, "changes", home.resolve("modules").resolve(module).toString())
+          module(version, "changes", home.resolve("modules").resolve(module).toString())
               .expectSuccess()
               .output();
-      assertTrue(changes.contains("No modified files"), changes);
+      assertContains(changes, "No modified files");
     }
   }
 
-  private Ruby.Finished module(PuppetVersion version, String[] places, String... words) {
-    String[] line = new String[1 + words.length + places.length];
-    line[0] = "module";
-    System.arraycopy(words, 0, line, 1, words.length);
-    System.arraycopy(places, 0, line, 1 + words.length, places.length);
-    return Ruby.command(version, home, "puppet", line).run();
+  private Ruby.Finished module(PuppetVersion version, String... words) {
+    List<String> line = new ArrayList<>(List.of(words));
+    line.addFirst("module");
+    line.add("--color=false");
+    return Ruby.puppet(version, home, line.toArray(String[]::new)).run();
   }
 }

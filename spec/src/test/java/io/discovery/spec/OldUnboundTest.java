@@ -1,10 +1,10 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,17 +39,9 @@ class OldUnboundTest {
 
   /** Returns the fact of a machine that has the programs of the tree. */
   private Map<?, ?> fact() throws IOException {
-    Files.writeString(
-        home.resolve("fact.rb"),
-        SpecPaths.read(SpecPaths.MODULE.resolve("lib/facter/" + FACT + ".rb"))
-            .replaceAll("'/(etc|usr)/", "'" + tree + "/$1/"));
-    String output =
-        Ruby.script(PuppetVersion.PUPPET_8, home, "host_fact.rb", home.toString(), "missing", FACT)
-            .with("LD_LIBRARY_PATH", libraries())
-            .run()
-            .expectSuccess()
-            .output();
-    return (Map<?, ?>) Objects.requireNonNull(Json.read(output.lines().toList().getLast()), output);
+    return Ruby.fact(PuppetVersion.PUPPET_8, home, tree, FACT, "missing")
+        .with("LD_LIBRARY_PATH", libraries())
+        .json();
   }
 
   /** Runs a command on the catalog's file, as Puppet runs a {@code validate_cmd}. */
@@ -72,15 +64,14 @@ class OldUnboundTest {
   void itGetsOnlyOptionsThatItKnows() throws Exception {
     Catalog catalog = catalog(fact());
     assertEquals("yes\n", run("unbound-checkconf -o infra-keep-probing %", catalog).output());
-    String output = validate(catalog).expectSuccess().output();
-    assertTrue(output.contains("no errors"), output);
+    assertContains(validate(catalog).expectSuccess().output(), "no errors");
   }
 
   @Test
   void itsCheckerRefusesTheFileForANewerVersion() throws Exception {
     Ruby.Finished refused = validate(catalog(Map.of("unbound", "1.16.2")));
     assertNotEquals(0, refused.status());
-    assertTrue(refused.output().contains("infra-cache-max-rtt"), refused.output());
+    assertContains(refused.output(), "infra-cache-max-rtt");
   }
 
   @Test

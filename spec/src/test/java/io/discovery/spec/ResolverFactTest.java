@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,17 +29,9 @@ class ResolverFactTest {
 
   private Map<?, ?> fact() throws IOException {
     program("bin/systemctl", "active\\nenabled\\n");
-    Files.writeString(
-        home.resolve("fact.rb"),
-        SpecPaths.read(SpecPaths.MODULE.resolve("lib/facter/" + FACT + ".rb"))
-            .replaceAll("'/(etc|usr)/", "'" + home + "/$1/"));
-    String output =
-        Ruby.script(PuppetVersion.PUPPET_8, home, "host_fact.rb", home.toString(), "missing", FACT)
-            .with("PATH", home.resolve("bin") + ":" + System.getenv("PATH"))
-            .run()
-            .expectSuccess()
-            .output();
-    return (Map<?, ?>) Objects.requireNonNull(Json.read(output.lines().toList().getLast()), output);
+    return Ruby.fact(PuppetVersion.PUPPET_8, home, home, FACT, "missing")
+        .with("PATH", home.resolve("bin") + ":" + System.getenv("PATH"))
+        .json();
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -93,7 +94,7 @@ class RspecTest {
       List<String> paths)
       throws IOException, InterruptedException {
     String output = rspec(name, ruby, withRspec(version, puppet), SpecPaths.MODULE, paths);
-    assertTrue(output.contains("Puppet " + version.versionPrefix), output);
+    assertContains(output, "Puppet " + version.versionPrefix);
   }
 
   /** Each Puppet gets the rspec-puppet that Debian 12 or 13 has beside it. */

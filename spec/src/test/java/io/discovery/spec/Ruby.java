@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** A process of the Ruby of this machine with one Puppet on its load path, as on a node. */
@@ -81,9 +82,45 @@ final class Ruby {
     return new Ruby(version, home, script, List.of(arguments));
   }
 
+  /** Returns the command {@code puppet} with its settings and its state in the home directory. */
+  static Ruby puppet(PuppetVersion version, Path home, String... arguments) {
+    List<String> line = new ArrayList<>(List.of(arguments));
+    line.add("--confdir=" + home.resolve("conf"));
+    line.add("--vardir=" + home.resolve("var"));
+    line.add("--publicdir=" + home.resolve("var/public"));
+    return command(version, home, "puppet", line.toArray(String[]::new));
+  }
+
   /** Returns a script from the resources of the tests. */
   static Ruby script(PuppetVersion version, Path home, String name, String... arguments) {
     return new Ruby(version, home, SpecPaths.resourcePath(name), List.of(arguments));
+  }
+
+  /** Returns a script whose first arguments are its home directory and the module path. */
+  static Ruby withModules(PuppetVersion version, Path home, String name, String... more) {
+    List<String> all = new ArrayList<>(List.of(home.toString(), SpecPaths.modulePath().toString()));
+    all.addAll(List.of(more));
+    return new Ruby(version, home, SpecPaths.resourcePath(name), all);
+  }
+
+  /**
+   * Returns a script that prints a fact of the module {@code discovery}.
+   *
+   * @param root replaces the root of the host
+   * @param certificate the state of Puppet's certificate: valid, expired or missing
+   */
+  static Ruby fact(PuppetVersion version, Path home, Path root, String name, String certificate)
+      throws IOException {
+    String source = SpecPaths.read(SpecPaths.MODULE.resolve("lib/facter/" + name + ".rb"));
+    Files.writeString(
+        home.resolve("fact.rb"), source.replaceAll("'/(etc|usr|var)/", "'" + root + "/$1/"));
+    return script(version, home, "host_fact.rb", home.toString(), certificate, name);
+  }
+
+  /** Runs the script, and returns the JSON object in the last line of its output. */
+  Map<?, ?> json() {
+    String output = run().expectSuccess().output();
+    return (Map<?, ?>) Objects.requireNonNull(Json.read(output.lines().toList().getLast()), output);
   }
 
   Ruby with(String variable, String value) {
