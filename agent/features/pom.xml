@@ -44,8 +44,25 @@
     </dependency>
   </dependencies>
 
-  <!-- Test fixtures of other modules. They are not built if tests are skipped. -->
   <profiles>
+    <!-- The messages of a feature's replicated part. -->
+    <profile>
+      <id>messages</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/protobuf</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>io.github.ascopes</groupId>
+            <artifactId>protobuf-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Test fixtures of other modules. They are not built if tests are skipped. -->
     <profile>
       <id>fixtures</id>
       <activation>
@@ -54,6 +71,12 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.discovery</groupId>
+          <artifactId>discovery-catalog</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.discovery</groupId>
           <artifactId>discovery-api</artifactId>

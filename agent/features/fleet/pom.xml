@@ -9,4 +9,11 @@
   </parent>
   <artifactId>discovery-fleet</artifactId>
   <name>discovery: configuration versions and consumers</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-rolling</artifactId>
+    </dependency>
+  </dependencies>
 </project>

@@ -9,4 +9,11 @@
   </parent>
   <artifactId>discovery-reservations</artifactId>
   <name>discovery: services that belong to a role</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-external</artifactId>
+    </dependency>
+  </dependencies>
 </project>

@@ -9,4 +9,19 @@
   </parent>
   <artifactId>discovery-timeline</artifactId>
   <name>discovery: the timeline of events</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-fleet</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-git</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-notify</artifactId>
+    </dependency>
+  </dependencies>
 </project>

@@ -6,7 +6,7 @@ import io.discovery.acceptance.Page;
 import io.discovery.acceptance.Prerequisite;
 import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.Transcript;
-import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.values.FeatureLevel;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,6 +1,7 @@
 package io.discovery.agent;
 
 import io.discovery.agent.fallback.ConfigFallback;
+import io.discovery.api.parts.Feature;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
 import io.discovery.config.ConfigReader;
@@ -8,6 +9,7 @@ import io.discovery.config.LastGoodConfiguration;
 import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigSchema;
 import io.discovery.os.FileFailure;
 import io.discovery.os.SelfExec;
 import io.discovery.os.Signals;
@@ -15,6 +17,7 @@ import io.discovery.runtime.Threads;
 import io.discovery.telemetry.log.Logging;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +32,15 @@ public final class Agent {
   /** Signal of the service manager before it restarts the agent. */
   private static final String RESTART = "USR1";
 
-  private Agent() {}
+  private final List<Feature> features;
+  private final ConfigSchema schema;
+  private final AgentOptions options;
+
+  Agent(List<Feature> features, AgentOptions options) {
+    this.features = features;
+    this.options = options;
+    schema = Features.schema(features);
+  }
 
   /**
    * Runs the agent until it stops. The process must have called {@link Logging#outliveShutdown}.
@@ -40,16 +51,20 @@ public final class Agent {
    */
   public static int run(AgentOptions options, PrintWriter err) {
     RecordWarmUp.start();
+    return new Agent(Features.ALL, options).run(err);
+  }
+
+  int run(PrintWriter err) {
     long since = System.currentTimeMillis();
     AgentConfig config;
     try {
-      config = read(options);
+      config = read();
     } catch (ConfigException e) {
       err.println(e.getMessage());
       return ProcessExit.FAILED;
     }
     Logging.toStandardError(config.get(NodeKeys.LOG_LEVEL), config.get(NodeKeys.LOG_JSON));
-    Attempt attempt = Attempt.of(options, config, since);
+    Attempt attempt = attempt(config, since);
     // Null after the shutdown has begun.
     AtomicReference<@Nullable Attempt> current = new AtomicReference<>(attempt);
     Threads.atExit(() -> end(current.getAndSet(null)));
@@ -68,8 +83,7 @@ public final class Agent {
         LOG.log(System.Logger.Level.DEBUG, "start failed", e);
         String why =
             "The agent cannot start: " + FileFailure.why(e, attempt.config().dataDirectory());
-        Attempt next =
-            current.get() == null ? null : lastGoodAttempt(options, attempt.config(), why, since);
+        Attempt next = current.get() == null ? null : lastGoodAttempt(attempt.config(), why, since);
         if (next == null) {
           ConfigFallback.forgetRefusal(attempt.config(), since);
           err.println(why);
@@ -85,20 +99,21 @@ public final class Agent {
     }
   }
 
+  private Attempt attempt(AgentConfig config, long since) {
+    ConfigFallback fallback =
+        new ConfigFallback(
+            config, LastGoodConfiguration.before(schema, options, config).orElse(null), since);
+    ProcessExit exit = new ProcessExit(fallback::stopped);
+    ConfigReload reloading =
+        new ConfigReload(() -> ConfigReader.read(schema, options), config, fallback);
+    return new Attempt(
+        config,
+        new AgentStartup(config, new Features(features, schema), reloading, fallback, exit),
+        exit);
+  }
+
   /** One attempt to start the agent, with one configuration. */
   private record Attempt(AgentConfig config, AgentStartup startup, ProcessExit exit) {
-    static Attempt of(AgentOptions options, AgentConfig config, long since) {
-      ConfigFallback fallback =
-          new ConfigFallback(
-              config,
-              LastGoodConfiguration.before(AgentSchema.ALL, options, config).orElse(null),
-              since);
-      ProcessExit exit = new ProcessExit(fallback::stopped);
-      ConfigReload reloading =
-          new ConfigReload(() -> ConfigReader.read(AgentSchema.ALL, options), config, fallback);
-      return new Attempt(config, new AgentStartup(config, reloading, fallback, exit), exit);
-    }
-
     /** Starts the agent; whoever learns that it is ready may send a signal at once. */
     void start(CompletableFuture<AgentControl> started) throws IOException {
       startup.start(
@@ -113,14 +128,14 @@ public final class Agent {
    * Reads the configuration. If it is invalid, a service manager has already stopped the previous
    * agent, so the last good configuration is used. So it is for a change that has failed its trial.
    */
-  private static AgentConfig read(AgentOptions options) throws ConfigException {
+  private AgentConfig read() throws ConfigException {
     try {
-      AgentConfig current = ConfigReader.read(AgentSchema.ALL, options);
+      AgentConfig current = ConfigReader.read(schema, options);
       return ConfigFallback.earlierRefusal(current)
-          .flatMap(why -> LastGoodConfiguration.read(AgentSchema.ALL, options, why))
+          .flatMap(why -> LastGoodConfiguration.read(schema, options, why))
           .orElse(current);
     } catch (ConfigException e) {
-      return LastGoodConfiguration.read(AgentSchema.ALL, options, String.valueOf(e.getMessage()))
+      return LastGoodConfiguration.read(schema, options, String.valueOf(e.getMessage()))
           .orElseThrow(() -> e);
     }
   }
@@ -129,12 +144,11 @@ public final class Agent {
    * Returns an attempt with the last good configuration after the current one has failed; null if
    * there is none or it is the same.
    */
-  private static @Nullable Attempt lastGoodAttempt(
-      AgentOptions options, AgentConfig failed, String why, long since) {
+  private @Nullable Attempt lastGoodAttempt(AgentConfig failed, String why, long since) {
     return failed.refused().isEmpty()
-        ? LastGoodConfiguration.read(AgentSchema.ALL, options, why)
+        ? LastGoodConfiguration.read(schema, options, why)
             .filter(last -> !failed.changedSince(last).isEmpty())
-            .map(last -> Attempt.of(options, last, since))
+            .map(last -> attempt(last, since))
             .orElse(null)
         : null;
   }

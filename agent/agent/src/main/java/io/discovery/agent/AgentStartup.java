@@ -70,13 +70,18 @@ final class AgentStartup implements AutoCloseable {
   private final ShutdownStack parts = new ShutdownStack();
   private final MetricsCollector metrics = new MetricsCollector();
   private final RecentLookups lookups = new RecentLookups();
-  private final Features features = new Features();
+  private final Features features;
   private final UdpSockets dnsSockets = new UdpSockets();
   private final PidFile pid;
   private volatile @Nullable StatusReport report;
 
   AgentStartup(
-      AgentConfig config, ConfigReload reloading, ConfigFallback fallback, ProcessExit exit) {
+      AgentConfig config,
+      Features features,
+      ConfigReload reloading,
+      ConfigFallback fallback,
+      ProcessExit exit) {
+    this.features = features;
     this.fallback = fallback;
     this.config = config;
     this.reloading = reloading;
@@ -218,7 +223,9 @@ final class AgentStartup implements AutoCloseable {
     // Closed after the server port, whose calls they handle until the leadership is handed over.
     parts.started(() -> ShutdownStack.await(loading.join().close()));
     ServerBackend server =
-        config.server() ? ServerBackend.open(config, data, tls, parts, exit::failed) : null;
+        config.server()
+            ? ServerBackend.open(config, features.parts(), data, tls, parts, exit::failed)
+            : null;
     Vertx vertx = loading.join();
     parts.run("heap", new HeapTrimmer()::trimIfNeeded);
     return server == null ? new ClientBackend(config, data, tls, parts, vertx) : server;
@@ -258,7 +265,7 @@ final class AgentStartup implements AutoCloseable {
             config.sources(),
             config.format(),
             lastGood,
-            AgentSchema.ALL,
+            features.schema(),
             config.get(NodeKeys.SETTLE_REMOVED),
             puppetRuns::live,
             definitions -> {

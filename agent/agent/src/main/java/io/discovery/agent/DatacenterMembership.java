@@ -2,7 +2,7 @@ package io.discovery.agent;
 
 import io.discovery.agent.members.AgentStatuses;
 import io.discovery.agent.members.DuplicateIdLog;
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.NetworkKeys;

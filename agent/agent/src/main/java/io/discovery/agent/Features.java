@@ -1,7 +1,11 @@
 package io.discovery.agent;
 
 import io.discovery.api.parts.Feature;
+import io.discovery.catalog.Parts;
+import io.discovery.config.keys.CoreKeys;
+import io.discovery.config.schema.ConfigSchema;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.datacenters.DatacenterKeys;
 import io.discovery.doctor.DoctorFeature;
 import io.discovery.expected.ExpectedFeature;
 import io.discovery.external.ExternalFeature;
@@ -26,15 +30,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The list of features, and the features of one run of an agent. */
 public final class Features {
   /**
-   * A new feature needs a line here and its module in the POMs. Outside its folder stay its
-   * replicated state and commands ({@code catalog}), their permissions ({@code acl}), and what code
-   * below the features reads; see rule 4 in ARCHITECTURE.md. {@code datacenters} is not listed: the
-   * backends create it, because they need it before any feature is opened.
+   * A new feature needs a line here and its module in the POMs. The replicated parts of the
+   * features follow a command in this order. {@code datacenters} is not listed: the backends create
+   * it, because they need it before any feature is opened.
    */
   public static final List<Feature> ALL =
       List.of(
@@ -58,10 +62,37 @@ public final class Features {
   /** Many times a write takes. An agent without servers must stop all the same. */
   private static final Duration STOPPING = Duration.ofSeconds(2);
 
+  private final List<Feature> features;
+  private final ConfigSchema schema;
   private final List<Feature.Running> running = new ArrayList<>();
   private @Nullable FollowedValues values;
 
-  Features() {}
+  Features(List<Feature> features, ConfigSchema schema) {
+    this.features = features;
+    this.schema = schema;
+  }
+
+  /** The keys of an agent with these features. */
+  static ConfigSchema schema(List<Feature> features) {
+    return CoreKeys.with(
+        Stream.concat(
+                Stream.of(DatacenterKeys.SECTION),
+                features.stream().flatMap(each -> each.sections().stream()))
+            .toList());
+  }
+
+  ConfigSchema schema() {
+    return schema;
+  }
+
+  /** The replicated parts of a server with these features. */
+  public static Parts parts(List<Feature> features) {
+    return Parts.of(features.stream().flatMap(each -> each.parts().stream()).toList());
+  }
+
+  Parts parts() {
+    return parts(features);
+  }
 
   /** Passes the followed keys on. The files are read before the features can be opened. */
   synchronized void use(FollowedValues changed) {
@@ -99,7 +130,7 @@ public final class Features {
 
   synchronized List<Feature.Running> open(Feature.Host host, ShutdownStack parts)
       throws IOException {
-    for (Feature feature : ALL) {
+    for (Feature feature : features) {
       Feature.Running opened = feature.open(host);
       parts.started(opened::close);
       host.parts().metrics().add(opened);

@@ -25,6 +25,7 @@ import io.discovery.backend.sessions.Renewals;
 import io.discovery.backend.sessions.SessionKeeper;
 import io.discovery.backend.topics.AnswerSources;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.leader.Doubt;
 import io.discovery.catalog.leader.HealthTrust;
@@ -138,10 +139,15 @@ final class ServerBackend implements AgentBackend {
    * @param fatal called with the reason and the remedy if the process must stop
    */
   static ServerBackend open(
-      AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Consumer<String> fatal)
+      AgentConfig config,
+      Parts replicated,
+      Path data,
+      ListenerTls tls,
+      ShutdownStack parts,
+      Consumer<String> fatal)
       throws IOException {
     AccessFiles access = AccessFiles.open(config.access(), data, parts);
-    ServerCluster cluster = ServerSetup.cluster(config, data, tls, parts, fatal);
+    ServerCluster cluster = ServerSetup.cluster(config, replicated, data, tls, parts, fatal);
     ServerBackend opened = new ServerBackend(config, parts, cluster, access, tls, data);
     parts.started(opened.catalog::close);
     parts.started(cluster::handOver);

@@ -1,7 +1,8 @@
 package io.discovery.agent;
 
 import io.discovery.agent.info.SelfInfo;
-import io.discovery.catalog.StateSizeLimit;
+import io.discovery.catalog.Parts;
+import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
@@ -64,7 +65,12 @@ final class ServerSetup {
   }
 
   static ServerCluster cluster(
-      AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Consumer<String> fatal)
+      AgentConfig config,
+      Parts replicated,
+      Path data,
+      ListenerTls tls,
+      ShutdownStack parts,
+      Consumer<String> fatal)
       throws IOException {
     Timing timing =
         new Timing(
@@ -88,7 +94,7 @@ final class ServerSetup {
     DataDirectory directory = DataDirectory.take(data);
     try {
       ServerCluster cluster =
-          new ServerCluster(directory, settings, stateLimit(config), rpc, raft, fatal);
+          new ServerCluster(directory, settings, replicated, stateLimit(config), rpc, raft, fatal);
       parts.started(cluster::close);
       return cluster;
     } catch (IOException e) {

@@ -27,6 +27,12 @@ final class AgentProcess implements AutoCloseable {
   private final int httpPort = Ports.free();
 
   AgentProcess(Path definitions, Map<String, String> environment) throws IOException {
+    this(AgentProcess.class, definitions, environment, Ports.free());
+  }
+
+  /** Runs another main class with the same arguments. */
+  AgentProcess(Class<?> main, Path definitions, Map<String, String> environment, int dnsPort)
+      throws IOException {
     String path = System.getProperty("surefire.test.class.path");
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -36,10 +42,10 @@ final class AgentProcess implements AutoCloseable {
             "--enable-native-access=ALL-UNNAMED",
             "-cp",
             path == null ? System.getProperty("java.class.path") : path,
-            AgentProcess.class.getName(),
+            main.getName(),
             definitions.toString(),
             Integer.toString(httpPort),
-            Integer.toString(Ports.free()));
+            Integer.toString(dnsPort));
     builder.environment().remove("NOTIFY_SOCKET");
     builder.environment().putAll(environment);
     process = builder.redirectOutput(ProcessBuilder.Redirect.INHERIT).start();

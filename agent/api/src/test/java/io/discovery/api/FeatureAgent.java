@@ -102,6 +102,7 @@ public final class FeatureAgent implements AutoCloseable {
         new RunningApi(
             access,
             (parts, vertx) -> {
+              ((MemoryCatalog) parts.catalog()).add(feature.parts());
               CheckRunners runners = new CheckRunners(vertx, data, "consul", "127.0.0.1");
               LocalLoop local = local(parts, vertx, runners, data);
               Feature.Host host =

@@ -3,11 +3,13 @@ package io.discovery.api;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.Part;
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.raft.ReadConsistency;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +78,15 @@ public final class MemoryCatalog implements CatalogAccess {
   @Override
   public long lastContactMillis() {
     return lastContactMillis;
+  }
+
+  /** Gives the state further parts. */
+  public synchronized void add(List<Part<?>> parts) {
+    List<Parts.Slot<?>> all = new ArrayList<>(published.snapshot().parts().all());
+    all.addAll(Parts.of(parts).all());
+    published =
+        new PublishedState(
+            published.snapshot().with(new Parts(all)), published.term(), published.leader());
   }
 
   /** All further commands fail with this kind. */

@@ -3,9 +3,9 @@ package io.discovery.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.api.http.NearSort;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.gossip.coordinate.CoordinateSpace;

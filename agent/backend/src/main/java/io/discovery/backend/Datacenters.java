@@ -1,6 +1,6 @@
 package io.discovery.backend;
 
-import io.discovery.catalog.KnownDatacenter;
+import io.discovery.catalog.values.KnownDatacenter;
 import io.discovery.federation.Reachability;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,13 +2,13 @@ package io.discovery.backend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.StateStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package io.discovery.checks;
 
-import io.discovery.catalog.Sha256;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.values.Sha256;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.definition.CheckKind;
 import java.io.IOException;

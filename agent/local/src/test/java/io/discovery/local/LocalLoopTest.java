@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.checks.CheckRunners;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.local.puppet.PuppetRuns;

@@ -1,8 +1,8 @@
 package io.discovery.rpc;
 
 import io.discovery.acl.Caller;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.refusal.ReleasedTexts;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.os.Failures;
 import io.discovery.os.vertx.NettyChannels;
 import io.discovery.rpc.wire.Frame;

@@ -1,7 +1,7 @@
 package io.discovery.serf;
 
 import io.discovery.catalog.GossipKeys;
-import io.discovery.catalog.Sha256;
+import io.discovery.catalog.values.Sha256;
 import io.discovery.gossip.Output;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.Keyring;

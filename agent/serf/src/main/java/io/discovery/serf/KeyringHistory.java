@@ -1,6 +1,6 @@
 package io.discovery.serf;
 
-import io.discovery.catalog.Sha256;
+import io.discovery.catalog.values.Sha256;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.Keyring;
 import java.util.ArrayList;

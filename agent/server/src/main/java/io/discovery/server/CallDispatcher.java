@@ -128,7 +128,7 @@ public final class CallDispatcher {
     }
     try {
       return (call.method() == Call.Method.RELAY
-              ? catalog.submit(ReplicatedCatalog.submitted(call.body()))
+              ? catalog.submit(catalog.submitted(call.body()))
               : catalog.proposeFor(call.body()))
           .handle(LeaderCalls::reply);
     } catch (CommandFailure e) {
@@ -142,7 +142,7 @@ public final class CallDispatcher {
    */
   private CompletionStage<Reply> forClient(PeerIdentity from, Call call) {
     try {
-      Command command = ReplicatedCatalog.submitted(call.body());
+      Command command = catalog.submitted(call.body());
       names.check(from.principal(), command);
       return authorized(from, call, command)
           .handle(

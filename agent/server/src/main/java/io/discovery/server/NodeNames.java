@@ -1,9 +1,9 @@
 package io.discovery.server;
 
 import io.discovery.backend.CommandFailure;
-import io.discovery.catalog.Addresses;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.Addresses;
+import io.discovery.catalog.values.FoldedNames;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,8 @@ package io.discovery.server;
 
 import io.discovery.backend.AppliedEntries;
 import io.discovery.backend.clientrpc.ClientAuthorization;
-import io.discovery.catalog.StateSizeLimit;
+import io.discovery.catalog.Parts;
+import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.raft.bootstrap.BootstrapState;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.PeerConnections;
@@ -52,6 +53,7 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   public ServerCluster(
       DataDirectory directory,
       ClusterSettings settings,
+      Parts parts,
       StateSizeLimit sizeLimit,
       Supplier<Vertx> rpc,
       Supplier<Vertx> raft,
@@ -71,7 +73,7 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     ClusterPeers peers = new ClusterPeers(found.self(), connections, policy, settings.timing());
     leader = new LeaderProxy(scheduler, local, settings.address(), peers);
     Applier applier =
-        new RecordingApplier(applied, scheduler::millis, () -> catalog().isConfirmed());
+        new RecordingApplier(parts, applied, scheduler::millis, () -> catalog().isConfirmed());
     catalog = new ReplicatedCatalog(scheduler, leader::address, leader, sizeLimit, applier);
     port = new ServerPort(rpc, settings, local, connections);
     agents = new ConnectedAgents(settings, connections, port::server);

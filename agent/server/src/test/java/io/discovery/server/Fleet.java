@@ -15,9 +15,10 @@ import io.discovery.backend.datacenters.DatacenterService;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.StateSizeLimit;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.Parts;
+import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.client.RemoteCatalog;
 import io.discovery.federation.Reachability;
 import io.discovery.freeports.Ports;
@@ -110,6 +111,7 @@ final class Fleet implements AutoCloseable {
           new ServerCluster(
               DataDirectory.take(directory),
               settings,
+              Parts.NONE,
               StateSizeLimit.NONE,
               () -> fleet.vertx,
               () -> fleet.raft,

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.codec.CommandCodec;
 import io.discovery.catalog.wire.Entry;
 import io.discovery.catalog.wire.Operation;
 import io.discovery.catalog.wire.Transaction;

@@ -7,27 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.acl.Requirement;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AccessControl;
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.FleetCommands;
-import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.GossipKeys;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.QueryCommands;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.acl.CertificateSelector;
-import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.catalog.registry.Mirrored;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeCoordinate;
 import io.discovery.catalog.registry.Service;
@@ -106,28 +99,12 @@ class NodeCertificateTest {
         new Command.RestoreBegin("r"),
         new Command.RestorePart("r", 0, value),
         new Command.RestoreEnd("r", 0, ""),
-        new AlertCommands.Delivery("message", "contact", true, null),
-        new GitCommands.Reset("source"),
         new QueryCommands.Delete("query"),
-        new ExternalCommands.Declare(OTHER, List.of(), List.of()),
-        new ExternalCommands.Assign(List.of()),
-        new ExternalCommands.Report(OTHER, 0, List.of()),
-        new ExternalCommands.Intervene(
-            OTHER, Mirrored.marker("", false, CheckStatus.CRITICAL, ""), 0, 0),
-        new ExternalCommands.EndIntervention(OTHER, "_node_maintenance", 0),
-        new RollingCommands.Declare(OTHER, 0, List.of()),
-        new RollingCommands.Release(OTHER, new RollingCommands.Decision("", "", "")),
-        new RollingCommands.Stop(OTHER),
         new ExpectedCommands.Declare(OTHER, List.of(), false),
-        new FleetCommands.ReportPuppet(OTHER, new PuppetStatus(null, null, 1), List.of(), 1),
-        new FleetCommands.ReportLookups(OTHER, List.of(), false, 1),
         new ExpectedCommands.Leave(OTHER),
         new ExpectedCommands.Retire(OTHER, ""),
         new ExpectedCommands.EndMaintenance(1),
         new ExpectedCommands.Expire(),
-        new RollingCommands.Accept(new RollingCommands.Decision("web", "", "")),
-        new RollingCommands.Allow(new RollingCommands.Decision("", "", ""), 1),
-        new RollingCommands.Pause(new RollingCommands.Decision("", "", "")),
         new Command.Note(Command.Note.ELECTED, OWN, 0),
         new Command.GossipKeysSet(0, GossipKeys.NONE),
         new Command.AutopilotSet(AutopilotSettings.DEFAULT, OptionalLong.empty()),
@@ -149,7 +126,10 @@ class NodeCertificateTest {
   @Test
   void everyKindOfCommandIsTried() {
     for (Class<?> kind : Command.class.getPermittedSubclasses()) {
-      assertTrue(forbidden().stream().anyMatch(kind::isInstance), kind::toString);
+      // FeatureCommandsTest has those of the parts.
+      assertTrue(
+          kind == Command.OfPart.class || forbidden().stream().anyMatch(kind::isInstance),
+          kind::toString);
     }
   }
 

@@ -3,11 +3,11 @@ package io.discovery.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;

@@ -1,15 +1,15 @@
 package io.discovery.agent.dns;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.localstate.LocalView;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.discovery.agent.dns;
 
-import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.fleet.LookupSink;
 import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.registry.Completeness;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.KnownDatacenter;
 import io.discovery.dns.Distances;
 import io.discovery.dns.RegistrySource;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.expected.TimedMaintenance;
+import io.discovery.catalog.change.expected.TimedMaintenance;
 import io.discovery.catalog.leader.AbandonedRestore;
 import io.discovery.catalog.leader.ContactReport;
 import io.discovery.catalog.leader.Doubt;

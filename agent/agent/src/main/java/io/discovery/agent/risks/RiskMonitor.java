@@ -4,8 +4,8 @@ import io.discovery.api.json.Json;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.MaxUnavailable;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.LocalView;
 import io.discovery.localstate.definition.ServiceDefinition;
@@ -149,7 +149,7 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
   /** The names from before the agent's start stay until the risk has been looked for. */
   private Map<String, String> meta(Set<Risk> risks, Map<String, String> registered) {
     // The service must not hold up the reboots of other machines.
-    Map<String, String> meta = new TreeMap<>(Map.of(RestartBudget.KEY, "100%"));
+    Map<String, String> meta = new TreeMap<>(Map.of(MaxUnavailable.KEY, "100%"));
     Map<Risk, String> names = Objects.requireNonNull(lasting).names();
     for (Risk each : risks) {
       String named = names.getOrDefault(each, registered.getOrDefault(each.label(), ""));

@@ -5,6 +5,7 @@ import io.discovery.catalog.StateSize;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.leader.Doubt;
+import io.discovery.catalog.registry.EntrySize;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.NetworkKeys;
@@ -166,7 +167,7 @@ public final class ServerRisks {
         .forEach(
             (key, entry) ->
                 bytes.merge(
-                    key.substring(0, key.indexOf('/') + 1), StateSize.bytes(entry), Long::sum));
+                    key.substring(0, key.indexOf('/') + 1), EntrySize.bytes(entry), Long::sum));
     return bytes.isEmpty()
         ? ""
         : bytes.entrySet().stream()

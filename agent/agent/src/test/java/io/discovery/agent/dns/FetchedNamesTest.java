@@ -2,18 +2,18 @@ package io.discovery.agent.dns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.QueryCommands;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.catalog.values.KnownDatacenter;
 import io.discovery.dns.DnsSettings;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;

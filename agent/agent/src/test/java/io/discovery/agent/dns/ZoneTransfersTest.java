@@ -3,9 +3,9 @@ package io.discovery.agent.dns;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Node;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.transfer.TransferSettings;

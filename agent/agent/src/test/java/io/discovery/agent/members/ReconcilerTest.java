@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.StateSizeLimit;
+import io.discovery.catalog.Parts;
+import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.catalog.leader.HealthTrust;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
@@ -74,6 +75,7 @@ class ReconcilerTest {
         new ServerCluster(
             DataDirectory.take(directory.resolve("log")),
             alone,
+            Parts.NONE,
             StateSizeLimit.NONE,
             () -> vertx,
             () -> vertx,

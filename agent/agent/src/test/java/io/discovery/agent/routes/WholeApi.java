@@ -19,7 +19,9 @@ final class WholeApi {
   private WholeApi() {}
 
   static RunningApi start(AccessConfig access) {
-    return new RunningApi(access, WholeApi::open);
+    RunningApi api = new RunningApi(access, WholeApi::open);
+    Features.ALL.forEach(each -> api.catalog.add(each.parts()));
+    return api;
   }
 
   private static List<Feature.Running> open(AgentParts parts, Vertx vertx) {

@@ -15,12 +15,11 @@ import io.discovery.api.model.AclJson.RoleJson;
 import io.discovery.api.model.AclJson.TokenJson;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Versioned;
-import io.discovery.catalog.acl.AclGrants;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclRole;
 import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.acl.AclToken;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.raft.ReadConsistency;
 import java.util.Locale;
 import java.util.UUID;
@@ -261,7 +260,8 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
 
   private void submit(HttpExchange exchange, Command.Acl command, LongConsumer withIndex) {
     // An older leader would refuse it, too, but without the remedy.
-    String refusal = AclGrants.of(command).refusalAt(catalog.published().snapshot().featureLevel());
+    String refusal =
+        command.storedGrants().refusalAt(catalog.published().snapshot().featureLevel());
     if (refusal != null) {
       throw HttpProblem.asConsul(refusal);
     }

@@ -2,9 +2,9 @@ package io.discovery.api.catalog;
 
 import io.discovery.api.http.Query;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.values.Versioned;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.discovery.api.catalog;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.document.LogText;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -17,7 +17,7 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.document.Durations;
 import io.discovery.document.Fields;
 import io.discovery.document.Problem;

@@ -1,9 +1,9 @@
 package io.discovery.api.http;
 
 import io.discovery.acl.Caller;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.dns.WanAddresses;
 import org.jspecify.annotations.Nullable;
 

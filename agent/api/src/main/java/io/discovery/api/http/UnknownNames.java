@@ -1,9 +1,9 @@
 package io.discovery.api.http;
 
 import io.discovery.acl.Requirement;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.localstate.explanation.ExplanationRequest;
 import io.discovery.localstate.explanation.NearNames;
 import java.util.Collection;

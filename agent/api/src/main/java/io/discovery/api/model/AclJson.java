@@ -2,7 +2,6 @@ package io.discovery.api.model;
 
 import io.discovery.api.json.Json.NullIfEmpty;
 import io.discovery.api.json.Json.OmitEmpty;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclGrants;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclRole;
@@ -11,6 +10,7 @@ import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.acl.AclTemplate;
 import io.discovery.catalog.acl.AclToken;
 import io.discovery.catalog.acl.CertificateSelector;
+import io.discovery.catalog.values.Versioned;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;

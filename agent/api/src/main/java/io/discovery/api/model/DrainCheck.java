@@ -1,10 +1,10 @@
 package io.discovery.api.model;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.localstate.intervention.Intervention;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.discovery.api.model;
 
 import io.discovery.api.json.Json.NullIfEmpty;
 import io.discovery.api.json.Json.OmitEmpty;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.sessions.Session;
+import io.discovery.catalog.values.Versioned;
 import java.math.BigInteger;
 import java.util.List;
 

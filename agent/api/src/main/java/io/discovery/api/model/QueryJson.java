@@ -1,10 +1,10 @@
 package io.discovery.api.model;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.queries.QueryTemplate;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.localstate.query.QueryReader;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import io.discovery.api.http.HttpExchange;
 import io.discovery.backend.AppliedEntries;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.catalog.Part;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.schema.ConfigSection;
@@ -41,6 +42,11 @@ public interface Feature {
 
   /** The metrics that it declares itself; {@link Running#collect} adds their values. */
   default List<FeatureMetric> metrics() {
+    return List.of();
+  }
+
+  /** Its replicated state. Every server has it, whether the feature is used or not. */
+  default List<Part<?>> parts() {
     return List.of();
   }
 

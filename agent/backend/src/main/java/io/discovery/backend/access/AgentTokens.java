@@ -1,7 +1,7 @@
 package io.discovery.backend.access;
 
-import io.discovery.catalog.Sha256;
 import io.discovery.catalog.acl.AclToken;
+import io.discovery.catalog.values.Sha256;
 import io.discovery.os.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.TransactionCodec;
+import io.discovery.catalog.codec.TransactionCodec;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.os.Failures;
 import io.discovery.raft.retry.AttemptResult;

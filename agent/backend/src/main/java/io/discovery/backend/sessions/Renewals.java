@@ -1,7 +1,7 @@
 package io.discovery.backend.sessions;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.sessions.Session;
+import io.discovery.catalog.values.Versioned;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

@@ -1,5 +1,6 @@
 package io.discovery.cli.operator;
 
+import io.discovery.agent.Features;
 import io.discovery.catalog.Snapshot;
 import io.discovery.command.ApiException;
 import io.discovery.command.Verb;
@@ -88,7 +89,7 @@ final class OperatorRecoverCommand extends Verb {
             .filter(each -> each.survivor().equals(recovery.best()))
             .findFirst()
             .orElseThrow();
-    SurvivingState state = new SurvivingState(best.survivingLog());
+    SurvivingState state = new SurvivingState(best.survivingLog(), Features.parts(Features.ALL));
     explain(recovery, found, state.snapshot(), out);
     if (!confirmed(out)) {
       return;

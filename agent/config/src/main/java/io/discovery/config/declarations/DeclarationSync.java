@@ -2,9 +2,9 @@ package io.discovery.config.declarations;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.apply.RequiredLevel;
 import io.discovery.os.Failures;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
@@ -114,7 +114,7 @@ public final class DeclarationSync {
     Command command = declaration.command();
     if (declaration.stored()) {
       problem.clear();
-    } else if (state.featureLevel() < FeatureLevel.since(command)) {
+    } else if (state.featureLevel() < RequiredLevel.of(command)) {
       retry("some servers may be too old to support them; upgrade discovery on the older servers");
     } else if (!command.equals(applied) || state.indexOf(topic) > appliedAt) {
       pending = true;

@@ -70,7 +70,7 @@ public final class PolicySync implements AutoCloseable {
             .toList();
     Command.DeclarePolicies command = new Command.DeclarePolicies(node, files.policies(), broken);
     return new Declaration(
-        command, state.acl().isDeclared(command), () -> logChanges(before, command));
+        command, command.isDeclaredIn(state.acl()), () -> logChanges(before, command));
   }
 
   private static void logChanges(List<AclPolicy> before, Command.DeclarePolicies command) {

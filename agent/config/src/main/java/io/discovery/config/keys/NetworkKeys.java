@@ -88,7 +88,7 @@ public final class NetworkKeys {
   private static Map<String, String> wanAddress(
       Fields fields, String key, Map<String, String> tagged) {
     if (fields.raw(key) instanceof Value.Text(var _, String address)
-        && io.discovery.catalog.Addresses.literal(address) != null) {
+        && io.discovery.catalog.values.Addresses.literal(address) != null) {
       return ConfigSection.merged(
           tagged, Map.of("wan", address, address.contains(":") ? "wan_ipv6" : "wan_ipv4", address));
     }
@@ -104,7 +104,7 @@ public final class NetworkKeys {
       Fields fields, String key, String role, Map<String, String> tagged) {
     boolean six = role.endsWith("6");
     if (fields.raw(key) instanceof Value.Text(var _, String address)
-        && io.discovery.catalog.Addresses.literal(address) != null
+        && io.discovery.catalog.values.Addresses.literal(address) != null
         && address.contains(":") == six) {
       return ConfigSection.merged(tagged, Map.of(role, address));
     }

@@ -1,24 +1,18 @@
 package io.discovery.acl;
 
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.QueryCommands;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,82 +43,37 @@ public record AuditedChange(String action, String object, long oldIndex) {
               "check.delete",
               c.node() + "/" + c.checkId(),
               before.registry().node(c.node()).map(on -> on.checks().get(c.checkId())));
-      case Command.UpdateCoordinate c -> one("coordinate.write", c.node(), Optional.empty());
+      case Command.UpdateCoordinate c -> one("coordinate.write", c.node());
       case Command.KvPut c -> one("key.write", c.key(), before.kv().get(c.key()));
       case Command.KvDelete c -> one("key.delete", c.key(), before.kv().get(c.key()));
       case Command.KvAcquire c -> one("key.acquire", c.key(), before.kv().get(c.key()));
       case Command.KvRelease c -> one("key.release", c.key(), before.kv().get(c.key()));
-      case Command.KvDeleteTree c -> one("key.delete_tree", c.prefix(), Optional.empty());
-      case Command.SessionCreate c -> one("session.create", c.session().id(), Optional.empty());
+      case Command.KvDeleteTree c -> one("key.delete_tree", c.prefix());
+      case Command.SessionCreate c -> one("session.create", c.session().id());
       case Command.SessionDestroy c ->
           one("session.destroy", c.session(), before.sessions().get(c.session()));
-      case Command.GossipKeysSet _ -> one("keyring.rotate", "", Optional.empty());
-      case Command.Note c -> one(c.action(), c.node(), Optional.empty());
+      case Command.GossipKeysSet _ -> one("keyring.rotate", "");
+      case Command.Note c -> one(c.action(), c.node());
       case Command.AutopilotSet _ ->
           one("autopilot.write", "", Optional.ofNullable(before.autopilot()));
       case Command.RestoreEnd _ ->
           List.of(new AuditedChange("snapshot.restore", "", before.index()));
       case Command.Acl c -> acl(c, before.acl());
       case Command.Transaction c -> transaction(c, before);
-      case Command.Alert c -> alert(c);
+      case Command.OfPart c -> ((PartCommand) c).audit(before);
       case QueryCommands.Create c -> query("query.write", c.query().name(), c.query().id(), before);
       case QueryCommands.Update c -> query("query.write", c.query().name(), c.query().id(), before);
       case QueryCommands.Delete c -> query("query.delete", "", c.id(), before);
-      case QueryCommands.Declare c -> one("query.declare", c.server(), Optional.empty());
-      case Command.Rolling c -> rolling(c, before);
-      case ExternalCommands.Declare c -> one("external.declare", c.server(), Optional.empty());
-      case ExternalCommands.Intervene c ->
-          one("check.write", c.node() + "/" + c.check().id(), Optional.empty());
-      case ExternalCommands.EndIntervention c ->
-          one("check.delete", c.node() + "/" + c.checkId(), Optional.empty());
-      case ExternalCommands.Assign _, ExternalCommands.Report _ -> List.of();
+      case QueryCommands.Declare c -> one("query.declare", c.server());
       case Command.Expected c -> expected(c);
-      case Command.Fleet _ -> List.of();
-      case GitCommands.Reset c -> one("git.reset", c.source(), Optional.empty());
-      case GitCommands.Forget c -> one("git.forget", c.source(), Optional.empty());
-      case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->
-          List.of();
-    };
-  }
-
-  private static List<AuditedChange> alert(Command.Alert command) {
-    return switch (command) {
-      case AlertCommands.Acknowledge c -> one("incident.acknowledge", c.name(), Optional.empty());
-      case AlertCommands.Withdraw c -> one("incident.withdraw", c.name(), Optional.empty());
-      case AlertCommands.AddSilence c ->
-          one("silence.write", c.silence().target().path(), Optional.empty());
-      case AlertCommands.EndSilences c ->
-          one("silence.delete", c.target().path(), Optional.empty());
-      case AlertCommands.Decide _, AlertCommands.Delivery _ -> List.of();
-    };
-  }
-
-  private static List<AuditedChange> rolling(Command.Rolling command, Snapshot before) {
-    return switch (command) {
-      case RollingCommands.Declare c ->
-          c.requests().stream()
-              .filter(
-                  it ->
-                      before.rolling().of(c.node()).turns().stream()
-                          .noneMatch(
-                              old ->
-                                  old.request().id().equals(it.id()) && old.state() == it.state()))
-              .map(it -> turn(c.node(), it))
-              .toList();
-      case RollingCommands.Pause c -> one("rolling.pause", "" + c.decision(), Optional.empty());
-      case RollingCommands.Resume c -> one("rolling.resume", "" + c.decision(), Optional.empty());
-      case RollingCommands.Allow c -> one("rolling.allow", "" + c.decision(), Optional.empty());
-      case RollingCommands.Accept c -> one("rolling.accept", "" + c.decision(), Optional.empty());
-      case RollingCommands.Stop _ -> List.of();
-      case RollingCommands.Release c ->
-          one("rolling.release", c.node() + "/" + c.decision(), Optional.empty());
+      case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _ -> List.of();
     };
   }
 
   private static List<AuditedChange> expected(Command.Expected command) {
     return switch (command) {
-      case ExpectedCommands.Retire c -> one("node.retire", c.node(), Optional.empty());
-      case ExpectedCommands.Leave c -> one("node.retire", c.node(), Optional.empty());
+      case ExpectedCommands.Retire c -> one("node.retire", c.node());
+      case ExpectedCommands.Leave c -> one("node.retire", c.node());
       case ExpectedCommands.Declare _,
           ExpectedCommands.Expire _,
           ExpectedCommands.EndMaintenance _ ->
@@ -138,14 +87,6 @@ public record AuditedChange(String action, String object, long oldIndex) {
         .filter(Objects::nonNull)
         .flatMap(each -> of(each, before).stream())
         .toList();
-  }
-
-  private static AuditedChange turn(String node, Turn.Request of) {
-    String what = of.reboot() ? "" : String.join(",", of.serviceIds());
-    return new AuditedChange(
-        "rolling." + of.state().name().toLowerCase(Locale.ROOT),
-        node + "/" + new RollingCommands.Decision(what, of.author(), of.reason()),
-        0);
   }
 
   private static List<AuditedChange> acl(Command.Acl command, AclState before) {
@@ -172,6 +113,11 @@ public record AuditedChange(String action, String object, long oldIndex) {
     Optional<Versioned<PreparedQuery>> old = Optional.ofNullable(before.queries().withId(id));
     return one(
         action, name.isEmpty() ? old.map(each -> each.value().name()).orElse("") : name, old);
+  }
+
+  /** The change of one object that has no index. */
+  public static List<AuditedChange> one(String action, String object) {
+    return List.of(new AuditedChange(action, object, 0));
   }
 
   private static List<AuditedChange> one(

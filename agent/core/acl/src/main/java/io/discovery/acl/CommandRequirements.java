@@ -2,18 +2,16 @@ package io.discovery.acl;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.QueryCommands;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,12 +51,9 @@ public final class CommandRequirements {
   public static boolean isReservedForServers(Command command) {
     return command instanceof Command.SessionExpire
         || command instanceof Command.DeclarePolicies
-        || command instanceof Command.Git
+        || (command instanceof PartCommand own && own.isReservedForServers())
         || command instanceof Command.Note
-        || command instanceof Command.Alert
         || command instanceof Command.Query
-        || command instanceof ExternalCommands.Declare
-        || command instanceof ExternalCommands.Assign
         || command instanceof Command.GossipKeysSet;
   }
 
@@ -67,44 +62,26 @@ public final class CommandRequirements {
       case Command.Register c -> register(c);
       case Command.DeregisterNode c -> write(Resource.NODE, c.node());
       case Command.UpdateCoordinate c -> write(Resource.NODE, c.node());
-      case Command.DeregisterService c ->
-          writeOnNode(c.node(), serviceName(c.node(), c.serviceId()), true);
-      case Command.DeregisterCheck c -> {
-        Check check = check(c.node(), c.checkId());
-        writeOnNode(c.node(), check == null ? "" : serviceName(c.node(), check.serviceId()), true);
-      }
+      case Command.DeregisterService c -> writeService(c.node(), c.serviceId(), true);
+      case Command.DeregisterCheck c -> writeCheck(c.node(), c.checkId(), true);
       case Command.KvPut c -> write(Resource.KEY, c.key());
       case Command.KvDelete c -> write(Resource.KEY, c.key());
       case Command.KvAcquire c -> write(Resource.KEY, c.key());
       case Command.KvRelease c -> write(Resource.KEY, c.key());
-      case Command.KvDeleteTree c ->
-          required.add(new Requirement.Prefix(Resource.KEY, c.prefix(), Level.WRITE));
+      case Command.KvDeleteTree c -> writeKeys(c.prefix());
       case Command.SessionCreate c -> write(Resource.SESSION, c.session().node());
       case Command.SessionDestroy c -> required.add(ofSession(c.session(), state));
       case Command.SessionExpire c -> required.add(ofSession(c.session(), state));
-      case Command.Git c ->
-          required.add(
-              new Requirement.Prefix(
-                  Resource.KEY, state.git().source(c.source()).revision().prefix(), Level.WRITE));
+      case Command.OfPart c -> ((PartCommand) c).require(this, state);
       case Command.Query c -> query(c);
-      case RollingCommands.Declare c -> write(Resource.NODE, c.node());
-      case RollingCommands.Release c -> write(Resource.NODE, c.node());
-      case RollingCommands.Stop c -> write(Resource.NODE, c.node());
-      case RollingCommands.Pause _,
-          RollingCommands.Resume _,
-          RollingCommands.Allow _,
-          RollingCommands.Accept _ ->
-          write(Resource.OPERATOR, "");
-      case Command.Fleet c -> write(Resource.NODE, c.node());
       case ExpectedCommands.Declare c -> write(Resource.NODE, c.node());
       case ExpectedCommands.Leave c -> write(Resource.NODE, c.node());
       case ExpectedCommands.Retire _,
           ExpectedCommands.Expire _,
           ExpectedCommands.EndMaintenance _ ->
           write(Resource.OPERATOR, "");
-      case Command.External c -> external(c);
       case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
-      case Command.AutopilotSet _, Command.Alert _, Command.Note _ -> write(Resource.OPERATOR, "");
+      case Command.AutopilotSet _, Command.Note _ -> write(Resource.OPERATOR, "");
       case Command.Transaction c -> c.operations().forEach(this::operation);
       case Command.RestoreBegin _, Command.RestorePart _, Command.RestoreEnd _, Command.Acl _ ->
           write(Resource.ACL, "");
@@ -119,20 +96,6 @@ public final class CommandRequirements {
         .get(id)
         .map(found -> Requirement.write(Resource.SESSION, found.value().node()))
         .orElse(new Requirement.Prefix(Resource.SESSION, "", Level.WRITE));
-  }
-
-  private void external(Command.External command) {
-    switch (command) {
-      case ExternalCommands.Declare _, ExternalCommands.Assign _ -> write(Resource.OPERATOR, "");
-      // The results count only for the checks that are assigned to that node.
-      case ExternalCommands.Report c -> write(Resource.NODE, c.runner());
-      case ExternalCommands.Intervene c ->
-          writeOnNode(c.node(), serviceName(c.node(), c.check().serviceId()), false);
-      case ExternalCommands.EndIntervention c -> {
-        Check check = check(c.node(), c.checkId());
-        writeOnNode(c.node(), check == null ? "" : serviceName(c.node(), check.serviceId()), false);
-      }
-    }
   }
 
   private void query(Command.Query command) {
@@ -224,7 +187,24 @@ public final class CommandRequirements {
     }
   }
 
-  private void write(Resource resource, String name) {
+  /** Requires to write all keys with a prefix. */
+  public void writeKeys(String prefix) {
+    required.add(new Requirement.Prefix(Resource.KEY, prefix, Level.WRITE));
+  }
+
+  /** Requires to write an instance, or its node if there is none with that id. */
+  public void writeService(String node, String id, boolean nodeSuffices) {
+    writeOnNode(node, serviceName(node, id), nodeSuffices);
+  }
+
+  /** The same for what a check belongs to. */
+  public void writeCheck(String node, String id, boolean nodeSuffices) {
+    Check check = check(node, id);
+    writeService(node, check == null ? "" : check.serviceId(), nodeSuffices);
+  }
+
+  /** Requires to write one object. */
+  public void write(Resource resource, String name) {
     required.add(Requirement.write(resource, name));
   }
 

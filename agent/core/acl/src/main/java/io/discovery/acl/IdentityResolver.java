@@ -1,10 +1,10 @@
 package io.discovery.acl;
 
 import io.discovery.acl.Permissions.BuiltIn;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.acl.AclToken;
+import io.discovery.catalog.values.FoldedNames;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package io.discovery.acl;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.values.FoldedNames;
 import java.util.List;
 
 /** What a client may do. Immutable; clients with equal permissions share encoded answers. */

@@ -1,18 +1,18 @@
 package io.discovery.acl;
 
-import io.discovery.catalog.Addresses;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceAddress;
+import io.discovery.catalog.values.Addresses;
+import io.discovery.catalog.values.Versioned;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;

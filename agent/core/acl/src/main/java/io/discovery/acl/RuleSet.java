@@ -1,9 +1,9 @@
 package io.discovery.acl;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.values.FoldedNames;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

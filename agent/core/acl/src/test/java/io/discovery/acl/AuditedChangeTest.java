@@ -4,25 +4,19 @@ import static io.discovery.acl.SampleState.MOVED;
 import static io.discovery.acl.SampleState.PUT;
 import static io.discovery.acl.SampleState.STATE;
 import static io.discovery.acl.SampleState.WEB;
-import static io.discovery.acl.SampleState.after;
 import static io.discovery.acl.SampleState.check;
 import static io.discovery.acl.SampleState.query;
 import static io.discovery.acl.SampleState.register;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.QueryCommands;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclToken;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.Turn;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -79,34 +73,14 @@ class AuditedChangeTest {
         register(WEB),
         new Command.Register(MOVED, true, List.of(), List.of()),
         register(check("http", "web1").withResult(CheckStatus.PASSING, "new output")),
-        new ExternalCommands.Assign(List.of()),
-        new ExternalCommands.Report("n", 0, List.of()),
         new Command.RestoreBegin("r"),
         new Command.RestorePart("r", 0, new byte[0]),
-        new Command.SessionExpire("s", 2, 0),
-        new GitCommands.Report("source", null));
+        new Command.SessionExpire("s", 2, 0));
   }
 
   @ParameterizedTest
   @MethodSource("routine")
   void repetitionsAndTheServersOwnWritesAreLeftOut(Command command) {
     assertEquals(List.of(), AuditedChange.of(command, STATE));
-  }
-
-  @Test
-  void aTurnIsRecordedWhenItIsNewOrChangesItsState() {
-    Snapshot pending = after(STATE, turn("1", Turn.State.PENDING));
-    assertEquals(List.of(), AuditedChange.of(turn("1", Turn.State.PENDING), pending));
-    assertEquals(1, AuditedChange.of(turn("2", Turn.State.PENDING), pending).size());
-    AuditedChange change = AuditedChange.of(turn("1", Turn.State.WAITING), pending).getFirst();
-    assertEquals("rolling.waiting", change.action());
-    assertTrue(change.object().startsWith("n/web1 by kim"), change.object());
-  }
-
-  private static Command turn(String id, Turn.State state) {
-    return new RollingCommands.Declare(
-        "n",
-        0,
-        List.of(new Turn.Request(id, List.of("web1"), false, state, "kim", "", 60_000, "")));
   }
 }

@@ -1,6 +1,5 @@
 package io.discovery.acl;
 
-import static io.discovery.acl.SampleState.DECISION;
 import static io.discovery.acl.SampleState.MOVED;
 import static io.discovery.acl.SampleState.NODE;
 import static io.discovery.acl.SampleState.PUT;
@@ -15,23 +14,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.FleetCommands;
-import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.GossipKeys;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Operation.Subject;
 import io.discovery.catalog.QueryCommands;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
-import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.registry.NodeCoordinate;
 import io.discovery.catalog.registry.Service;
 import java.util.List;
@@ -91,11 +84,7 @@ class CommandRequirementsTest {
         needs(new Command.DeregisterCheck("n", "disk"), WRITE_NODE),
         needs(new Command.DeregisterCheck("n", "unknown"), WRITE_NODE),
         needs(
-            new Command.UpdateCoordinate("n", new NodeCoordinate(List.of(), 0, 0, 0)), WRITE_NODE),
-        needs(new ExternalCommands.Report("n", 0, List.of()), WRITE_NODE),
-        needs(new ExternalCommands.Intervene("n", check("new", "web1"), 0, 0), WRITE_WEB),
-        needs(new ExternalCommands.EndIntervention("n", "http", 0), WRITE_WEB),
-        needs(new ExternalCommands.EndIntervention("n", "unknown", 0), WRITE_NODE));
+            new Command.UpdateCoordinate("n", new NodeCoordinate(List.of(), 0, 0, 0)), WRITE_NODE));
   }
 
   static Stream<Arguments> keysAndSessions() {
@@ -112,22 +101,11 @@ class CommandRequirementsTest {
 
   static Stream<Arguments> administration() {
     return Stream.of(
-        needs(new RollingCommands.Declare("n", 0, List.of()), WRITE_NODE),
-        needs(new RollingCommands.Release("n", DECISION), WRITE_NODE),
-        needs(new RollingCommands.Stop("n"), WRITE_NODE),
         needs(new ExpectedCommands.Declare("n", List.of(), false), WRITE_NODE),
-        needs(
-            new FleetCommands.ReportPuppet("n", new PuppetStatus(null, null, 1), List.of(), 1),
-            WRITE_NODE),
-        needs(new FleetCommands.ReportLookups("n", List.of(), false, 1), WRITE_NODE),
         needs(new ExpectedCommands.Leave("n"), WRITE_NODE),
         needs(new ExpectedCommands.Retire("n", ""), OPERATOR),
         needs(new ExpectedCommands.EndMaintenance(1), OPERATOR),
         needs(new ExpectedCommands.Expire(), OPERATOR),
-        needs(new RollingCommands.Pause(DECISION), OPERATOR),
-        needs(new RollingCommands.Resume(DECISION), OPERATOR),
-        needs(new RollingCommands.Allow(DECISION, 1), OPERATOR),
-        needs(new RollingCommands.Accept(DECISION), OPERATOR),
         needs(new Command.AutopilotSet(AutopilotSettings.DEFAULT, OptionalLong.empty()), OPERATOR),
         needs(new Command.RestoreBegin("r"), ACL),
         needs(new Command.RestorePart("r", 0, new byte[0]), ACL),
@@ -168,10 +146,6 @@ class CommandRequirementsTest {
         needs(new QueryCommands.Delete("unknown"), writeBelow(Resource.QUERY, "")),
         needs(new Command.SessionExpire("s", 2, 0), WRITE_SESSION),
         needs(new Command.DeclarePolicies("s1", List.of(), List.of()), ACL),
-        needs(new GitCommands.Reset("unknown"), writeBelow(Resource.KEY, "")),
-        needs(new AlertCommands.Delivery("m", "ops", true, null), OPERATOR),
-        needs(new ExternalCommands.Declare("s1", List.of(), List.of()), OPERATOR),
-        needs(new ExternalCommands.Assign(List.of()), OPERATOR),
         needs(
             new Command.GossipKeysSet(0, GossipKeys.NONE),
             Requirement.write(Resource.KEYRING, "")));

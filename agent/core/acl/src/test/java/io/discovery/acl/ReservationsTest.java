@@ -4,17 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.acl.AclCodec;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.CertificateSelector;
 import io.discovery.catalog.acl.Reservation;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.apply.RequiredLevel;
+import io.discovery.catalog.codec.AclCodec;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
+import io.discovery.catalog.values.FeatureLevel;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,7 @@ class ReservationsTest {
   void aReservationWaitsForServersThatKnowIt_andSurvivesTheLog() {
     Command.Acl declared =
         new Command.DeclarePolicies("server", List.of(policy("web", "web", true)), List.of());
-    assertEquals(FeatureLevel.RESERVATIONS, FeatureLevel.since(declared));
+    assertEquals(FeatureLevel.RESERVATIONS, RequiredLevel.of(declared));
     assertEquals(declared, AclCodec.decode(AclCodec.encode(declared).build()));
   }
 }

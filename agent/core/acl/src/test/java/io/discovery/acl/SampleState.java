@@ -2,13 +2,11 @@ package io.discovery.acl;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.QueryCommands;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.queries.QueryTemplate;
@@ -17,6 +15,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.sessions.Session;
+import io.discovery.catalog.values.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -29,7 +28,6 @@ final class SampleState {
   static final Node MOVED = Node.ofAgent("n", "", "192.0.2.2");
   static final Service WEB = Service.of("web1", "web", 80);
   static final Command PUT = new Command.KvPut("k", new byte[0], 0, OptionalLong.empty());
-  static final RollingCommands.Decision DECISION = new RollingCommands.Decision("web", "kim", "");
   static final Snapshot STATE =
       after(
           Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED),

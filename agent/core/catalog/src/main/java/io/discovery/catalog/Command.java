@@ -5,24 +5,26 @@ import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclRole;
 import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.acl.AclToken;
-import io.discovery.catalog.alerts.AlertState;
-import io.discovery.catalog.external.ExternalState;
-import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeCoordinate;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.sessions.Session;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.catalog.wire.Entry;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * All commands that can change the catalog. They are replicated as {@code Entry} of {@code
- * catalog.proto}; only {@link Apply} defines their effects.
+ * catalog.proto}; only {@code Apply} defines their effects.
  */
 public sealed interface Command {
   /**
@@ -155,7 +157,7 @@ public sealed interface Command {
    * Adds the next part of the state.
    *
    * @param number consecutive, from 0 on
-   * @param content bytes of the state in the format of {@link StateStream}, split at any position;
+   * @param content bytes of the state in the format of {@code StateStream}, split at any position;
    *     never changed after construction
    */
   record RestorePart(String id, long number, byte[] content) implements Command {
@@ -227,25 +229,21 @@ public sealed interface Command {
     }
   }
 
-  /** A change of {@link GitState}. Only servers may submit it. */
-  sealed interface Git extends Command
-      permits GitCommands.Stage,
-          GitCommands.Publish,
-          GitCommands.Report,
-          GitCommands.Reset,
-          GitCommands.Forget {
-    /** The name of the source. */
-    String source();
-  }
+  /** A change of the state of a {@link Part}. */
+  non-sealed interface OfPart extends Command {
+    /** The lowest {@link FeatureLevel} at which it may be proposed. */
+    int since();
 
-  /** A change of {@link AlertState}. Only servers may submit it. */
-  sealed interface Alert extends Command
-      permits AlertCommands.Decide,
-          AlertCommands.Acknowledge,
-          AlertCommands.Withdraw,
-          AlertCommands.AddSilence,
-          AlertCommands.EndSilences,
-          AlertCommands.Delivery {}
+    /** Sets the field of its part. */
+    void encode(Entry.Builder entry);
+
+    /**
+     * Whether it enlarges the state that {@code state_max_mb} limits. Most parts have own limits.
+     */
+    default boolean grows(Snapshot state) {
+      return false;
+    }
+  }
 
   /** A change of {@link QueryState}. Only servers may submit it. */
   sealed interface Query extends Command
@@ -253,24 +251,6 @@ public sealed interface Command {
           QueryCommands.Update,
           QueryCommands.Delete,
           QueryCommands.Declare {}
-
-  /** A change of {@link RollingState}. */
-  sealed interface Rolling extends Command
-      permits RollingCommands.Declare,
-          RollingCommands.Pause,
-          RollingCommands.Resume,
-          RollingCommands.Release,
-          RollingCommands.Allow,
-          RollingCommands.Accept,
-          RollingCommands.Stop {}
-
-  /** A change of {@link ExternalState}. */
-  sealed interface External extends Command
-      permits ExternalCommands.Declare,
-          ExternalCommands.Assign,
-          ExternalCommands.Report,
-          ExternalCommands.Intervene,
-          ExternalCommands.EndIntervention {}
 
   /** A change of which instances are expected. */
   sealed interface Expected extends Command
@@ -280,14 +260,20 @@ public sealed interface Command {
           ExpectedCommands.EndMaintenance,
           ExpectedCommands.Expire {}
 
-  /** A report of an agent about its own machine. */
-  sealed interface Fleet extends Command
-      permits FleetCommands.ReportPuppet, FleetCommands.ReportLookups {
-    String node();
-  }
-
   /** A change of {@link AclState}. No such command contains a secret. */
-  sealed interface Acl extends Command {}
+  sealed interface Acl extends Command {
+    /** The grants that it stores. */
+    default AclGrants storedGrants() {
+      return switch (this) {
+        case AclBootstrap c -> c.token().grants();
+        case TokenCreate c -> c.token().grants();
+        case TokenUpdate c -> c.grants();
+        case RoleSet c -> c.role().grants();
+        case TokenDelete _, PolicySet _, PolicyDelete _, RoleDelete _, DeclarePolicies _ ->
+            AclGrants.NONE;
+      };
+    }
+  }
 
   /**
    * Creates the management token of a server's configuration, unless a token has this secret, and
@@ -343,6 +329,22 @@ public sealed interface Command {
     public DeclarePolicies {
       policies = List.copyOf(policies);
       brokenFiles = List.copyOf(brokenFiles);
+    }
+
+    /** Whether the command would change nothing. */
+    public boolean isDeclaredIn(AclState state) {
+      return declarationAfter(state).equals(state.declaredBy(server));
+    }
+
+    /** The server's declaration after the command, in the order of ids. */
+    public List<AclPolicy> declarationAfter(AclState state) {
+      Set<String> broken = new HashSet<>(brokenFiles);
+      Map<String, AclPolicy> next = new TreeMap<>();
+      state.declaredBy(server).stream()
+          .filter(each -> broken.contains(each.file()))
+          .forEach(each -> next.put(each.id(), each));
+      policies.forEach(each -> next.put(each.id(), each));
+      return List.copyOf(next.values());
     }
   }
 

@@ -1,7 +1,6 @@
 package io.discovery.catalog;
 
 import io.discovery.catalog.acl.AclRule.Resource;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.kv.KvStore;
@@ -15,6 +14,7 @@ import io.discovery.catalog.registry.ServiceEntry;
 import io.discovery.catalog.sessions.LockDelays;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.catalog.sessions.Sessions;
+import io.discovery.catalog.values.Versioned;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -63,12 +63,7 @@ public record FilteredState(Snapshot snapshot, boolean filtered) {
       case Topic.SessionsOf t -> sessions(empty, state.sessions().onNode(t.node()), visible);
       case Topic.OfSession t ->
           sessions(empty, state.sessions().get(t.id()).stream().toList(), visible);
-      case Topic.Leader _,
-          Topic.Acls _,
-          Topic.Queries _,
-          Topic.TurnsOf _,
-          Topic.Externals _,
-          Topic.RunnerOf _ ->
+      case Topic.Leader _, Topic.Acls _, Topic.Queries _, Topic.OfPart _ ->
           new FilteredState(empty, true);
     };
   }

@@ -4,6 +4,7 @@ import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Versioned;
 import org.jspecify.annotations.Nullable;
 
 /**

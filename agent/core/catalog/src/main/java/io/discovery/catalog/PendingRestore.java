@@ -1,6 +1,7 @@
 package io.discovery.catalog;
 
-import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.catalog.values.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -33,17 +34,18 @@ public record PendingRestore(
   /**
    * Largest encoded state that can be restored, bytes. All servers must use the same limit, because
    * it decides whether a command is refused. Whether the state fits into their memory is up to
-   * {@link StateSizeLimit}.
+   * {@code StateSizeLimit}.
    */
   public static final long MAX_BYTES = (4L << 30) - 1;
 
   /** The same below {@link FeatureLevel#LARGE_RESTORES}. */
-  static final long FORMER_MAX_BYTES = 256L << 20;
+  public static final long FORMER_MAX_BYTES = 256L << 20;
 
   private static final byte[] NO_TAIL = {};
 
-  static PendingRestore begin(String id) {
-    return new PendingRestore(id, 0, 0, initialDigest(id), NO_TAIL, 0, -1, Snapshot.EMPTY);
+  public static PendingRestore begin(String id, Parts parts) {
+    Snapshot empty = Snapshot.EMPTY.with(parts.map(Parts.Slot::emptied));
+    return new PendingRestore(id, 0, 0, initialDigest(id), NO_TAIL, 0, -1, empty);
   }
 
   /** The digest before the first part. */
@@ -63,54 +65,8 @@ public record PendingRestore(
   }
 
   /** Whether the header of the state has arrived. */
-  boolean hasHeader() {
+  public boolean hasHeader() {
     return announced >= 0;
-  }
-
-  /**
-   * Adds a part.
-   *
-   * @throws IllegalArgumentException if the part cannot be decoded, or the state becomes too large
-   */
-  PendingRestore plus(byte[] part, Snapshot present) {
-    long max = present.featureLevel() < FeatureLevel.LARGE_RESTORES ? FORMER_MAX_BYTES : MAX_BYTES;
-    if (bytes + part.length > max) {
-      throw new IllegalArgumentException(
-          "the data in the snapshot is larger than "
-              + max
-              + " bytes, the largest that can be restored"
-              + (max < MAX_BYTES ? " until all servers are upgraded" : ""));
-    }
-    StateStream.Decoder decoder = new StateStream.Decoder(this, present.kv());
-    decoder.accept(part, 0, part.length);
-    SnapshotCodec.Reader reader = decoder.reader();
-    return new PendingRestore(
-        id,
-        parts + 1,
-        bytes + part.length,
-        digest(digest, part),
-        decoder.tail(),
-        reader.seen(),
-        reader.announced(),
-        reader.partial());
-  }
-
-  /**
-   * The restored state.
-   *
-   * @throws IllegalArgumentException if parts of it are missing
-   */
-  Snapshot complete() {
-    return new StateStream.Decoder(this, KvStore.EMPTY).finish();
-  }
-
-  /**
-   * Whether each entry has arrived exactly once, as in every state that a server has saved. Only
-   * then are the indexes of services and addresses, which grow with each record, certainly right.
-   */
-  boolean hasEachEntryOnce() {
-    return records == SnapshotCodec.afterHeader(partial)
-        && partial.registry().services().values().stream().allMatch(each -> each.index() > 0);
   }
 
   @Override

@@ -1,18 +1,14 @@
 package io.discovery.catalog;
 
 import io.discovery.catalog.acl.AclState;
-import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.expected.ExpectedState;
-import io.discovery.catalog.external.ExternalState;
-import io.discovery.catalog.fleet.FleetState;
-import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.queries.QueryState;
-import io.discovery.catalog.queries.QueryView;
 import io.discovery.catalog.registry.Registry;
-import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.sessions.LockDelays;
 import io.discovery.catalog.sessions.Sessions;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.catalog.values.Versioned;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,13 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param autopilot how the leader manages the servers; null: never set
  * @param gossipKeys secret; neither saved in backups nor changed by a restore
  * @param acl policies, roles and tokens; the same object until one of them changes
- * @param git which keys come from Git, and from which commit
- * @param alerts open incidents and undelivered notifications
  * @param queries prepared queries; the same object until one of them changes
- * @param rolling turns and pauses of rolling restarts; a restore leaves them as they are
- * @param external services on machines without an agent, and who checks them
  * @param expected which instances should be registered; the same object until that changes
- * @param fleet Puppet's runs and the lookups of each machine; a restore leaves them as they are
+ * @param parts the states of features
  * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
  *     level; see {@link #isUpgraded}
  * @param restoring a restore in progress; readers do not see it
@@ -53,16 +45,12 @@ public record Snapshot(
     @Nullable Versioned<AutopilotSettings> autopilot,
     GossipKeys gossipKeys,
     AclState acl,
-    GitState git,
-    AlertState alerts,
     QueryState queries,
-    RollingState rolling,
-    ExternalState external,
     ExpectedState expected,
-    FleetState fleet,
+    Parts parts,
     boolean upgraded,
     @Nullable PendingRestore restoring) {
-  /** The state before the first entry. */
+  /** The state before the first entry, without any part. */
   public static final Snapshot EMPTY =
       new Snapshot(
           0,
@@ -76,13 +64,9 @@ public record Snapshot(
           null,
           GossipKeys.NONE,
           AclState.EMPTY,
-          GitState.EMPTY,
-          AlertState.EMPTY,
           QueryState.EMPTY,
-          RollingState.EMPTY,
-          ExternalState.EMPTY,
           ExpectedState.EMPTY,
-          FleetState.EMPTY,
+          Parts.NONE,
           false,
           null);
 
@@ -113,13 +97,13 @@ public record Snapshot(
     return next.finish();
   }
 
-  Snapshot with(@Nullable PendingRestore another) {
+  public Snapshot with(@Nullable PendingRestore another) {
     Copy next = new Copy(this);
     next.restoring = another;
     return next.finish();
   }
 
-  Snapshot with(AutopilotSettings settings) {
+  public Snapshot with(AutopilotSettings settings) {
     Copy next = new Copy(this);
     next.autopilot =
         new Versioned<>(settings, autopilot == null ? index : autopilot.createIndex(), index);
@@ -132,33 +116,9 @@ public record Snapshot(
     return next.finish();
   }
 
-  public Snapshot with(GitState another) {
-    Copy next = new Copy(this);
-    next.git = another;
-    return next.finish();
-  }
-
-  public Snapshot with(AlertState another) {
-    Copy next = new Copy(this);
-    next.alerts = another;
-    return next.finish();
-  }
-
   public Snapshot with(QueryState another) {
     Copy next = new Copy(this);
     next.queries = another;
-    return next.finish();
-  }
-
-  public Snapshot with(RollingState another) {
-    Copy next = new Copy(this);
-    next.rolling = another;
-    return next.finish();
-  }
-
-  public Snapshot with(ExternalState another) {
-    Copy next = new Copy(this);
-    next.external = another;
     return next.finish();
   }
 
@@ -168,26 +128,31 @@ public record Snapshot(
     return next.finish();
   }
 
-  public Snapshot with(FleetState another) {
+  /** Replaces the state of a part, which the snapshot must have. */
+  public Snapshot with(Part.State another) {
+    return with(parts.with(another));
+  }
+
+  public Snapshot with(Parts others) {
     Copy next = new Copy(this);
-    next.fleet = another;
+    next.parts = others;
     return next.finish();
   }
 
-  Snapshot with(GossipKeys keys) {
+  public Snapshot with(GossipKeys keys) {
     Copy next = new Copy(this);
     next.gossipKeys = keys;
     return next.finish();
   }
 
   /** Records the start of a leader's term. */
-  Snapshot withTermStart(long since) {
+  public Snapshot withTermStart(long since) {
     Copy next = new Copy(this);
     next.termStart = since;
     return next.finish();
   }
 
-  Snapshot withFeatureLevel(int level) {
+  public Snapshot withFeatureLevel(int level) {
     Copy next = new Copy(this);
     next.featureLevel = level;
     next.upgraded = level >= FeatureLevel.ACCESS_CONTROL && isUpgraded();
@@ -201,9 +166,9 @@ public record Snapshot(
     return upgraded || (featureLevel > 0 && featureLevel < FeatureLevel.ACCESS_CONTROL);
   }
 
-  /** The same state without a restore or a Git commit in progress, as it is saved in backups. */
+  /** The same state without a restore or another change in progress, as it is saved in backups. */
   public Snapshot withoutRestore() {
-    return with((PendingRestore) null).with(git.withoutStaged());
+    return with((PendingRestore) null).with(parts.map(Parts.Slot::withoutPending));
   }
 
   /**
@@ -229,9 +194,7 @@ public record Snapshot(
           case Topic.Acls _ -> acl.index();
           case Topic.Queries _ -> queries.index();
           case Topic.OfQuery t -> QueryView.index(this, t);
-          case Topic.TurnsOf t -> rolling.of(t.node()).index();
-          case Topic.Externals _ -> external.index();
-          case Topic.RunnerOf t -> external.runner(t.node()).index();
+          case Topic.OfPart t -> t.indexIn(this);
           case Topic.Expected _ -> expected.index();
           case Topic.Leader _ -> termStart;
         };
@@ -251,13 +214,9 @@ public record Snapshot(
     @Nullable Versioned<AutopilotSettings> autopilot;
     GossipKeys gossipKeys;
     AclState acl;
-    GitState git;
-    AlertState alerts;
     QueryState queries;
-    RollingState rolling;
-    ExternalState external;
     ExpectedState expected;
-    FleetState fleet;
+    Parts parts;
     boolean upgraded;
     @Nullable PendingRestore restoring;
 
@@ -273,13 +232,9 @@ public record Snapshot(
       autopilot = of.autopilot;
       gossipKeys = of.gossipKeys;
       acl = of.acl;
-      git = of.git;
-      alerts = of.alerts;
       queries = of.queries;
-      rolling = of.rolling;
-      external = of.external;
       expected = of.expected;
-      fleet = of.fleet;
+      parts = of.parts;
       upgraded = of.upgraded;
       restoring = of.restoring;
     }
@@ -297,13 +252,9 @@ public record Snapshot(
           autopilot,
           gossipKeys,
           acl,
-          git,
-          alerts,
           queries,
-          rolling,
-          external,
           expected,
-          fleet,
+          parts,
           upgraded,
           restoring);
     }

@@ -1,6 +1,7 @@
 package io.discovery.catalog;
 
-import io.discovery.catalog.queries.QueryView;
+import io.discovery.catalog.values.Addresses;
+import io.discovery.catalog.values.FoldedNames;
 
 /**
  * Something that a blocking query can wait for. Names of nodes and services are compared without
@@ -90,21 +91,10 @@ public sealed interface Topic {
   /** One session. */
   record OfSession(String id) implements Topic {}
 
-  /** The turns of one node in rolling restarts. */
-  record TurnsOf(String node) implements Topic {
-    public TurnsOf {
-      node = FoldedNames.fold(node);
-    }
-  }
-
-  /** The declarations of external services, their runners and their interventions. */
-  record Externals() implements Topic {}
-
-  /** The external checks that one node has to run. */
-  record RunnerOf(String node) implements Topic {
-    public RunnerOf {
-      node = FoldedNames.fold(node);
-    }
+  /** Something in the state of a {@link Part}. Equal topics are equal objects. */
+  non-sealed interface OfPart extends Topic {
+    /** See {@link Snapshot#indexOf}. */
+    long indexIn(Snapshot snapshot);
   }
 
   /** The absent instances, and those that are no longer expected. */

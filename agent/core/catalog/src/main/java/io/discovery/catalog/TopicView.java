@@ -1,14 +1,9 @@
 package io.discovery.catalog;
 
 import io.discovery.catalog.acl.AclState;
-import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.expected.ExpectedState;
-import io.discovery.catalog.external.ExternalState;
-import io.discovery.catalog.fleet.FleetState;
-import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.queries.QueryState;
-import io.discovery.catalog.queries.QueryView;
 import io.discovery.catalog.registry.AddressIndex;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.InstanceKey;
@@ -16,9 +11,9 @@ import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceEntry;
-import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.sessions.LockDelays;
 import io.discovery.catalog.sessions.Sessions;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.invariant.Invariant;
 import java.util.List;
 import java.util.Map;
@@ -196,13 +191,9 @@ public final class TopicView {
         null,
         GossipKeys.NONE,
         AclState.EMPTY,
-        GitState.EMPTY,
-        AlertState.EMPTY,
         QueryState.EMPTY,
-        RollingState.EMPTY,
-        ExternalState.EMPTY,
         ExpectedState.EMPTY,
-        FleetState.EMPTY,
+        Parts.NONE,
         of.upgraded(),
         null);
   }

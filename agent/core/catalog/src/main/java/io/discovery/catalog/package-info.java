@@ -3,22 +3,23 @@
  * and values, sessions and locks.
  *
  * <p>Begin reading with {@link io.discovery.catalog.Command}, which lists all changes, and {@link
- * io.discovery.catalog.Apply}, which defines their effects. {@link io.discovery.catalog.Snapshot}
- * is the state itself.
+ * io.discovery.catalog.apply.Apply}, which defines their effects. {@link
+ * io.discovery.catalog.Snapshot} is the state itself.
  *
- * <p><b>Packages.</b> Each part of the snapshot has a package of the same name with its state, its
- * changes and its codec: {@code registry}, {@code kv}, {@code sessions}, {@code acl}, {@code git},
- * {@code alerts}, {@code queries}, {@code rolling} and {@code external}. {@code health} says what
- * the state means for a service. This package has what concerns all of them: the dispatch of
- * commands, topics, transactions, restores and the size of the state. All commands are here, too,
- * because the records of a sealed interface must be in its package. Changes and codecs of the parts
- * are public only for this module.
+ * <p><b>Packages,</b> each of which uses only those before it: {@code values}; the states {@code
+ * kv}, {@code sessions}, {@code registry}, {@code acl}, {@code queries} and {@code expected}; this
+ * one, with the snapshot and the commands; {@code codec}; {@code change}; {@code apply}. {@code
+ * health}, {@code leader} and {@code mirror} only read a snapshot.
  *
- * <p><b>Design.</b> The catalog is a pure function of the log. {@link io.discovery.catalog.Apply}
- * takes an immutable {@link io.discovery.catalog.Snapshot}, an index, the cluster time and a {@link
- * io.discovery.catalog.Command}, and returns the next snapshot and the topics that changed. It uses
- * no clock, no randomness and no I/O, so two servers that have applied the same log have equal
- * snapshots.
+ * <p><b>Parts.</b> A feature with replicated state implements {@link io.discovery.catalog.Part}.
+ * Prepared queries and expected instances belong to the core, because every agent answers DNS and
+ * health queries from them.
+ *
+ * <p><b>Design.</b> The catalog is a pure function of the log. {@link
+ * io.discovery.catalog.apply.Apply} takes an immutable {@link io.discovery.catalog.Snapshot}, an
+ * index, the cluster time and a {@link io.discovery.catalog.Command}, and returns the next snapshot
+ * and the topics that changed. It uses no clock, no randomness and no I/O, so two servers that have
+ * applied the same log have equal snapshots.
  *
  * <p><b>Reads.</b> Readers share a snapshot without locks or copies, because it consists of
  * persistent collections. The index of a topic is {@code max(last change, deletion floor of its

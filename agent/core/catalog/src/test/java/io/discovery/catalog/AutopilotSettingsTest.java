@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.values.Versioned;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -31,10 +32,7 @@ class AutopilotSettingsTest {
         Command.Result.Conflict.class, set(first.next(), 7, OptionalLong.of(5)).result());
     Snapshot second = set(first.next(), 7, OptionalLong.of(6)).next();
     assertEquals(7, Objects.requireNonNull(second.autopilot()).modifyIndex());
-    SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
-    Iterator<byte[]> records = SnapshotCodec.records(second);
-    records.forEachRemaining(reader::accept);
-    assertEquals(second, reader.finish());
+    assertEquals(second, History.readBack(second));
   }
 
   @Test
@@ -45,6 +43,6 @@ class AutopilotSettingsTest {
   @Test
   void theCommandIsDecodedAsItWasEncoded() {
     Command command = new Command.AutopilotSet(OTHERS, OptionalLong.of(9));
-    assertEquals(command, CommandCodec.decode(CommandCodec.encode(3, command)).command());
+    assertEquals(command, History.readBack(command));
   }
 }

@@ -121,9 +121,7 @@ class FilteredStateTest {
             new Topic.Leader(),
             new Topic.Acls(),
             new Topic.Queries(),
-            new Topic.TurnsOf("n1"),
-            new Topic.Externals(),
-            new Topic.RunnerOf("n1"))) {
+            (Topic.OfPart) Snapshot::index)) {
       assertEquals(new FilteredState(empty, true), hiding(Resource.NODE, "n2", topic));
     }
   }

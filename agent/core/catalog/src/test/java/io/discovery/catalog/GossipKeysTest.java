@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.apply.RestoreSource;
+import io.discovery.catalog.values.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,10 +23,8 @@ class GossipKeysTest {
 
   @Test
   void keysAreReplicatedByCommandsAndSnapshots() {
-    assertEquals(SET, CommandCodec.decode(CommandCodec.encode(3, SET)).command());
-    SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
-    SnapshotCodec.records(STATE).forEachRemaining(reader::accept);
-    assertEquals(KEYS, reader.finish().gossipKeys());
+    assertEquals(SET, History.readBack(SET));
+    assertEquals(KEYS, History.readBack(STATE).gossipKeys());
   }
 
   @Test

@@ -1,10 +1,14 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.CommandCodec;
+import io.discovery.catalog.codec.SnapshotCodec;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.sessions.Session;
+import io.discovery.catalog.values.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,16 +21,38 @@ import java.util.TreeMap;
 /** A catalog that executes a sequence of commands and keeps every snapshot, for tests. */
 public final class History {
   /** The state of a cluster that has agreed on the highest feature level. */
-  static final Snapshot BEGINNING = Apply.configured(Snapshot.EMPTY, 0, FeatureLevel.SUPPORTED);
+  public static final Snapshot BEGINNING =
+      Apply.configured(Snapshot.EMPTY, 0, FeatureLevel.SUPPORTED);
 
-  private final List<Snapshot> snapshots = new ArrayList<>(List.of(BEGINNING));
+  private final List<Snapshot> snapshots = new ArrayList<>();
   private ApplyResult last = new ApplyResult(BEGINNING, new Command.Result.Done(), Set.of());
+
+  public History(Part<?>... parts) {
+    snapshots.add(beginning(FeatureLevel.SUPPORTED, parts).at(0, 0));
+  }
+
+  /** The state after the entry that sets the feature level. */
+  public static Snapshot beginning(int level, Part<?>... parts) {
+    return Apply.configured(Snapshot.EMPTY.with(Parts.of(List.of(parts))), 1, level);
+  }
+
+  /** The state as another server reads it from a snapshot. */
+  public static Snapshot readBack(Snapshot state) {
+    SnapshotCodec.Reader reader = new SnapshotCodec.Reader(state.parts());
+    SnapshotCodec.records(state).forEachRemaining(reader::accept);
+    return reader.finish();
+  }
+
+  /** The command as a server with these parts reads it from the log. */
+  public static Command readBack(Command command, Part<?>... parts) {
+    return CommandCodec.decode(CommandCodec.encode(1, command), Parts.of(List.of(parts))).command();
+  }
 
   public Snapshot now() {
     return snapshots.getLast();
   }
 
-  List<Snapshot> snapshots() {
+  public List<Snapshot> snapshots() {
     return snapshots;
   }
 

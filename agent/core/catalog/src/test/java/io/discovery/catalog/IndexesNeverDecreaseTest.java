@@ -3,11 +3,13 @@ package io.discovery.catalog;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.apply.RestoreSource;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -144,8 +146,7 @@ class IndexesNeverDecreaseTest {
       case Topic.Queries _, Topic.OfQuery _ -> s.queries();
       case Topic.Acls _ -> s.acl();
       case Topic.Expected _ -> s.expected().absences();
-      case Topic.Externals _, Topic.RunnerOf _ -> s.external().entries();
-      case Topic.TurnsOf t -> s.rolling().of(t.node()).turns();
+      case Topic.OfPart t -> t.indexIn(s);
       case Topic.Leader _ -> s.termStart();
     };
   }
@@ -177,11 +178,7 @@ class IndexesNeverDecreaseTest {
       for (int i = 0; i < random.nextInt(COMMANDS); i++) {
         history.apply(History.random(random));
       }
-      SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
-      for (Iterator<byte[]> i = SnapshotCodec.records(history.now()); i.hasNext(); ) {
-        reader.accept(i.next());
-      }
-      assertEquals(history.now(), reader.finish(), "seed " + seed);
+      assertEquals(history.now(), History.readBack(history.now()), "seed " + seed);
     }
   }
 }

@@ -1,9 +1,11 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.apply.RestoreSource;
+import io.discovery.catalog.codec.CommandCodec;
+import io.discovery.catalog.codec.TransactionCodec;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.ServiceEntry;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -40,11 +42,7 @@ class MutatedCommandsTest {
   }
 
   private static void decodesAgain(Snapshot state) {
-    SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
-    for (Iterator<byte[]> records = SnapshotCodec.records(state); records.hasNext(); ) {
-      reader.accept(records.next());
-    }
-    Snapshot read = reader.finish();
+    Snapshot read = History.readBack(state);
     StateSize _ = StateSize.of(read);
     for (ServiceEntry each : read.registry().services().values()) {
       InstanceSelection _ = InstanceSelection.of(read.registry().instances(each.name()), false);
@@ -61,7 +59,7 @@ class MutatedCommandsTest {
         byte[] bytes = mutated(CommandCodec.encode(0, History.random(random)), random);
         Command command;
         try {
-          command = CommandCodec.decode(bytes).command();
+          command = CommandCodec.decode(bytes, Parts.NONE).command();
         } catch (IllegalArgumentException e) {
           continue;
         }

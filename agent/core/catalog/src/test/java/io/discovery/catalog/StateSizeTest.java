@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.EntrySize;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import java.util.List;
@@ -26,9 +28,9 @@ class StateSizeTest {
   private static long registered(Snapshot snapshot) {
     long bytes = 0;
     for (NodeEntry on : snapshot.registry().nodes().values()) {
-      bytes += StateSize.bytes(on.node());
-      bytes += on.services().values().stream().mapToLong(StateSize::bytes).sum();
-      bytes += on.checks().values().stream().mapToLong(StateSize::bytes).sum();
+      bytes += EntrySize.bytes(on.node());
+      bytes += on.services().values().stream().mapToLong(EntrySize::bytes).sum();
+      bytes += on.checks().values().stream().mapToLong(EntrySize::bytes).sum();
     }
     return bytes;
   }

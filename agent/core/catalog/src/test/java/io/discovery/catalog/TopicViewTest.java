@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.codec.StateStream;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.ServiceEntry;
+import io.discovery.catalog.values.Versioned;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,7 @@ class TopicViewTest {
 
   /** The view as an agent receives it from a server. */
   private static Snapshot received(Snapshot view) {
-    StateStream.Decoder decoder = new StateStream.Decoder();
+    StateStream.Decoder decoder = new StateStream.Decoder(Parts.NONE);
     StateStream.encode(view).forEachRemaining(piece -> decoder.accept(piece, 0, piece.length));
     return decoder.finish();
   }

@@ -1,11 +1,11 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceEntry;
+import io.discovery.catalog.values.Versioned;
 import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.dns.wire.RecordData;
 import io.discovery.dns.wire.RecordType;
 import io.discovery.dns.wire.ResourceRecord;

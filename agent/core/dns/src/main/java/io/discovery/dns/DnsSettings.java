@@ -1,6 +1,6 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.dns.wire.WireName;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.fleet.LookupSink;
 import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.KnownDatacenter;
 import io.discovery.dns.wire.RecordData;
 import io.discovery.dns.wire.ResourceRecord;
 import io.discovery.dns.wire.WireName;

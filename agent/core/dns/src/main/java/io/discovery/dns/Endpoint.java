@@ -1,10 +1,10 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.Addresses;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceAddress;
+import io.discovery.catalog.values.Addresses;
 import io.discovery.dns.wire.WireName;
 import java.net.Inet4Address;
 import java.net.Inet6Address;

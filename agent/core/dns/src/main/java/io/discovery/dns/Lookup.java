@@ -1,12 +1,12 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.registry.Completeness;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.KnownDatacenter;
 import io.discovery.dns.wire.WireName;
 import java.lang.ref.WeakReference;
 import java.net.InetAddress;

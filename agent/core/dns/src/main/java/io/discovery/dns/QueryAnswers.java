@@ -1,15 +1,15 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.KnownDatacenter;
+import io.discovery.catalog.values.Versioned;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;

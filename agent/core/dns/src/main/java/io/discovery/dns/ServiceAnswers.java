@@ -1,7 +1,5 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.Addresses;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
@@ -10,6 +8,8 @@ import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceEntry;
 import io.discovery.catalog.registry.Weights;
+import io.discovery.catalog.values.Addresses;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.dns.wire.RecordData;
 import io.discovery.dns.wire.RecordType;
 import io.discovery.dns.wire.ResourceRecord;

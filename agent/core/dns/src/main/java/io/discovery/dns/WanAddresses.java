@@ -1,11 +1,11 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.Addresses;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceAddress;
+import io.discovery.catalog.values.Addresses;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.dns.wire.WireName;
 import java.net.InetAddress;
 import java.util.stream.Stream;

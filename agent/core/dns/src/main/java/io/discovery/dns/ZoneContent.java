@@ -1,9 +1,9 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.dns.wire.RecordData;
 import io.discovery.dns.wire.RecordType;
 import io.discovery.dns.wire.ResourceRecord;

@@ -3,7 +3,6 @@ package io.discovery.dns;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.QueryCommands;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
@@ -16,6 +15,7 @@ import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.queries.QueryTemplate;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.KnownDatacenter;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

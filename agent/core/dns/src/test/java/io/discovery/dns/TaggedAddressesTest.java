@@ -4,10 +4,10 @@ import static io.discovery.dns.DnsClient.answers;
 import static io.discovery.dns.DnsClient.section;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.KnownDatacenter;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;

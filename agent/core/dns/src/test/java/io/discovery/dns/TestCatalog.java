@@ -1,9 +1,8 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
@@ -11,6 +10,7 @@ import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceAddress;
 import io.discovery.catalog.registry.Weights;
+import io.discovery.catalog.values.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -2,12 +2,12 @@ package io.discovery.dns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceAddress;
 import io.discovery.catalog.registry.Weights;
+import io.discovery.catalog.values.Versioned;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

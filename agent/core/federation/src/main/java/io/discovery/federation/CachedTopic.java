@@ -1,9 +1,10 @@
 package io.discovery.federation;
 
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.codec.StateStream;
 import org.jspecify.annotations.Nullable;
 
 /** A topic in a {@link TopicCache}. Its public methods may be called by any thread. */
@@ -41,7 +42,7 @@ public final class CachedTopic {
   boolean unverified;
 
   /** Has read the encoded content. */
-  private StateStream.Decoder decoder = new StateStream.Decoder();
+  private StateStream.Decoder decoder = new StateStream.Decoder(Parts.NONE);
 
   CachedTopic(Topic.Subscribable topic, Poller poller, long now) {
     this.poller = poller;
@@ -87,7 +88,7 @@ public final class CachedTopic {
   Snapshot decode(byte[] next) {
     Content now = content;
     if (now == null || !decoder.update(now.encoded().bytes(), next)) {
-      decoder = new StateStream.Decoder();
+      decoder = new StateStream.Decoder(Parts.NONE);
       decoder.accept(next, 0, next.length);
     }
     return decoder.finish();

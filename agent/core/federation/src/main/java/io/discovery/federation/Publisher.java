@@ -1,8 +1,8 @@
 package io.discovery.federation;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.codec.StateStream;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Iterator;

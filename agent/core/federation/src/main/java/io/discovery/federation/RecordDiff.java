@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The difference of two {@link io.discovery.catalog.StateStream}s or JSON texts, as instructions
- * that build the second from the first. Each begins with an int: after a positive one follow that
- * many new bytes; after a negative one follows the offset from which that many bytes are copied; 0
- * is the end.
+ * The difference of two {@link io.discovery.catalog.codec.StateStream}s or JSON texts, as
+ * instructions that build the second from the first. Each begins with an int: after a positive one
+ * follow that many new bytes; after a negative one follows the offset from which that many bytes
+ * are copied; 0 is the end.
  */
 public final class RecordDiff {
   /** Bounds the number of records, bytes. */

@@ -1,8 +1,9 @@
 package io.discovery.federation;
 
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.codec.StateStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -232,7 +233,7 @@ public final class TopicCache {
 
   /** The inverse of {@link Publisher#encode}; throws {@link IllegalArgumentException}. */
   public static Snapshot decode(byte[] content) {
-    StateStream.Decoder decoder = new StateStream.Decoder();
+    StateStream.Decoder decoder = new StateStream.Decoder(Parts.NONE);
     decoder.accept(content, 0, content.length);
     return decoder.finish();
   }

@@ -17,7 +17,7 @@ public sealed interface Update {
   /**
    * A new content.
    *
-   * @param content the topic's view as a {@link io.discovery.catalog.StateStream}
+   * @param content the topic's view as a {@link io.discovery.catalog.codec.StateStream}
    * @param difference whether it is only the difference from the subscriber's content; see {@link
    *     EncodedTopic}
    */

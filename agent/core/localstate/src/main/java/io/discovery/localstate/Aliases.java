@@ -1,9 +1,9 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import java.util.ArrayList;

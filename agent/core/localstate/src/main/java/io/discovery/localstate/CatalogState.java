@@ -1,11 +1,11 @@
 package io.discovery.localstate;
 
 import io.discovery.catalog.MapDiff;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Versioned;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;

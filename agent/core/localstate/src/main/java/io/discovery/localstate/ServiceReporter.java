@@ -1,8 +1,8 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.localstate.definition.CheckDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;

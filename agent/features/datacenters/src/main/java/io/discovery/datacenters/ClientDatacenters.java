@@ -2,7 +2,7 @@ package io.discovery.datacenters;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
-import io.discovery.catalog.KnownDatacenter;
+import io.discovery.catalog.values.KnownDatacenter;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Reachability;
 import io.discovery.federation.Update;

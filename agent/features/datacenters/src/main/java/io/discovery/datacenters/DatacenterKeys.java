@@ -1,6 +1,6 @@
 package io.discovery.datacenters;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.WanAddress;
 import io.discovery.config.schema.ConfigKey;

@@ -1,8 +1,8 @@
 package io.discovery.datacenters;
 
 import io.discovery.acl.Caller;
-import io.discovery.catalog.Addresses;
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.Addresses;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.federation.DatacenterSettings;
 import io.discovery.federation.Directory;
 import io.discovery.os.HostPort;

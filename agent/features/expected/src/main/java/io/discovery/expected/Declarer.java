@@ -6,7 +6,7 @@ import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.expected.ExpectedChange;
+import io.discovery.catalog.change.expected.ExpectedChange;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.LocalView;

@@ -1,6 +1,6 @@
 package io.discovery.external;
 
-import io.discovery.catalog.Addresses;
+import io.discovery.catalog.values.Addresses;
 import io.discovery.document.Fields;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.os.AddressRange;

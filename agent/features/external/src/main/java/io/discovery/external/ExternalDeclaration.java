@@ -1,9 +1,9 @@
 package io.discovery.external;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.Sha256;
-import io.discovery.catalog.external.ExternalService;
 import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.values.Sha256;
+import io.discovery.external.part.ExternalService;
 import io.discovery.localstate.definition.CheckDefinition;
 import java.util.HexFormat;
 import java.util.List;

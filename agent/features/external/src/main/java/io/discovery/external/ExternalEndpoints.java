@@ -11,14 +11,13 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.http.TopicWait;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Topic;
 import io.discovery.catalog.acl.AclRule.Resource;
-import io.discovery.catalog.external.ExternalService;
-import io.discovery.catalog.external.ExternalState;
 import io.discovery.catalog.registry.Service;
 import io.discovery.external.ExternalJson.RunnerJson;
 import io.discovery.external.ExternalJson.ServiceJson;
 import io.discovery.external.core.ExternalAssignments;
+import io.discovery.external.part.ExternalService;
+import io.discovery.external.part.ExternalState;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -76,13 +75,13 @@ record ExternalEndpoints(
     TopicWait.then(
         exchange,
         agent.catalog(),
-        () -> List.of(new Topic.RunnerOf(node)),
+        () -> List.of(new ExternalState.RunnerOf(node)),
         () -> exchange.json(ExternalAssignments.of(agent.state(), node)));
   }
 
   /** A check that this server has refused is run all the same if another one declares it. */
   static Stream<ServiceJson> all(Snapshot state, List<RegisteredChecks.Refused> refused) {
-    Map<String, ExternalState.Entry> entries = state.external().entries();
+    Map<String, ExternalState.Entry> entries = ExternalState.in(state).entries();
     return Stream.concat(
         entries.values().stream().map(each -> json(state, each)),
         refused.stream()

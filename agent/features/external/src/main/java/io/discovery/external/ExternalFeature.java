@@ -6,12 +6,14 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.backend.forwarding.RequestForwarder;
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Part;
 import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.external.ExternalJson.RunnerJson;
 import io.discovery.external.ExternalJson.ServiceJson;
+import io.discovery.external.part.ExternalPart;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.FeatureMetric;
@@ -55,6 +57,11 @@ public final class ExternalFeature implements Feature {
   @Override
   public List<FeatureMetric> metrics() {
     return List.of(CHECKS, UNCHECKED);
+  }
+
+  @Override
+  public List<Part<?>> parts() {
+    return List.of(new ExternalPart());
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.discovery.external;
 
-import io.discovery.catalog.external.ExternalService;
-import io.discovery.catalog.external.ExternalState;
 import io.discovery.catalog.registry.Service;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
@@ -9,6 +7,8 @@ import io.discovery.config.schema.Entries;
 import io.discovery.config.schema.FollowedKey;
 import io.discovery.document.Fields;
 import io.discovery.external.core.ExternalChecks;
+import io.discovery.external.part.ExternalService;
+import io.discovery.external.part.ExternalState;
 import io.discovery.local.DefinitionWriter;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.CheckDefinition;

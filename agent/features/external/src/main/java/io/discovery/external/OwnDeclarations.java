@@ -1,15 +1,14 @@
 package io.discovery.external;
 
 import io.discovery.api.parts.AgentParts;
-import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.Topic;
-import io.discovery.catalog.external.ExternalService;
-import io.discovery.catalog.external.ExternalState;
 import io.discovery.config.declarations.DeclarationSync;
 import io.discovery.config.declarations.DeclarationSync.Executors;
 import io.discovery.config.keys.AccessKeys;
 import io.discovery.config.schema.Entries;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.external.part.ExternalCommands;
+import io.discovery.external.part.ExternalService;
+import io.discovery.external.part.ExternalState;
 import io.discovery.runtime.Threads;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +33,11 @@ final class OwnDeclarations {
     node = agent.node();
     sync =
         new DeclarationSync(
-            agent.catalog(), new Topic.Externals(), "external services", LOG, Executors.SHARED);
+            agent.catalog(),
+            new ExternalState.Externals(),
+            "external services",
+            LOG,
+            Executors.SHARED);
     var _ = agent.backend().ready().thenRunAsync(sync::caughtUp, Threads.SHARED);
   }
 
@@ -64,10 +67,11 @@ final class OwnDeclarations {
     sync.use(
         state -> {
           ExternalCommands.Declare command =
-              state.external().difference(node, own, file -> DeclarationSync.isBroken(file, paths));
+              ExternalState.in(state)
+                  .difference(node, own, file -> DeclarationSync.isBroken(file, paths));
           long missing =
               own.stream()
-                  .filter(each -> !state.external().entries().containsKey(each.key()))
+                  .filter(each -> !ExternalState.in(state).entries().containsKey(each.key()))
                   .count();
           if (command.isEmpty() && missing > 0) {
             LOG.log(

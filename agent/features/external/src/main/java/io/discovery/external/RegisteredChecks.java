@@ -2,13 +2,13 @@ package io.discovery.external;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
-import io.discovery.catalog.Versioned;
-import io.discovery.catalog.external.ExternalService;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Mirrored;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.document.LogText;
+import io.discovery.external.part.ExternalService;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.parser.DefinitionParser;
 import io.discovery.localstate.parser.ParseResult;

@@ -9,9 +9,9 @@ import io.discovery.backend.PublishedState;
 import io.discovery.backend.TopicWakeup;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Topic;
 import io.discovery.external.ExternalJson.RunnerJson;
 import io.discovery.external.core.ExternalScheduler;
+import io.discovery.external.part.ExternalState;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Stages;
@@ -47,13 +47,13 @@ final class SchedulerTask implements LeaderTask.Work {
     this.clock = clock;
     this.self = self;
     task = new LeaderTask("external-leader", agent.catalog(), leadership, clock, this);
-    changes = new TopicWakeup(agent.catalog(), new Topic.Externals(), task);
+    changes = new TopicWakeup(agent.catalog(), new ExternalState.Externals(), task);
   }
 
   /** The thread begins with the first external service. */
   void start() {
     changes.renew();
-    if (agent.state().external().index() > 0) {
+    if (ExternalState.in(agent.state()).index() > 0) {
       task.wake();
     }
   }
@@ -82,7 +82,9 @@ final class SchedulerTask implements LeaderTask.Work {
       writing = Stages.all(commands.stream().map(agent.catalog()::submit));
     }
     scheduler.candidates().forEach(this::probe);
-    return state.external().entries().isEmpty() ? Loop.UNTIL_WOKEN : ExternalScheduler.INTERVAL;
+    return ExternalState.in(state).entries().isEmpty()
+        ? Loop.UNTIL_WOKEN
+        : ExternalScheduler.INTERVAL;
   }
 
   private void probe(String node) {

@@ -10,8 +10,9 @@ import io.discovery.api.Polling;
 import io.discovery.api.RunningApi;
 import io.discovery.api.json.Json;
 import io.discovery.backend.CommandFailure;
-import io.discovery.catalog.ExternalCommands;
 import io.discovery.command.VerbRun;
+import io.discovery.external.part.ExternalCommands;
+import io.discovery.external.part.ExternalState;
 import io.discovery.telemetry.log.Logging;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -183,7 +184,7 @@ class ExternalFeatureTest {
           "{'external_services': [{%s, 'check': {'args': ['true'], 'interval': '1s'}}]}"
               .formatted(DB));
       assertEquals(1, probe(client).digests().size());
-      assertEquals(Map.of(), client.parts().state().external().entries());
+      assertEquals(Map.of(), ExternalState.in(client.parts().state()).entries());
     }
   }
 

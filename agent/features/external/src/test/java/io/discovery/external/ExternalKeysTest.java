@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.external.ExternalService;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Problems;
+import io.discovery.external.part.ExternalService;
 import io.discovery.localstate.definition.CheckKind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -2,19 +2,20 @@ package io.discovery.fleet;
 
 import io.discovery.api.model.LookupsJson;
 import io.discovery.api.model.LookupsJson.UsedService;
-import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.MachineService;
-import io.discovery.catalog.fleet.LastLookup;
-import io.discovery.catalog.fleet.LookupHistory;
 import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.document.text.Phrases;
 import io.discovery.fleet.FleetJson.ServiceConsumer;
 import io.discovery.fleet.FleetJson.ServiceConsumers;
+import io.discovery.fleet.part.FleetState;
+import io.discovery.fleet.part.LastLookup;
+import io.discovery.fleet.part.LookupHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,8 +44,7 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
   ServiceConsumers of(String service, String home, long now) {
     String folded = FoldedNames.fold(service);
     List<ServiceConsumer> found = new ArrayList<>();
-    state
-        .fleet()
+    FleetState.in(state)
         .machines()
         .forEach(
             (node, record) -> {
@@ -59,7 +59,7 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
               }
             });
     long first =
-        state.fleet().machines().values().stream()
+        FleetState.in(state).machines().values().stream()
             .mapToLong(each -> each.lookups().since())
             .filter(since -> since > 0)
             .min()
@@ -71,8 +71,7 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
   /** The other direction: what a machine has asked any agent of this datacenter for. */
   LookupsJson by(String machine, Predicate<String> showsService) {
     List<UsedService> found = new ArrayList<>();
-    state
-        .fleet()
+    FleetState.in(state)
         .machines()
         .forEach(
             (node, record) -> {
@@ -97,7 +96,7 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
               }
             });
     found.sort(Comparator.comparing(UsedService::last).reversed());
-    return new LookupsJson(state.fleet().of(machine).lookups().since() > 0, found);
+    return new LookupsJson(FleetState.in(state).of(machine).lookups().since() > 0, found);
   }
 
   private ServiceConsumer consumer(String agent, LastLookup of) {
@@ -165,7 +164,8 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
         state.registry().nodes().values().stream()
             .filter(each -> VersionsEndpoint.hasAgent(state, each))
             .map(each -> each.node().value().name())
-            .filter(name -> applies.test(state.fleet().of(name).lookups()) && shows.test(name))
+            .filter(
+                name -> applies.test(FleetState.in(state).of(name).lookups()) && shows.test(name))
             .toList();
     return nodes.isEmpty() ? "" : text.replace("%s", Phrases.list(nodes, NAMED));
   }

@@ -4,8 +4,11 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.api.parts.OwnApi;
+import io.discovery.catalog.Part;
+import io.discovery.fleet.part.FleetPart;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,6 +18,11 @@ public final class FleetFeature implements Feature {
   @Override
   public Map<String, Class<?>> verbs() {
     return Map.of("fleet", FleetCommand.class, "consumers", ConsumersCommand.class);
+  }
+
+  @Override
+  public List<Part<?>> parts() {
+    return List.of(new FleetPart());
   }
 
   @Override

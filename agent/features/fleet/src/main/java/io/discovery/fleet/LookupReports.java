@@ -1,9 +1,9 @@
 package io.discovery.fleet;
 
 import io.discovery.backend.RecentLookups;
-import io.discovery.catalog.FleetCommands;
-import io.discovery.catalog.fleet.LastLookup;
 import io.discovery.catalog.fleet.ServiceLookup;
+import io.discovery.fleet.part.FleetCommands;
+import io.discovery.fleet.part.LastLookup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

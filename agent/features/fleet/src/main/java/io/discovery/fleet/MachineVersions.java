@@ -1,17 +1,19 @@
 package io.discovery.fleet;
 
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.fleet.MachineRecord;
 import io.discovery.catalog.fleet.PuppetRun;
-import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.SerfHealth;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.document.Durations;
 import io.discovery.fleet.FleetJson.MachineVersion;
 import io.discovery.fleet.FleetJson.VersionGroup;
 import io.discovery.fleet.FleetJson.Versions;
+import io.discovery.fleet.part.FleetState;
+import io.discovery.fleet.part.MachineRecord;
+import io.discovery.fleet.part.PuppetStatus;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,7 +65,7 @@ final class MachineVersions {
 
   Versions of(List<String> nodes) {
     nodes.stream()
-        .map(state.fleet()::of)
+        .map(FleetState.in(state)::of)
         .flatMap(
             each ->
                 Stream.concat(Stream.ofNullable(each.applied()), Stream.ofNullable(each.lastRun())))
@@ -134,7 +136,7 @@ final class MachineVersions {
   }
 
   private MachineVersion machine(String node) {
-    MachineRecord record = state.fleet().of(node);
+    MachineRecord record = FleetState.in(state).of(node);
     boolean shown = showsDetails.test(node);
     PuppetRun run = record.lastRun();
     PuppetRun applied = record.applied();
@@ -168,7 +170,8 @@ final class MachineVersions {
     if (run != null && run.isFailure()) {
       flags.put(FAILED, run.failure());
     }
-    if (state.rolling().of(node).turns().stream().anyMatch(it -> it.state() == Turn.State.FAILED)) {
+    if (RollingState.in(state).of(node).turns().stream()
+        .anyMatch(it -> it.state() == Turn.State.FAILED)) {
       // The turn's problem quotes checks, which a reader of the node may not be allowed to see.
       flags.merge(FAILED, "its turn has failed", (first, second) -> first + "; " + second);
     }

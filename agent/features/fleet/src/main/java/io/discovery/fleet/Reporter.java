@@ -3,8 +3,8 @@ package io.discovery.fleet;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FleetCommands;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.fleet.part.FleetCommands;
 import io.discovery.runtime.retry.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class Reporter {
   /** Longest pause after a failure. Older servers refuse every attempt until their upgrade. */
   private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
-  private record Sent(Command.Fleet report, CompletableFuture<CatalogAccess.Applied> result) {}
+  private record Sent(FleetCommands report, CompletableFuture<CatalogAccess.Applied> result) {}
 
   private final AgentParts agent;
   private final Function<Command, CompletionStage<CatalogAccess.Applied>> servers;
@@ -60,7 +60,7 @@ final class Reporter {
     runs.read(agent.local().view().definitions().values());
     lookups.collect(agent.lookups(), seconds);
     if (sent == null && nanos >= pausedUntil && followNode()) {
-      Command.Fleet due = runs.due(seconds);
+      FleetCommands due = runs.due(seconds);
       due = due == null ? lookups.due(nanos, seconds, hurries) : due;
       sent = due == null ? null : new Sent(due, servers.apply(due).toCompletableFuture());
     }

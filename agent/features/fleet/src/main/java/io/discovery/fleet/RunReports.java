@@ -1,10 +1,10 @@
 package io.discovery.fleet;
 
-import io.discovery.catalog.FleetCommands;
 import io.discovery.catalog.fleet.PuppetRun;
-import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.fleet.ResourceChange;
 import io.discovery.checks.PuppetFiles;
+import io.discovery.fleet.part.FleetCommands;
+import io.discovery.fleet.part.PuppetStatus;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import java.nio.file.Path;

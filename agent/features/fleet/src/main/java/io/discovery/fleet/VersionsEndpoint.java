@@ -8,11 +8,12 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclRule.Resource;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.fleet.part.FleetState;
 import io.discovery.runtime.Scheduler;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +66,7 @@ record VersionsEndpoint(AgentParts agent, Scheduler scheduler) implements Endpoi
   /** Whether the node is that of an agent, which can report. */
   static boolean hasAgent(Snapshot state, NodeEntry node) {
     return node.checks().containsKey(Check.SERF_HEALTH)
-        || state.fleet().of(node.node().value().name()).reported() > 0;
+        || FleetState.in(state).of(node.node().value().name()).reported() > 0;
   }
 
   private static boolean runs(NodeEntry node, String service) {

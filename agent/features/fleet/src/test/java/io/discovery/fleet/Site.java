@@ -9,6 +9,8 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.command.VerbRun;
+import io.discovery.fleet.part.FleetPart;
+import io.discovery.rolling.part.RollingPart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,6 +54,7 @@ abstract class Site {
 
   private void use(FeatureAgent started) {
     agent = started;
+    agent.api.catalog.add(List.of(new FleetPart(), new RollingPart()));
     agent.registerLocal("{'name': 'web'}");
     reporter = new Reporter(agent.parts(), data, this::submit);
   }

@@ -9,18 +9,20 @@ import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.FleetCommands;
-import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.apply.RequiredLevel;
 import io.discovery.catalog.fleet.PuppetRun;
-import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.fleet.ResourceChange;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.checks.PuppetFiles;
 import io.discovery.command.VerbRun;
+import io.discovery.fleet.part.FleetCommands;
+import io.discovery.fleet.part.PuppetStatus;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +134,7 @@ class VersionsTest extends Site {
   private List<Integer> levelsOfPartialRuns() {
     return submitted.stream()
         .filter(it -> it instanceof FleetCommands.ReportPuppet run && run.status().hasPartialRun())
-        .map(FeatureLevel::since)
+        .map(RequiredLevel::of)
         .toList();
   }
 
@@ -146,7 +148,7 @@ class VersionsTest extends Site {
 
   private void declareTurn(Turn.State state) {
     var turn = new Turn.Request("t", List.of("web"), false, state, "puppet", "", 1000, "output");
-    long version = agent.parts().state().rolling().of("a").version();
+    long version = RollingState.in(agent.parts().state()).of("a").version();
     var _ = submit(new RollingCommands.Declare("a", version, List.of(turn)));
   }
 

@@ -1,13 +1,13 @@
 package io.discovery.git;
 
-import io.discovery.catalog.git.GitKey;
-import io.discovery.catalog.git.GitRevision;
-import io.discovery.catalog.git.GitSource;
-import io.discovery.catalog.git.GitState;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.document.text.Phrases;
 import io.discovery.git.FileKeys.Found;
 import io.discovery.git.GitRepository.Difference;
+import io.discovery.git.part.GitKey;
+import io.discovery.git.part.GitRevision;
+import io.discovery.git.part.GitSource;
+import io.discovery.git.part.GitState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -5,8 +5,10 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
+import io.discovery.catalog.Part;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.git.part.GitPart;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +25,11 @@ public final class GitFeature implements Feature {
   @Override
   public Map<String, Class<?>> verbs() {
     return Map.of("git", GitCommand.class);
+  }
+
+  @Override
+  public List<Part<?>> parts() {
+    return List.of(new GitPart());
   }
 
   @Override

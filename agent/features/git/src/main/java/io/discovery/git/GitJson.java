@@ -3,10 +3,11 @@ package io.discovery.git;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.WallTimes;
-import io.discovery.catalog.git.GitKey;
-import io.discovery.catalog.git.GitProblem;
-import io.discovery.catalog.git.GitRevision;
-import io.discovery.catalog.git.GitSource;
+import io.discovery.git.part.GitKey;
+import io.discovery.git.part.GitProblem;
+import io.discovery.git.part.GitRevision;
+import io.discovery.git.part.GitSource;
+import io.discovery.git.part.GitState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -151,7 +152,7 @@ public final class GitJson {
                 size,
                 Optional.ofNullable(fits ? value : null)));
       }
-      boolean edited = state.git().source(source).edited().contains(key);
+      boolean edited = GitState.in(state).source(source).edited().contains(key);
       return new HistoryJson(key, source, edited, history.complete(), versions);
     }
   }

@@ -1,6 +1,5 @@
 package io.discovery.git;
 
-import io.discovery.catalog.git.GitState;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.Entries;
 import io.discovery.config.schema.FollowedKey;
@@ -8,6 +7,7 @@ import io.discovery.document.Fields;
 import io.discovery.document.SecretFields;
 import io.discovery.document.Value;
 import io.discovery.document.secret.Secret;
+import io.discovery.git.part.GitState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

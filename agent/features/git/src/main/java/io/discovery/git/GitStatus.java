@@ -1,12 +1,13 @@
 package io.discovery.git;
 
 import io.discovery.api.parts.Fault;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.Risk;
-import io.discovery.catalog.git.GitProblem;
-import io.discovery.catalog.git.GitSource;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.document.shell.ShellWords;
+import io.discovery.git.part.GitProblem;
+import io.discovery.git.part.GitSource;
+import io.discovery.git.part.GitState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ public record GitStatus(
   private static final Duration EDIT_DELAY = Duration.ofHours(1);
 
   static GitStatus of(String name, @Nullable GitSettings settings, Snapshot state) {
-    GitSource source = state.git().source(name);
+    GitSource source = GitState.in(state).source(name);
     GitSource.Reported reported = source.problem();
     GitProblem problem = reported == null ? null : reported.what();
     if (settings == null) {

@@ -4,7 +4,8 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.Leadership;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.git.GitProblem;
+import io.discovery.git.part.GitProblem;
+import io.discovery.git.part.GitState;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ public final class GitSync implements MetricValues.Source, AutoCloseable {
   /** The sources that this server or the cluster knows, by name. */
   public List<GitStatus> status() {
     Snapshot state = catalog.published().snapshot();
-    SortedSet<String> names = new TreeSet<>(state.git().sources().keySet());
+    SortedSet<String> names = new TreeSet<>(GitState.in(state).sources().keySet());
     names.addAll(loops.keySet());
     return names.stream().map(name -> GitStatus.of(name, settings(name), state)).toList();
   }

@@ -1,6 +1,6 @@
 package io.discovery.git;
 
-import io.discovery.catalog.git.GitSource;
+import io.discovery.git.part.GitSource;
 import java.time.Duration;
 import java.util.Set;
 

@@ -5,8 +5,9 @@ import io.discovery.backend.CommandFailure;
 import io.discovery.backend.LeaderTask;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
-import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.git.GitSource;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.git.part.GitSource;
+import io.discovery.git.part.GitState;
 import io.discovery.os.FileFailure;
 import io.discovery.os.TemporaryDirectory;
 import io.discovery.runtime.Threads;
@@ -316,6 +317,6 @@ final class SourceLoop implements LeaderTask.Work {
   }
 
   private GitSource source() {
-    return catalog.published().snapshot().git().source(settings.name());
+    return GitState.in(catalog.published().snapshot()).source(settings.name());
   }
 }

@@ -1,6 +1,6 @@
 package io.discovery.git;
 
-import io.discovery.catalog.git.GitProblem;
+import io.discovery.git.part.GitProblem;
 import java.util.Locale;
 
 /** Why a commit is not applied. The message has cause and remedy, and no secret. */

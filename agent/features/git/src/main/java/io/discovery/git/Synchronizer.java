@@ -3,13 +3,14 @@ package io.discovery.git;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.git.GitKey;
-import io.discovery.catalog.git.GitProblem;
-import io.discovery.catalog.git.GitSource;
 import io.discovery.document.LogText;
 import io.discovery.document.shell.ShellWords;
+import io.discovery.git.part.GitCommands;
+import io.discovery.git.part.GitKey;
+import io.discovery.git.part.GitProblem;
+import io.discovery.git.part.GitSource;
+import io.discovery.git.part.GitState;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -66,7 +67,7 @@ final class Synchronizer {
   CommitPlan preview(GitRepository repository) throws IOException, SyncFailure {
     String head = repository.fetch();
     Snapshot state = catalog.published().snapshot();
-    GitSource source = state.git().source(settings.name());
+    GitSource source = GitState.in(state).source(settings.name());
     String _ = checkPath(repository, head, source);
     return CommitPlan.of(repository, settings.mapping(), head, source, state.kv());
   }
@@ -96,7 +97,7 @@ final class Synchronizer {
   private void apply(GitRepository repository, String head, long termStart, boolean accepted)
       throws IOException, SyncFailure {
     Snapshot state = catalog.published().snapshot();
-    GitSource source = state.git().source(settings.name());
+    GitSource source = GitState.in(state).source(settings.name());
     String missing = checkPath(repository, head, source);
     if (source.revision().commit().equals(head)
         && source.revision().mapping().equals(settings.mapping().fingerprint())) {
@@ -186,7 +187,7 @@ final class Synchronizer {
 
   /** Replicates and logs a problem, or its end, unless the state has it already. */
   void report(@Nullable GitProblem problem) {
-    GitSource source = catalog.published().snapshot().git().source(settings.name());
+    GitSource source = GitState.in(catalog.published().snapshot()).source(settings.name());
     GitSource.Reported before = source.problem();
     boolean changed = !Objects.equals(problem, before == null ? null : before.what());
     if (changed && problem == null) {

@@ -6,7 +6,7 @@
  * stage it and publish it at one index. {@link io.discovery.git.SourceLoop} repeats that while this
  * server leads, and {@link io.discovery.git.GitSync} has one loop for each configured source.
  *
- * <p>All that a new leader needs is replicated ({@link io.discovery.catalog.git.GitSource}): the
+ * <p>All that a new leader needs is replicated ({@link io.discovery.git.part.GitSource}): the
  * commit in effect, the owned keys with their values, and the present problem. The clone in the
  * data directory is only a cache. A deletion always follows from a commit that was read completely,
  * never from an error.

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.discovery.api.parts.Fault;
-import io.discovery.catalog.git.GitProblem;
-import io.discovery.catalog.git.GitSource;
+import io.discovery.git.part.GitProblem;
+import io.discovery.git.part.GitSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

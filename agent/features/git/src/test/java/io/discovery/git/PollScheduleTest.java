@@ -3,8 +3,8 @@ package io.discovery.git;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.git.GitSource;
 import io.discovery.document.secret.Secret;
+import io.discovery.git.part.GitSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.discovery.inventory;
 
-import io.discovery.catalog.Addresses;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Addresses;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

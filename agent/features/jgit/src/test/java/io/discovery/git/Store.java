@@ -5,13 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
-import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.History;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.CommandCodec;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.git.part.GitPart;
 import io.discovery.raft.RaftCore;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -21,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 
 /** The real state machine without a log. Its leader can fail at a chosen command. */
 final class Store implements CatalogAccess {
-  volatile Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
+  volatile Snapshot state = History.beginning(FeatureLevel.SUPPORTED, new GitPart());
 
   /** The leader fails at this command from now, counted from 1; 0: never. */
   int failsAt;
@@ -44,7 +46,8 @@ final class Store implements CatalogAccess {
     }
     boolean fails = --failsAt == 0;
     ApplyResult applied =
-        Apply.apply(state, state.index() + 1, 1, CommandCodec.decode(entry).command());
+        Apply.apply(
+            state, state.index() + 1, 1, CommandCodec.decode(entry, state.parts()).command());
     state = !fails || failsAfterApplying ? applied.next() : state;
     afterEachCommand.run();
     if (fails) {

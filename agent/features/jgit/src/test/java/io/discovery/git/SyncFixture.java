@@ -2,9 +2,10 @@ package io.discovery.git;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.discovery.catalog.git.GitProblem;
-import io.discovery.catalog.git.GitSource;
 import io.discovery.document.secret.Secret;
+import io.discovery.git.part.GitProblem;
+import io.discovery.git.part.GitSource;
+import io.discovery.git.part.GitState;
 import io.discovery.jgit.JGitOpener;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ abstract class SyncFixture {
   }
 
   GitProblem problem() {
-    GitSource.Reported reported = store.state.git().source("s").problem();
+    GitSource.Reported reported = GitState.in(store.state).source("s").problem();
     assertNotNull(reported);
     return reported.what();
   }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Snapshot;
+import io.discovery.git.part.GitState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ class SynchronizerTest extends SyncFixture {
     assertSame(before, store.state);
     origin.files.put("a", "1");
     assertTrue(commitAndSync());
-    assertNull(store.state.git().source("s").problem());
+    assertNull(GitState.in(store.state).source("s").problem());
     before = store.state;
     assertTrue(sync(""));
     assertSame(before, store.state);

@@ -1,11 +1,11 @@
 package io.discovery.migration;
 
 import io.discovery.api.http.PercentEncoding;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.mirror.ConsulNode;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.command.Response;
 import io.discovery.migration.consul.ConsulClient;
 import io.discovery.migration.consul.ConsulFailure;

@@ -2,9 +2,9 @@ package io.discovery.notify;
 
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.ExactNames;
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.LatestMessages;
+import io.discovery.notify.part.AlertMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

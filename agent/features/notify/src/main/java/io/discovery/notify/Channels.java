@@ -1,6 +1,5 @@
 package io.discovery.notify;
 
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.alerts.Contacts;
 import io.discovery.checks.CheckRunners;
 import io.discovery.checks.HttpRequest.Redirects;
@@ -11,6 +10,7 @@ import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
 import io.discovery.notify.NotifySettings.Channel;
 import io.discovery.notify.NotifySettings.Format;
+import io.discovery.notify.part.AlertMessage;
 import io.discovery.watches.HandlerFailure;
 import io.discovery.watches.Watch;
 import io.discovery.watches.WatchHandlers;

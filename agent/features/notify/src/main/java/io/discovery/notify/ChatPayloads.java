@@ -3,7 +3,7 @@ package io.discovery.notify;
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.ExactNames;
 import io.discovery.api.json.Json.OmitEmpty;
-import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.notify.part.AlertMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.discovery.notify;
 
-import io.discovery.catalog.AlertCommands;
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.AlertState;
 import io.discovery.document.LogText;
 import io.discovery.notify.core.Outbox;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.AlertState;
 import io.discovery.runtime.Threads;
 import io.discovery.runtime.WarnOnChange;
 import java.lang.System.Logger.Level;

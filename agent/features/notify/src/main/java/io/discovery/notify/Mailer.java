@@ -1,8 +1,8 @@
 package io.discovery.notify;
 
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.document.secret.Redactor;
 import io.discovery.document.secret.Secret;
+import io.discovery.notify.part.AlertMessage;
 import io.discovery.runtime.Scheduler;
 import io.discovery.tls.HostAuthorities;
 import jakarta.activation.DataHandler;

@@ -5,12 +5,12 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.api.parts.OwnApi;
 import io.discovery.backend.CommandFailure;
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.alerts.Contacts;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.notify.core.PresentState;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.AlertState;
 import io.discovery.runtime.Threads;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -193,7 +193,7 @@ public final class Notifications implements Feature.Running {
     if (now == null) {
       return;
     }
-    AlertState alerts = agent.state().alerts();
+    AlertState alerts = AlertState.in(agent.state());
     values.add(Metric.NOTIFY_INCIDENTS, alerts.incidents().size());
     values.add(Metric.NOTIFY_WAITING, alerts.outbox().size());
     alerts.failures().keySet().forEach(contact -> values.add(Metric.NOTIFY_FAILING, true, contact));

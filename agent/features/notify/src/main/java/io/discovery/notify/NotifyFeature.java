@@ -1,8 +1,10 @@
 package io.discovery.notify;
 
 import io.discovery.api.parts.Feature;
+import io.discovery.catalog.Part;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.notify.part.AlertPart;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +24,11 @@ public final class NotifyFeature implements Feature {
   public Map<String, Class<?>> verbs() {
     return Map.of(
         "ack", AckCommand.class, "notify", NotifyCommand.class, "silence", SilenceCommand.class);
+  }
+
+  @Override
+  public List<Part<?>> parts() {
+    return List.of(new AlertPart());
   }
 
   @Override

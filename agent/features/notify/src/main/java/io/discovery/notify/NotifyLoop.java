@@ -4,13 +4,9 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.AlertState;
-import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.document.LogText;
 import io.discovery.document.url.HttpUrl;
 import io.discovery.notify.NotifySettings.Channel;
@@ -23,6 +19,10 @@ import io.discovery.notify.core.PresentState;
 import io.discovery.notify.core.RemovedContacts;
 import io.discovery.notify.core.Timing;
 import io.discovery.notify.core.UnreportedWatch;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
@@ -217,7 +217,7 @@ final class NotifyLoop {
    * @param confirmed whether this server is the leader, and so sends the messages of the log
    */
   private void deliver(long now, NotifySettings present, boolean confirmed, boolean repeats) {
-    AlertState alerts = agent.state().alerts();
+    AlertState alerts = AlertState.in(agent.state());
     List<AlertMessage> waiting = new ArrayList<>(own);
     if (confirmed) {
       waiting.addAll(alerts.outbox());
@@ -249,7 +249,7 @@ final class NotifyLoop {
         commitWatch.step(
             now, !server.isStalled().getAsBoolean(), true, timing, present.contacts()));
     if (published.knownLeader()) {
-      long version = published.snapshot().alerts().version();
+      long version = AlertState.in(published.snapshot()).version();
       addOwn(
           present,
           unreportedWatch.step(now, notifier.unreported(), version, timing, present.contacts()));
@@ -274,7 +274,7 @@ final class NotifyLoop {
     PublishedState published = agent.catalog().published();
     for (AlertCommands.Delivery each : deliveries.results(now)) {
       AlertState.Failure failure = each.failure();
-      AlertState.Failure known = published.snapshot().alerts().failures().get(each.contact());
+      AlertState.Failure known = AlertState.in(published.snapshot()).failures().get(each.contact());
       boolean isNews =
           failure == null ? known != null : known == null || !known.text().equals(failure.text());
       boolean isOwn =
@@ -288,7 +288,7 @@ final class NotifyLoop {
     own.removeIf(deliveries::isFinished);
     for (String contact : List.copyOf(tested)) {
       tested.remove(contact);
-      if (published.snapshot().alerts().failures().containsKey(contact)) {
+      if (AlertState.in(published.snapshot()).failures().containsKey(contact)) {
         endFailure(contact);
       }
     }
@@ -321,7 +321,7 @@ final class NotifyLoop {
               + " servers");
     }
     if (!decisions.isEmpty() && !backdate(decisions, present.timing())) {
-      decide(present, published.snapshot().alerts().version(), decisions);
+      decide(present, AlertState.in(published.snapshot()).version(), decisions);
     }
     Snapshot state = agent.state();
     if (now >= sweepAt) {
@@ -330,7 +330,7 @@ final class NotifyLoop {
       deliveries.expire(now, unconfigured);
       RemovedContacts.of(state, unconfigured).forEach(this::endFailure);
     }
-    if (state.alerts().outbox().isEmpty() && now < heartbeatAt && !repeats) {
+    if (AlertState.in(state).outbox().isEmpty() && now < heartbeatAt && !repeats) {
       return false;
     }
     // A new leader may not have applied yet what its predecessor has delivered.
@@ -360,7 +360,7 @@ final class NotifyLoop {
         decisions.notifications().stream()
             .map(each -> present.text().render(each, agent.datacenter(), found))
             .toList();
-    List<AlertMessage> before = agent.state().alerts().outbox();
+    List<AlertMessage> before = AlertState.in(agent.state()).outbox();
     if (submit(
             new AlertCommands.Decide(
                 version, decisions.open(), decisions.closed(), messages, decisions.settled()))

@@ -1,10 +1,10 @@
 package io.discovery.notify;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.document.secret.Secret;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.MessageText;
+import io.discovery.notify.part.AlertMessage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.discovery.notify;
 
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.OmitEmpty;
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.document.text.Phrases;
+import io.discovery.notify.part.AlertMessage;
 import java.util.List;
 
 /** The JSON for webhooks and programs. */

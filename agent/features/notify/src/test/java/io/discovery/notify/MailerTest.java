@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.document.secret.Secret;
 import io.discovery.notify.NotifySettings.Encryption;
+import io.discovery.notify.part.AlertMessage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

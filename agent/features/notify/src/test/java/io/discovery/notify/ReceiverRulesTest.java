@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Problems;
 import io.discovery.document.secret.Secret;
+import io.discovery.notify.part.AlertMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;

@@ -3,12 +3,12 @@ package io.discovery.notify;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
-import io.discovery.catalog.AlertCommands;
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.AlertState;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.command.VerbRun;
 import io.discovery.document.text.Phrases;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -12,9 +12,9 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.model.QueryJson;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.queries.PreparedQuery;
+import io.discovery.catalog.values.Versioned;
 import java.util.List;
 
 /** Reads the definitions of prepared queries. */

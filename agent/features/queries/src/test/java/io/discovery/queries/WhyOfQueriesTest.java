@@ -10,7 +10,7 @@ import io.discovery.api.model.ExplanationJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
-import io.discovery.catalog.KnownDatacenter;
+import io.discovery.catalog.values.KnownDatacenter;
 import io.discovery.federation.Reachability;
 import io.discovery.local.why.QueryExplainer;
 import java.net.http.HttpResponse;

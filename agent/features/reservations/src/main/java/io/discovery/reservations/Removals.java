@@ -1,11 +1,11 @@
 package io.discovery.reservations;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.FoldedNames;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -6,11 +6,12 @@ import io.discovery.acl.Reservations;
 import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.ServerView;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.external.part.ExternalState;
 import io.discovery.runtime.Stages;
 import java.time.Duration;
 import java.util.Collections;
@@ -118,7 +119,7 @@ record Survey(AgentParts agent) {
       reason = Objects.requireNonNullElse(rules.refusal(machine, node, service), "");
       verdict = reason.isEmpty() ? Verdict.ALLOWED : Verdict.REFUSED;
     } else if (!node.name().equalsIgnoreCase(agent.node())
-        && agent.state().external().servicesOn(node.name()).isEmpty()) {
+        && ExternalState.in(agent.state()).servicesOn(node.name()).isEmpty()) {
       verdict = Verdict.UNKNOWN;
       reason =
           "the node's certificate is unknown, because no agent with a certificate for this node is"

@@ -1,13 +1,13 @@
 package io.discovery.rolling;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.rolling.Doubt;
 import io.discovery.command.ApiException;
 import io.discovery.rolling.RollingJson.ReportJson;
 import io.discovery.rolling.TurnClient.Postponed;
 import io.discovery.rolling.TurnClient.Undecided;
 import io.discovery.rolling.core.LocalTurn.Outcome;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.part.Doubt;
 import io.discovery.runtime.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;

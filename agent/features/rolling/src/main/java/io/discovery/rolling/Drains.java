@@ -1,6 +1,6 @@
 package io.discovery.rolling;
 
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.registry.Check;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.intervention.Intervention;
 import io.discovery.rolling.core.Order;
@@ -56,7 +56,7 @@ final class Drains {
             changes.add(
                 local.intervene(
                     new Intervention(
-                        key, 0, reason, Turn.DRAIN_AUTHOR, now, Intervention.NO_EXPIRY)));
+                        key, 0, reason, Check.TURN_AUTHOR, now, Intervention.NO_EXPIRY)));
           }
         });
     weights.forEach(
@@ -78,7 +78,7 @@ final class Drains {
   }
 
   private static boolean isOurs(Intervention weight) {
-    return weight.author().equals(Turn.DRAIN_AUTHOR);
+    return weight.author().equals(Check.TURN_AUTHOR);
   }
 
   private Map<String, Intervention> weights() {

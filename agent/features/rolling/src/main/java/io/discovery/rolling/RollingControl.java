@@ -1,9 +1,7 @@
 package io.discovery.rolling;
 
 import io.discovery.api.http.PercentEncoding;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.refusal.RefusalCode;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
@@ -16,6 +14,8 @@ import io.discovery.rolling.RollingJson.PauseJson;
 import io.discovery.rolling.RollingJson.RolloutJson;
 import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.RollingJson.TurnJson;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.Turn;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.stream.Stream;

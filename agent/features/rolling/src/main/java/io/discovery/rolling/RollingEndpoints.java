@@ -12,14 +12,14 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.http.TopicWait;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.RollingCommands.Decision;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclRule.Resource;
-import io.discovery.catalog.rolling.RollingState;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.RollingJson.NodeJson;
 import io.discovery.rolling.core.CatalogTurns;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingCommands.Decision;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -64,12 +64,11 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
     Map<String, String> obstacles = new TreeMap<>();
     Map<String, List<String>> names = new TreeMap<>();
     if (exchange.query().has("explain") && exchange.grant().effective().readsRegistry()) {
-      state.rolling().of(node).turns().stream()
+      RollingState.in(state).of(node).turns().stream()
           .filter(turn -> turn.state() == Turn.State.WAITING)
           .forEach(turn -> obstacles.put(turn.request().id(), rollouts.obstacle(node, turn)));
 
-      state
-          .rolling()
+      RollingState.in(state)
           .of(node)
           .turns()
           .forEach(turn -> names.put(turn.request().id(), List.copyOf(turn.instances().values())));
@@ -102,7 +101,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
     Snapshot state = agent.state();
     // The service may exist only in the turn that has removed it.
     if (state.registry().service(decision.service()).isEmpty()
-        && state.rolling().nodes().values().stream()
+        && RollingState.in(state).nodes().values().stream()
             .flatMap(it -> it.turns().stream())
             .noneMatch(it -> it.concerns(decision.service()))) {
       throw HttpProblem.bad(

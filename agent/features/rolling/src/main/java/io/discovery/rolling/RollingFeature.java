@@ -5,9 +5,11 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.api.parts.OwnApi;
+import io.discovery.catalog.Part;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.RunPermits;
+import io.discovery.rolling.part.RollingPart;
 import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.FeatureMetric;
 import io.discovery.telemetry.metrics.Metric;
@@ -49,6 +51,11 @@ public final class RollingFeature implements Feature {
   @Override
   public List<FeatureMetric> metrics() {
     return List.of(TURN_PENDING, TURN_FAILED);
+  }
+
+  @Override
+  public List<Part<?>> parts() {
+    return List.of(new RollingPart());
   }
 
   @Override

@@ -1,13 +1,13 @@
 package io.discovery.rolling;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.rolling.Doubt;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.document.text.Phrases;
 import io.discovery.rolling.core.CatalogTurns;
 import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.Order;
 import io.discovery.rolling.core.RunResult;
+import io.discovery.rolling.part.Doubt;
+import io.discovery.rolling.part.Turn;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

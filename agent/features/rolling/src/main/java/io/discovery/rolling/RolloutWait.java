@@ -1,13 +1,13 @@
 package io.discovery.rolling;
 
 import io.discovery.api.http.PercentEncoding;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Deadline;
 import io.discovery.command.Response;
 import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.RollingJson.TurnJson;
+import io.discovery.rolling.part.Turn;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

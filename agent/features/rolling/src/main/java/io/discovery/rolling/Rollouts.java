@@ -1,25 +1,25 @@
 package io.discovery.rolling;
 
 import io.discovery.api.parts.AgentParts;
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.SerfHealth;
-import io.discovery.catalog.rolling.Acceptance;
-import io.discovery.catalog.rolling.BudgetState;
-import io.discovery.catalog.rolling.Doubt;
-import io.discovery.catalog.rolling.RestartBudget;
-import io.discovery.catalog.rolling.RollingState;
-import io.discovery.catalog.rolling.Standby;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.text.Phrases;
 import io.discovery.rolling.RollingJson.PauseJson;
 import io.discovery.rolling.RollingJson.RolloutJson;
 import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.RollingJson.TurnJson;
+import io.discovery.rolling.part.Acceptance;
+import io.discovery.rolling.part.BudgetState;
+import io.discovery.rolling.part.Doubt;
+import io.discovery.rolling.part.RestartBudget;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Standby;
+import io.discovery.rolling.part.Turn;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -69,7 +69,7 @@ final class Rollouts {
 
   /** Holders first, then in the order of the queue. */
   private static List<OnNode> all(Snapshot state) {
-    return state.rolling().nodes().values().stream()
+    return RollingState.in(state).nodes().values().stream()
         .flatMap(node -> node.turns().stream().map(turn -> new OnNode(node.node(), turn)))
         .filter(each -> !each.is(Turn.State.RELEASED))
         .sorted(
@@ -106,12 +106,12 @@ final class Rollouts {
             // The old name of a renamed service, or one that was removed.
             .filter(it -> it.instances() > 0 || !it.turns().isEmpty())
             .toList(),
-        state.rolling().pauses().values().stream().map(this::json).toList(),
-        state.rolling().budgets().allowances().values().stream()
+        RollingState.in(state).pauses().values().stream().map(this::json).toList(),
+        RollingState.in(state).budgets().allowances().values().stream()
             .filter(it -> it.untilMillis() > now)
             .map(this::json)
             .toList(),
-        state.rolling().budgets().acceptances().values().stream()
+        RollingState.in(state).budgets().acceptances().values().stream()
             .filter(it -> it.untilMillis() > now)
             .map(this::json)
             .toList());
@@ -146,7 +146,7 @@ final class Rollouts {
         "%d of %d restarted".formatted(restarted.size(), budget.instances())
             + (holders.isEmpty() ? "" : ", waiting for " + Phrases.list(holders, NAMED))
             + (queued == 0 ? "" : ", " + queued + " pending")
-            + (state.rolling().pauseOf(service) == null ? "" : ", paused");
+            + (RollingState.in(state).pauseOf(service) == null ? "" : ", paused");
     Set<String> notBegun = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     state.registry().instances(service).forEach(it -> notBegun.add(it.node().value().name()));
     Set<String> done = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);

@@ -10,8 +10,8 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.LeaderRelay;
 import io.discovery.catalog.acl.AclRule.Resource;
-import io.discovery.catalog.rolling.RollingState;
 import io.discovery.rolling.core.RunPermits;
+import io.discovery.rolling.part.RollingState;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
 

@@ -4,15 +4,16 @@ import io.discovery.api.http.HttpProblem;
 import io.discovery.api.json.Json;
 import io.discovery.api.parts.OwnApi;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.rolling.RollingJson.NodeJson;
 import io.discovery.rolling.RollingJson.TargetJson;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class Targets {
       return List.of();
     }
     Map<String, TargetJson> targets = new TreeMap<>();
-    for (Turn turn : state.rolling().of(name).turns()) {
+    for (Turn turn : RollingState.in(state).of(name).turns()) {
       for (String id : turn.state().holds() ? turn.request().serviceIds() : List.<String>of()) {
         Versioned<Service> found = node.services().get(id);
         if (found != null) {

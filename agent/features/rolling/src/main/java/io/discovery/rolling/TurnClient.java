@@ -2,7 +2,6 @@ package io.discovery.rolling;
 
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Deadline;
@@ -11,6 +10,7 @@ import io.discovery.rolling.RollingJson.LocalTurnJson;
 import io.discovery.rolling.RollingJson.NodeJson;
 import io.discovery.rolling.core.CatalogTurns;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.part.Turn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -2,10 +2,10 @@ package io.discovery.rolling;
 
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.OwnApi;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.document.text.Phrases;
 import io.discovery.rolling.RollingJson.StatusJson;
 import io.discovery.rolling.core.LocalTurn;
+import io.discovery.rolling.part.Turn;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

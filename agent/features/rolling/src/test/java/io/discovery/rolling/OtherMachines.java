@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.discovery.api.FeatureAgent;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.rolling.Doubt;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.rolling.part.Doubt;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.util.List;
 
 /** Machines that exist only in the catalog, each with an instance of {@code web}. */
@@ -47,7 +48,7 @@ record OtherMachines(FeatureAgent agent) {
   }
 
   private void declare(String node, Turn.Request request) {
-    long version = agent.parts().state().rolling().of(node).version();
+    long version = RollingState.in(agent.parts().state()).of(node).version();
     Command command = new RollingCommands.Declare(node, version, List.of(request));
     assertInstanceOf(
         Command.Result.Done.class,

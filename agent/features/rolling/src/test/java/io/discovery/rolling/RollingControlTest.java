@@ -1,19 +1,20 @@
 package io.discovery.rolling;
 
-import static io.discovery.catalog.rolling.Turn.State.DONE;
-import static io.discovery.catalog.rolling.Turn.State.FAILED;
-import static io.discovery.catalog.rolling.Turn.State.PENDING;
-import static io.discovery.catalog.rolling.Turn.State.WAITING;
+import static io.discovery.rolling.part.Turn.State.DONE;
+import static io.discovery.rolling.part.Turn.State.FAILED;
+import static io.discovery.rolling.part.Turn.State.PENDING;
+import static io.discovery.rolling.part.Turn.State.WAITING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.AclApi;
 import io.discovery.api.FeatureAgent;
-import io.discovery.catalog.rolling.Doubt;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.VerbRun;
 import io.discovery.document.text.Phrases;
+import io.discovery.rolling.part.Doubt;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +51,7 @@ class RollingControlTest {
   }
 
   private Turn.State stateOf(String node) {
-    return agent.parts().state().rolling().of(node).turns().getFirst().state();
+    return RollingState.in(agent.parts().state()).of(node).turns().getFirst().state();
   }
 
   @Test

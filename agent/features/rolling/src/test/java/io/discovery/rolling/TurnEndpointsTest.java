@@ -7,11 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.Polling;
 import io.discovery.api.json.Json;
+import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.intervention.Intervention;
 import io.discovery.rolling.RollingJson.LocalTurnJson;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.part.Turn;
 import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -187,7 +188,7 @@ class TurnEndpointsTest {
         agent
             .local()
             .intervene(
-                new Intervention(WEIGHT, 0, "", Turn.DRAIN_AUTHOR, 0, Intervention.NO_EXPIRY)));
+                new Intervention(WEIGHT, 0, "", Check.TURN_AUTHOR, 0, Intervention.NO_EXPIRY)));
     FeatureAgent.join(drains.set(Map.of(), 1000));
     assertEquals(List.of(), weight());
   }

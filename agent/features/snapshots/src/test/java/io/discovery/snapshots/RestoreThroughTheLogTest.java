@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Origin;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.StateStream;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.server.consensus.Consensus;

@@ -6,13 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.api.RunningApi;
 import io.discovery.api.http.HttpLimits;
 import io.discovery.backend.CommandFailure;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.StateStream;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.snapshots.archive.Archive;
 import io.discovery.snapshots.archive.ArchiveReader;
 import io.discovery.snapshots.archive.ArchiveWriter;
@@ -115,7 +116,7 @@ public class SnapshotEndpointsTest {
     assertEquals("0", saved.headers().firstValue("X-Consul-LastContact").orElseThrow());
     Snapshot now = api.catalog.published().snapshot();
     assertEquals(now.index(), index(saved));
-    StateStream.Decoder state = new StateStream.Decoder();
+    StateStream.Decoder state = new StateStream.Decoder(Parts.NONE);
     Archive read =
         ArchiveReader.read(
             new ByteArrayInputStream(saved.body()),

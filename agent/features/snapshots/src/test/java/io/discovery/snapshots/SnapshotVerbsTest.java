@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.command.FakeAgent;
 import io.discovery.command.RootCommand;
 import io.discovery.snapshots.archive.ArchiveWriter;

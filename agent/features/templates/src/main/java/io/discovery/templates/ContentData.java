@@ -1,6 +1,6 @@
 package io.discovery.templates;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.secret.Secret;
 import io.discovery.templates.ContentFields.Computed;
 import io.discovery.templates.ContentFields.Element;

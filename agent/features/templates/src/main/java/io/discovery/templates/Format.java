@@ -1,7 +1,7 @@
 package io.discovery.templates;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.Addresses;
+import io.discovery.catalog.values.Addresses;
 import io.discovery.templates.Source.Member;
 import java.io.IOException;
 import java.io.StringWriter;

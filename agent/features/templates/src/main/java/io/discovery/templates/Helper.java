@@ -1,7 +1,7 @@
 package io.discovery.templates;
 
-import io.discovery.catalog.Addresses;
 import io.discovery.catalog.refusal.ReleasedTexts;
+import io.discovery.catalog.values.Addresses;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

@@ -3,7 +3,7 @@ package io.discovery.templates;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.AgentJson.SelfJson;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.catalog.KnownDatacenter;
+import io.discovery.catalog.values.KnownDatacenter;
 import io.discovery.command.ApiClient;
 import io.discovery.command.Response;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.discovery.templates;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.templates.Source.Member;
 import java.util.ArrayList;
 import java.util.Collection;

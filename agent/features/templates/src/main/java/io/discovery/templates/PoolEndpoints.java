@@ -8,8 +8,8 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.TemplateService;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.InstanceKey;
+import io.discovery.catalog.values.FoldedNames;
 import java.util.List;
 
 /** Tells the agent of a drained instance whether a balancer may still use that instance. */

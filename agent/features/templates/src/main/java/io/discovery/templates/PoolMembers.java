@@ -1,7 +1,7 @@
 package io.discovery.templates;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.InstanceKey;
+import io.discovery.catalog.values.FoldedNames;
 import java.util.List;
 import java.util.stream.Stream;
 

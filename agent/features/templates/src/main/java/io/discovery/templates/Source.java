@@ -1,8 +1,8 @@
 package io.discovery.templates;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.Addresses;
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.Addresses;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.secret.Secret;
 import java.util.ArrayList;
 import java.util.Comparator;

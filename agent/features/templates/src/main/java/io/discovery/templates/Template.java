@@ -1,6 +1,6 @@
 package io.discovery.templates;
 
-import io.discovery.catalog.Sha256;
+import io.discovery.catalog.values.Sha256;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.document.secret.Secret;
 import java.nio.charset.StandardCharsets;

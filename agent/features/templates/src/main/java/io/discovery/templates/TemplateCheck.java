@@ -1,9 +1,9 @@
 package io.discovery.templates;
 
 import io.discovery.api.parts.TemplateService;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.parser.DefinitionParser;

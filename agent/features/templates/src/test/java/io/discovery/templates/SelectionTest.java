@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.json.Json;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

@@ -6,7 +6,7 @@ import io.discovery.backend.LeaderTask;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.discovery.watches;
 
-import io.discovery.catalog.Sha256;
+import io.discovery.catalog.values.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;

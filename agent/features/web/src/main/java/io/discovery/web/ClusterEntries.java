@@ -1,16 +1,17 @@
 package io.discovery.web;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
-import io.discovery.catalog.alerts.AlertState;
 import io.discovery.catalog.alerts.Risk;
-import io.discovery.catalog.expected.PuppetDeclarations;
+import io.discovery.catalog.change.expected.PuppetDeclarations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.document.text.Phrases;
+import io.discovery.git.part.GitState;
 import io.discovery.notify.core.OpenTurn;
+import io.discovery.notify.part.AlertState;
 import io.discovery.web.HealthSummary.Cause;
 import io.discovery.web.HealthSummary.Status;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
     addGit(all);
     all.addAll(rollouts(/* failed= */ false));
     addMissing(all);
-    for (AlertState.Failure each : state.alerts().failures().values()) {
+    for (AlertState.Failure each : AlertState.in(state).failures().values()) {
       String remedy =
           "correct the channel, then run: "
               + ShellWords.of("discovery", "notify", "-test", each.contact());
@@ -95,8 +96,7 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
   /** Someone who has just pushed a commit should not have to wait for the risk. */
   private void addGit(List<Entry> all) {
     SortedMap<String, Long> blocked = new TreeMap<>();
-    state
-        .git()
+    GitState.in(state)
         .sources()
         .forEach(
             (name, source) ->

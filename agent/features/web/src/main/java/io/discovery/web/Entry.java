@@ -1,7 +1,7 @@
 package io.discovery.web;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.notify.part.Incident;
 import io.discovery.web.HealthSummary.Status;
 import java.util.List;
 import java.util.Set;

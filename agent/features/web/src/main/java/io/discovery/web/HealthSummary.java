@@ -1,11 +1,9 @@
 package io.discovery.web;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.expected.Absence;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -14,6 +12,8 @@ import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceEntry;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

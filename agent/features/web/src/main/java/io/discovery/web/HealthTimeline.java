@@ -1,14 +1,14 @@
 package io.discovery.web;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.MapDiff;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package io.discovery.web;
 
 import io.discovery.api.model.InstanceHealthJson;
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.web.HealthSummary.Status;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.discovery.web;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.expected.Absence;
@@ -8,8 +7,10 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.SerfHealth;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.document.text.Phrases;
+import io.discovery.rolling.part.RollingState;
 import io.discovery.web.HealthSummary.Cause;
 import io.discovery.web.HealthSummary.Problem;
 import io.discovery.web.HealthSummary.Status;
@@ -88,7 +89,7 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
     Status status = node.status();
     Cause first = node.causes().getFirst();
     Absence absence = first.absence();
-    if (status == Status.CRITICAL && state.rolling().isRebooting(node.name(), now)) {
+    if (status == Status.CRITICAL && RollingState.in(state).isRebooting(node.name(), now)) {
       return new Failure(
           Entry.Kind.MACHINES,
           Status.MAINTENANCE,

@@ -1,12 +1,12 @@
 package io.discovery.web;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.alerts.AlertState;
-import io.discovery.catalog.alerts.Incident;
-import io.discovery.catalog.alerts.Silences;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
+import io.discovery.notify.part.Silences;
 import io.discovery.web.HealthSummary.Cause;
 import io.discovery.web.HealthSummary.Problem;
 import io.discovery.web.HealthSummary.Status;
@@ -144,7 +144,7 @@ final class OverviewJson {
 
   private static ReportEntry json(
       Entry entry, ProblemList.View view, HealthSummary health, HealthTimeline timeline) {
-    AlertState alerts = view.state().alerts();
+    AlertState alerts = AlertState.in(view.state());
     List<Incident> incidents =
         alerts.incidents().values().stream().filter(entry::isReportedBy).toList();
     Entry.Affected affected = entry.affected();

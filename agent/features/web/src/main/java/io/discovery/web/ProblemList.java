@@ -1,8 +1,9 @@
 package io.discovery.web;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.MachineService;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
 import io.discovery.web.HealthSummary.Status;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,7 +66,7 @@ record ProblemList(Status status, String headline, List<Entry> entries) {
     new MachineEntries(state, health, timeline, now).all().forEach(all::add);
     cluster.rollouts(/* failed= */ true).forEach(turn -> addFailedTurn(all, turn));
     List<Entry> others =
-        state.alerts().incidents().values().stream()
+        AlertState.in(state).incidents().values().stream()
             .filter(incident -> all.stream().noneMatch(each -> each.isReportedBy(incident)))
             .map(ProblemList::stillOpen)
             .toList();

@@ -12,12 +12,13 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Versioned;
+import io.discovery.external.part.ExternalCommands;
+import io.discovery.external.part.ExternalState;
 import io.discovery.localstate.intervention.Intervention;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,7 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
 
   private void ofExternal(
       HttpExchange exchange, String node, Intervention.Key key, @Nullable Service service) {
-    if (agent.state().external().servicesOn(node).isEmpty()) {
+    if (ExternalState.in(agent.state()).servicesOn(node).isEmpty()) {
       throw HttpProblem.bad(
           "node \"%s\" has no agent, so maintenance and weights cannot be set this way; change the node's checks or weights with /v1/catalog/register"
               .formatted(node));

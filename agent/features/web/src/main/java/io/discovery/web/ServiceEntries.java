@@ -1,10 +1,10 @@
 package io.discovery.web;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.document.text.Phrases;
 import io.discovery.web.HealthSummary.Cause;

@@ -8,13 +8,9 @@ import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.InstanceHealthJson;
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.alerts.AlertState;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -22,8 +18,15 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.VerbRun;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertPart;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingPart;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +41,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StatusTest {
   private final RunningApi api =
       new RunningApi(RunningApi.ACCESS, (parts, _) -> List.of(new WebFeature.Page(parts)));
+
+  StatusTest() {
+    api.catalog.add(List.of(new AlertPart(), new RollingPart()));
+  }
 
   @AfterEach
   void close() {
@@ -193,7 +200,9 @@ class StatusTest {
       assertList(0, "OK: All 2 services are healthy");
       Turn.Request turn =
           new Turn.Request("t", List.of("web"), false, state, "kim", "", 1, "exit 1");
-      apply(new RollingCommands.Declare("a", state().rolling().of("a").version(), List.of(turn)));
+      apply(
+          new RollingCommands.Declare(
+              "a", RollingState.in(state()).of("a").version(), List.of(turn)));
     }
     assertHas(status(1), "web: the turn of a has failed");
   }
@@ -207,7 +216,9 @@ class StatusTest {
     for (Turn.State state : List.of(Turn.State.WAITING, Turn.State.FAILED)) {
       Turn.Request turn =
           new Turn.Request("t", List.of("api", "web"), false, state, "kim", "", 1, "exit 1");
-      apply(new RollingCommands.Declare("a", state().rolling().of("a").version(), List.of(turn)));
+      apply(
+          new RollingCommands.Declare(
+              "a", RollingState.in(state()).of("a").version(), List.of(turn)));
     }
     assertList(
         1, "WARNING: 1 problem needs attention", "warning api, web: the turn of a has failed");

@@ -1,15 +1,19 @@
 package io.discovery.server.replica;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
-import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.WallTimes;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.CommandCodec;
 
 /** Computes the state after an entry. The simulator does so once for all its servers. */
 public interface Applier {
   /** Computes every entry. */
-  Applier STANDARD = new Applier() {};
+  Applier STANDARD = () -> Parts.NONE;
+
+  /** The parts of a catalog that begins empty. */
+  Parts parts();
 
   /** Returns the wall-clock time for an entry that is proposed now; 0 if nothing will read it. */
   default long wallTime() {
@@ -23,7 +27,7 @@ public interface Applier {
 
   /** Applies an entry with a command. */
   default ApplyResult command(Snapshot before, long index, byte[] payload) {
-    CommandCodec.Stamped stamped = CommandCodec.decode(payload);
+    CommandCodec.Stamped stamped = CommandCodec.decode(payload, before.parts());
     return Apply.apply(before, index, stamped.clusterTime(), stamped.command());
   }
 

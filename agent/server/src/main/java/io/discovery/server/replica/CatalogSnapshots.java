@@ -1,7 +1,8 @@
 package io.discovery.server.replica;
 
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.SnapshotCodec;
+import io.discovery.catalog.codec.SnapshotCodec;
 import io.discovery.server.consensus.StateMachine;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -25,8 +26,8 @@ public final class CatalogSnapshots {
   private CatalogSnapshots() {}
 
   /** Reads a state to the end of the stream. */
-  public static Snapshot read(InputStream in) throws IOException {
-    SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
+  public static Snapshot read(InputStream in, Parts parts) throws IOException {
+    SnapshotCodec.Reader reader = new SnapshotCodec.Reader(parts);
     DataInputStream records = new DataInputStream(in);
     try {
       for (int length = nextLength(records); length >= 0; length = nextLength(records)) {

@@ -37,7 +37,7 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
   private final Applier applier;
   private final Publisher publisher;
   private Set<Topic> changed = new HashSet<>();
-  private Snapshot snapshot = Snapshot.EMPTY;
+  private Snapshot snapshot;
 
   /** Written together with the snapshot; read by threads that propose commands. */
   private volatile StateSize size = StateSize.NONE;
@@ -49,6 +49,7 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
 
   CatalogStateMachine(Applier applier, Publisher publisher) {
     this.applier = applier;
+    snapshot = Snapshot.EMPTY.with(applier.parts());
     this.publisher = publisher;
   }
 
@@ -64,7 +65,7 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
 
   @Override
   public void restore(long index, long term, InputStream in) throws IOException {
-    snapshot = CatalogSnapshots.read(in);
+    snapshot = CatalogSnapshots.read(in, applier.parts());
     size = StateSize.of(snapshot);
     appliedTerm = term;
   }
@@ -81,7 +82,7 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
 
   @Override
   public void receive(long index, long term, InputStream in) throws IOException {
-    Snapshot next = CatalogSnapshots.read(in);
+    Snapshot next = CatalogSnapshots.read(in, applier.parts());
     received = new Received(term, next, StateSize.of(next));
   }
 

@@ -17,7 +17,7 @@ public interface LeaderConnection {
    * Sends a command to the leader, which proposes it. Completes once the leader has applied it;
    * fails with {@link CommandFailure}.
    *
-   * @param command encoded by {@link io.discovery.catalog.CommandCodec}, without a timestamp
+   * @param command encoded by {@link io.discovery.catalog.codec.CommandCodec}, without a timestamp
    * @param timeoutMillis how long to wait for the answer, ms
    */
   CompletionStage<CatalogAccess.Applied> submit(UUID leader, byte[] command, int timeoutMillis);

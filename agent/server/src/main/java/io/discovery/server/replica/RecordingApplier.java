@@ -2,11 +2,12 @@ package io.discovery.server.replica;
 
 import io.discovery.backend.AppliedEntries;
 import io.discovery.catalog.AppliedEntry;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
-import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.WallTimes;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.CommandCodec;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -15,6 +16,7 @@ import java.util.function.LongSupplier;
  * their entries get that of this server, unless it replays them.
  */
 public final class RecordingApplier implements Applier {
+  private final Parts parts;
   private final AppliedEntries entries;
   private final LongSupplier clock;
   private final BooleanSupplier hasCaughtUp;
@@ -24,10 +26,17 @@ public final class RecordingApplier implements Applier {
    * @param clock ms since the epoch
    * @param hasCaughtUp whether this server has applied all entries from before its start
    */
-  public RecordingApplier(AppliedEntries entries, LongSupplier clock, BooleanSupplier hasCaughtUp) {
+  public RecordingApplier(
+      Parts parts, AppliedEntries entries, LongSupplier clock, BooleanSupplier hasCaughtUp) {
+    this.parts = parts;
     this.entries = entries;
     this.clock = clock;
     this.hasCaughtUp = hasCaughtUp;
+  }
+
+  @Override
+  public Parts parts() {
+    return parts;
   }
 
   @Override
@@ -42,7 +51,7 @@ public final class RecordingApplier implements Applier {
 
   @Override
   public ApplyResult command(Snapshot before, long index, byte[] payload) {
-    CommandCodec.Stamped stamped = CommandCodec.decode(payload);
+    CommandCodec.Stamped stamped = CommandCodec.decode(payload, before.parts());
     ApplyResult applied = Apply.apply(before, index, stamped.clusterTime(), stamped.command());
     long time =
         stamped.wallTime() == 0 && hasCaughtUp.getAsBoolean() ? wallTime() : stamped.wallTime();

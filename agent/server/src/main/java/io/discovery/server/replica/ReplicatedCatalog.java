@@ -7,15 +7,15 @@ import io.discovery.backend.PublishedState;
 import io.discovery.backend.TopicWatches;
 import io.discovery.catalog.ClusterClock;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Origin;
-import io.discovery.catalog.RefusedCommand;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
-import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.WallTimes;
+import io.discovery.catalog.apply.RequiredLevel;
+import io.discovery.catalog.apply.StateSizeLimit;
+import io.discovery.catalog.codec.CommandCodec;
+import io.discovery.catalog.codec.RefusedCommand;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
@@ -243,7 +243,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   }
 
   private @Nullable CommandFailure unsupported(Command command) {
-    int since = FeatureLevel.since(command);
+    int since = RequiredLevel.of(command);
     int level = published.snapshot().featureLevel();
     return since <= level
         ? null
@@ -296,9 +296,9 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
    *
    * @throws CommandFailure if it is invalid, or not allowed in the log
    */
-  public static Command submitted(byte[] unstamped) {
+  public Command submitted(byte[] unstamped) {
     try {
-      return CommandCodec.submitted(unstamped);
+      return CommandCodec.submitted(unstamped, applier.parts());
     } catch (RefusedCommand e) {
       throw new CommandFailure(CommandFailure.Kind.REFUSED, String.valueOf(e.getMessage()));
     } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package io.discovery.server.replica;
 
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
 import io.discovery.os.Failures;
 import io.discovery.raft.log.LogTasks;
@@ -16,15 +17,15 @@ import java.io.InputStream;
  * applied, because no server is left that could tell which ones were committed. Used by one thread.
  */
 public final class SurvivingState {
-  private final CatalogStateMachine stateMachine =
-      new CatalogStateMachine(Applier.STANDARD, (_, _, _, _, _) -> {});
+  private final CatalogStateMachine stateMachine;
 
   /**
    * Applies the log.
    *
    * @throws IOException if this version cannot apply an entry
    */
-  public SurvivingState(SurvivingLog log) throws IOException {
+  public SurvivingState(SurvivingLog log, Parts parts) throws IOException {
+    stateMachine = new CatalogStateMachine(() -> parts, (_, _, _, _, _) -> {});
     StoredSnapshot snapshot = log.snapshot();
     if (snapshot != null) {
       try (InputStream in = snapshot.open()) {

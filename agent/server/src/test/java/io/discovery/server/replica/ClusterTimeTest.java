@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.codec.CommandCodec;
 import io.discovery.raft.Message;
 import io.discovery.raft.Status;
 import io.discovery.raft.Timing;

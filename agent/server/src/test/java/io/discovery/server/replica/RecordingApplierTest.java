@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.discovery.backend.AppliedEntries;
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Origin;
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.codec.CommandCodec;
 import org.junit.jupiter.api.Test;
 
 class RecordingApplierTest {
@@ -19,7 +20,7 @@ class RecordingApplierTest {
     byte[] payload =
         CommandCodec.stamp(CommandCodec.encode(new Command.KvDeleteTree(""), ORIGIN), 1, stamp);
     var _ =
-        new RecordingApplier(entries, () -> OWN_CLOCK, () -> caughtUp)
+        new RecordingApplier(Parts.NONE, entries, () -> OWN_CLOCK, () -> caughtUp)
             .command(Snapshot.EMPTY, 1, payload);
     return entries.take().getFirst();
   }

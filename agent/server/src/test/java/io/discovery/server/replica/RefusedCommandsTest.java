@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.StateSizeLimit;
+import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.raft.RaftCore;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.log.ServerIdentity;

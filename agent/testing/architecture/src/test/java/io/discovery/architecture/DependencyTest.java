@@ -86,9 +86,20 @@ class DependencyTest {
   }
 
   @Test
+  void replicatedPartsDependOnlyOnTheCatalogAclsAndTheirMessages() {
+    dependsOnlyOn(
+        ModuleClasses.PARTS,
+        ModuleClasses.CATALOG,
+        ModuleClasses.ACL,
+        "io.discovery.*.wire..",
+        "io.discovery.document.shell");
+  }
+
+  @Test
   void theCoreOfNotificationsDependsOnlyOnTheCatalogRetriesAndTexts() {
     dependsOnlyOn(
         ModuleClasses.NOTIFY,
+        ModuleClasses.PARTS,
         ModuleClasses.CATALOG,
         ModuleClasses.RETRY,
         "io.discovery.document.shell",
@@ -97,12 +108,16 @@ class DependencyTest {
 
   @Test
   void theCoreOfTurnsDependsOnlyOnTheCatalog() {
-    dependsOnlyOn(ModuleClasses.ROLLING, ModuleClasses.CATALOG);
+    dependsOnlyOn(ModuleClasses.ROLLING, ModuleClasses.PARTS, ModuleClasses.CATALOG);
   }
 
   @Test
   void theCoreOfExternalChecksDependsOnlyOnTheCatalogAndTheLocalState() {
-    dependsOnlyOn(ModuleClasses.EXTERNAL, ModuleClasses.CATALOG, ModuleClasses.LOCALSTATE);
+    dependsOnlyOn(
+        ModuleClasses.EXTERNAL,
+        ModuleClasses.PARTS,
+        ModuleClasses.CATALOG,
+        ModuleClasses.LOCALSTATE);
   }
 
   @Test
@@ -128,8 +143,7 @@ class DependencyTest {
         ModuleClasses.DOCUMENT,
         ModuleClasses.CATALOG,
         ModuleClasses.FEDERATION,
-        ModuleClasses.ROLLING,
-        ModuleClasses.EXTERNAL,
+        ModuleClasses.PARTS,
         ModuleClasses.HISTORY);
   }
 
@@ -182,11 +196,7 @@ class DependencyTest {
   @Test
   void aMainPackageHasNoCycleWithItsSubpackages() {
     String[] leftOut = {
-      ModuleClasses.RAFT,
-      ModuleClasses.GOSSIP,
-      ModuleClasses.CATALOG,
-      ModuleClasses.SIMULATOR,
-      "io.discovery.agent.."
+      ModuleClasses.RAFT, ModuleClasses.GOSSIP, ModuleClasses.SIMULATOR, "io.discovery.agent.."
     };
     slices()
         .matching("io.discovery.(**)")

@@ -33,6 +33,7 @@ class DeterministicCoreTest {
     ModuleClasses.ROLLING,
     ModuleClasses.EXTERNAL,
     ModuleClasses.TIMELINE,
+    ModuleClasses.PARTS,
     ModuleClasses.HISTORY,
     ModuleClasses.SIMULATOR
   };

@@ -23,6 +23,7 @@ final class ModuleClasses {
   static final String ROLLING = "io.discovery.rolling.core..";
   static final String TIMELINE = "io.discovery.timeline.core..";
   static final String EXTERNAL = "io.discovery.external.core..";
+  static final String PARTS = "io.discovery.*.part..";
   static final String CLI = "io.discovery.cli..";
   static final String HISTORY = "io.discovery.history..";
   static final String SIMULATOR = "io.discovery.simulator..";

@@ -6,9 +6,7 @@ import io.discovery.localstate.CommandOutcome;
 import io.discovery.simulator.agents.ServerConnection;
 import io.discovery.simulator.world.RandomSource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +28,6 @@ final class AgentServerConnection implements ServerConnection {
   private final Cluster cluster;
   private final RandomSource random;
   private final Map<Long, Consumer<CommandOutcome>> callbacks = new HashMap<>();
-
-  /** The calls whose sender takes a conflict as a refusal. */
-  private final Set<Long> conditional = new HashSet<>();
 
   private long nextCall;
   private long cutUntil;
@@ -59,9 +54,6 @@ final class AgentServerConnection implements ServerConnection {
   public void submit(Command command, Consumer<CommandOutcome> callback) {
     long call = nextCall++;
     callbacks.put(call, callback);
-    if (command instanceof Command.External) {
-      conditional.add(call);
-    }
     if (!isCut()) {
       cluster.clientNetwork().send(slot, target, new Call.Write(call, command));
     }
@@ -86,7 +78,7 @@ final class AgentServerConnection implements ServerConnection {
 
   private void complete(long call, CommandOutcome outcome) {
     Consumer<CommandOutcome> callback = callbacks.remove(call);
-    conditional.remove(call);
+
     if (callback != null) {
       if (outcome instanceof CommandOutcome.Failed) {
         changeServer();
@@ -100,10 +92,6 @@ final class AgentServerConnection implements ServerConnection {
       complete(
           answer.number(),
           switch (answer) {
-            case Call.Applied applied
-                when applied.result() instanceof Command.Result.Conflict
-                    && conditional.contains(answer.number()) ->
-                new CommandOutcome.Refused("conflict");
             case Call.Applied applied ->
                 applied.result() instanceof Command.Result.Refused no
                     ? new CommandOutcome.Refused(no.why())

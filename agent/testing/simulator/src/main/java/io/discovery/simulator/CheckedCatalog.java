@@ -2,10 +2,12 @@ package io.discovery.simulator;
 
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
 import io.discovery.raft.Output;
 import io.discovery.raft.Status;
 import io.discovery.raft.persistent.Entry;
+import io.discovery.rolling.part.RollingPart;
 import io.discovery.server.consensus.StateMachine;
 import io.discovery.server.replica.Applier;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +19,11 @@ import java.util.List;
 
 /** Compares the entries and states of one process with the {@link CommittedHistory}. */
 final class CheckedCatalog implements Applier {
+  /** No simulated client takes a turn, but this part also follows the failures of nodes. */
+  static final Parts PARTS = Parts.of(List.of(new RollingPart()));
+
+  static final Snapshot EMPTY = Snapshot.EMPTY.with(PARTS);
+
   /** So few that a small state already has several parts. */
   private static final int PART_BYTES = 256;
 
@@ -41,6 +48,11 @@ final class CheckedCatalog implements Applier {
   void expect(long currentTerm, Output output) {
     term = currentTerm;
     committed = output.apply();
+  }
+
+  @Override
+  public Parts parts() {
+    return PARTS;
   }
 
   @Override

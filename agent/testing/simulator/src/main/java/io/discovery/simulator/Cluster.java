@@ -1,8 +1,8 @@
 package io.discovery.simulator;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.codec.CommandCodec;
 import io.discovery.raft.Limits;
 import io.discovery.raft.MemberChange;
 import io.discovery.raft.Message;
@@ -61,7 +61,7 @@ final class Cluster implements CommittedHistory.Watcher {
   private final Map<UUID, Server> byId = new HashMap<>();
   private boolean fragile;
   private long operatorPausedUntil;
-  private Snapshot saved = Snapshot.EMPTY;
+  private Snapshot saved = CheckedCatalog.EMPTY;
   private Runnable whenTorn = () -> {};
   private BiConsumer<Command, Snapshot> whenApplied = (_, _) -> {};
 
@@ -202,7 +202,7 @@ final class Cluster implements CommittedHistory.Watcher {
   @Override
   public void applied(Entry entry, Snapshot before, Snapshot after, Command.Result result) {
     if (kind.forwards()) {
-      Command command = CommandCodec.decode(entry.payload()).command();
+      Command command = CommandCodec.decode(entry.payload(), CheckedCatalog.PARTS).command();
       world.log(
           () ->
               "applied %d at %d: %s: %s"

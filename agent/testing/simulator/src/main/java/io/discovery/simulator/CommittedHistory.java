@@ -1,12 +1,12 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.SnapshotCodec;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.CommandCodec;
+import io.discovery.catalog.codec.SnapshotCodec;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Entry;
 import io.discovery.simulator.locks.LockChecker;
@@ -139,7 +139,7 @@ final class CommittedHistory {
 
   /** The state after the newest applied entry. */
   Snapshot newest() {
-    return appliedEntries.isEmpty() ? Snapshot.EMPTY : appliedEntries.getLast().after();
+    return appliedEntries.isEmpty() ? CheckedCatalog.EMPTY : appliedEntries.getLast().after();
   }
 
   /**
@@ -241,7 +241,7 @@ final class CommittedHistory {
       }
       case COMMAND -> {}
     }
-    CommandCodec.Stamped stamped = CommandCodec.decode(entry.payload());
+    CommandCodec.Stamped stamped = CommandCodec.decode(entry.payload(), CheckedCatalog.PARTS);
     if (entry.index() > appliedEntries.size()) {
       long value = Registers.valueIn(stamped.command());
       if (value != Registers.NO_VALUE) {
@@ -254,7 +254,7 @@ final class CommittedHistory {
   }
 
   private Snapshot after(long index) {
-    return index == 0 ? Snapshot.EMPTY : recorded(index).after();
+    return index == 0 ? CheckedCatalog.EMPTY : recorded(index).after();
   }
 
   /** Checks a state that a server has published or read from a snapshot. */

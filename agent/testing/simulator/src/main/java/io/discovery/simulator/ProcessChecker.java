@@ -1,6 +1,6 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.codec.CommandCodec;
 import io.discovery.raft.Input;
 import io.discovery.raft.Message;
 import io.discovery.raft.Output;
@@ -47,7 +47,7 @@ final class ProcessChecker implements ConsensusObserver, Transport {
   @Override
   public void proposed(byte[] payload) {
     if (server.cluster().kind() == Kind.LOCKS) {
-      long stamp = CommandCodec.decode(payload).clusterTime();
+      long stamp = CommandCodec.decode(payload, CheckedCatalog.PARTS).clusterTime();
       long applied = process.published().clusterTime();
       long now = server.world().now();
       // The caller is a stage of a future, which would hide a violation.

@@ -1,8 +1,8 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.Apply;
-import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.CommandCodec;
 import io.discovery.raft.Input;
 import io.discovery.raft.Output;
 import io.discovery.raft.Proposal;
@@ -151,11 +151,11 @@ final class RecoveryChecker {
   }
 
   private Snapshot state(SurvivingLog log) throws IOException {
-    Snapshot state = Snapshot.EMPTY;
+    Snapshot state = CheckedCatalog.EMPTY;
     StoredSnapshot snapshot = log.snapshot();
     if (snapshot != null) {
       try (InputStream in = snapshot.open()) {
-        state = CatalogSnapshots.read(in);
+        state = CatalogSnapshots.read(in, CheckedCatalog.PARTS);
         history.check(state);
       }
     }
@@ -173,7 +173,7 @@ final class RecoveryChecker {
         yield Apply.configured(state, entry.index(), level);
       }
       case COMMAND -> {
-        CommandCodec.Stamped c = CommandCodec.decode(entry.payload());
+        CommandCodec.Stamped c = CommandCodec.decode(entry.payload(), CheckedCatalog.PARTS);
         yield Apply.apply(state, entry.index(), c.clusterTime(), c.command()).next();
       }
     };

@@ -2,8 +2,8 @@ package io.discovery.simulator;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.history.Operation;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.StateStream;
 import io.discovery.history.Operation;
 import io.discovery.simulator.world.RandomSource;
 import java.io.ByteArrayOutputStream;

@@ -4,7 +4,7 @@ import io.discovery.backend.LeaderRetry;
 import io.discovery.backend.sessions.SessionKeeper;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateSizeLimit;
+import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.raft.RaftCore;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Settings;

@@ -51,10 +51,7 @@ final class Trace {
       case Command.SessionExpire _,
           Command.SessionDestroy _,
           Command.DeregisterNode _,
-          Command.Rolling _,
-          Command.Expected _,
-          Command.Fleet _,
-          Command.External _ ->
+          Command.Expected _ ->
           command.toString();
       default -> command.getClass().getSimpleName();
     };

@@ -1,9 +1,9 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.localstate.CommandOutcome;
 import io.discovery.localstate.Output;

@@ -1,15 +1,15 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.sessions.LockDelays;
 import io.discovery.catalog.sessions.Sessions;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.raft.Message;
 import io.discovery.raft.recovery.ClusterRecovery;
 import io.discovery.raft.recovery.SurvivingServer;
@@ -152,13 +152,9 @@ enum LockBug implements BugSeams {
             now.autopilot(),
             now.gossipKeys(),
             now.acl(),
-            now.git(),
-            now.alerts(),
             now.queries(),
-            now.rolling(),
-            now.external(),
             now.expected(),
-            now.fleet(),
+            now.parts(),
             now.upgraded(),
             now.restoring());
     return new ApplyResult(next, applied.result(), applied.changed());

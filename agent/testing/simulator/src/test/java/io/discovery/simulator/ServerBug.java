@@ -85,13 +85,9 @@ enum ServerBug implements BugSeams {
               applied.next().autopilot(),
               applied.next().gossipKeys(),
               applied.next().acl(),
-              applied.next().git(),
-              applied.next().alerts(),
               applied.next().queries(),
-              applied.next().rolling(),
-              applied.next().external(),
               applied.next().expected(),
-              applied.next().fleet(),
+              applied.next().parts(),
               applied.next().upgraded(),
               null);
       return new ApplyResult(next, applied.result(), applied.changed());
@@ -121,13 +117,9 @@ enum ServerBug implements BugSeams {
               applied.next().autopilot(),
               applied.next().gossipKeys(),
               applied.next().acl(),
-              applied.next().git(),
-              applied.next().alerts(),
               applied.next().queries(),
-              applied.next().rolling(),
-              applied.next().external(),
               applied.next().expected(),
-              applied.next().fleet(),
+              applied.next().parts(),
               applied.next().upgraded(),
               pending);
       return new ApplyResult(next, applied.result(), applied.changed());

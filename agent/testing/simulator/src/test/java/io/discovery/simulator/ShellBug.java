@@ -220,13 +220,9 @@ public enum ShellBug {
         state.autopilot(),
         state.gossipKeys(),
         state.acl(),
-        state.git(),
-        state.alerts(),
         state.queries(),
-        state.rolling(),
-        state.external(),
         state.expected(),
-        state.fleet(),
+        state.parts(),
         state.upgraded(),
         state.restoring());
   }

@@ -1,7 +1,6 @@
 package io.discovery.catalog.acl;
 
-import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.values.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,25 +33,9 @@ public record AclGrants(
     return new AclGrants(List.of(ids), List.of(), List.of(), List.of(), List.of());
   }
 
-  /** The grants that a command stores. */
-  public static AclGrants of(Command.Acl command) {
-    return switch (command) {
-      case Command.AclBootstrap c -> c.token().grants();
-      case Command.TokenCreate c -> c.token().grants();
-      case Command.TokenUpdate c -> c.grants();
-      case Command.RoleSet c -> c.role().grants();
-      case Command.TokenDelete _,
-          Command.PolicySet _,
-          Command.PolicyDelete _,
-          Command.RoleDelete _,
-          Command.DeclarePolicies _ ->
-          NONE;
-    };
-  }
-
   /**
    * Why a link is refused at this feature level; null if none is. It is no case of {@link
-   * FeatureLevel#since}, because an older log may contain such a link in a refused command.
+   * RequiredLevel#of}, because an older log may contain such a link in a refused command.
    */
   public @Nullable String refusalAt(int featureLevel) {
     return featureLevel < FeatureLevel.TEMPLATED_POLICIES
@@ -80,7 +63,7 @@ public record AclGrants(
     return all;
   }
 
-  int count() {
+  public int count() {
     return policies.size() + roles.size() + services.size() + nodes.size() + templates.size();
   }
 

@@ -4,10 +4,10 @@ import io.discovery.catalog.wire.AclWire;
 import java.util.List;
 
 /** Converts policies, roles and tokens to and from the messages of {@code acl.proto}. */
-final class AclModelCodec {
+public final class AclModelCodec {
   private AclModelCodec() {}
 
-  static AclWire.Policy encode(AclPolicy p) {
+  public static AclWire.Policy encode(AclPolicy p) {
     var m =
         AclWire.Policy.newBuilder()
             .setId(p.id())
@@ -32,7 +32,7 @@ final class AclModelCodec {
     return m.build();
   }
 
-  static AclWire.Role encode(AclRole r) {
+  public static AclWire.Role encode(AclRole r) {
     return AclWire.Role.newBuilder()
         .setId(r.id())
         .setName(r.name())
@@ -41,7 +41,7 @@ final class AclModelCodec {
         .build();
   }
 
-  static AclWire.Token encode(AclToken t) {
+  public static AclWire.Token encode(AclToken t) {
     return AclWire.Token.newBuilder()
         .setAccessorId(t.accessorId())
         .setSecretHash(t.secretHash())
@@ -53,7 +53,7 @@ final class AclModelCodec {
         .build();
   }
 
-  static AclWire.Grants encode(AclGrants g) {
+  public static AclWire.Grants encode(AclGrants g) {
     var m = AclWire.Grants.newBuilder().addAllPolicies(g.policies()).addAllRoles(g.roles());
     for (AclGrants.ServiceIdentity s : g.services()) {
       m.addServices(
@@ -74,13 +74,13 @@ final class AclModelCodec {
     return m.build();
   }
 
-  static AclWire.Declaration encode(String server, List<AclPolicy> policies) {
+  public static AclWire.Declaration encode(String server, List<AclPolicy> policies) {
     var m = AclWire.Declaration.newBuilder().setServer(server);
     policies.forEach(each -> m.addPolicies(encode(each)));
     return m.build();
   }
 
-  static AclPolicy decode(AclWire.Policy m) {
+  public static AclPolicy decode(AclWire.Policy m) {
     return new AclPolicy(
         m.getId(),
         m.getName(),
@@ -101,11 +101,11 @@ final class AclModelCodec {
         AclRule.Level.valueOf(m.getLevel()));
   }
 
-  static AclRole decode(AclWire.Role m) {
+  public static AclRole decode(AclWire.Role m) {
     return new AclRole(m.getId(), m.getName(), m.getDescription(), decode(m.getGrants()));
   }
 
-  static AclToken decode(AclWire.Token m) {
+  public static AclToken decode(AclWire.Token m) {
     return new AclToken(
         m.getAccessorId(),
         m.getSecretHash(),
@@ -116,7 +116,7 @@ final class AclModelCodec {
         m.getExpiresAt());
   }
 
-  static AclGrants decode(AclWire.Grants m) {
+  public static AclGrants decode(AclWire.Grants m) {
     return new AclGrants(
         m.getPoliciesList(),
         m.getRolesList(),
@@ -134,7 +134,7 @@ final class AclModelCodec {
         AclTemplate.valueOf(m.getTemplate()), m.getName(), m.getDatacentersList());
   }
 
-  static List<AclPolicy> decode(AclWire.Declaration m) {
+  public static List<AclPolicy> decode(AclWire.Declaration m) {
     return m.getPoliciesList().stream().map(AclModelCodec::decode).toList();
   }
 }

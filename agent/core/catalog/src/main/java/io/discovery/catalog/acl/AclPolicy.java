@@ -1,6 +1,6 @@
 package io.discovery.catalog.acl;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.FoldedNames;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -78,7 +78,7 @@ public record AclPolicy(
         fileId(name), name, description, text, rules, List.of(), certificates, file);
   }
 
-  static String fileId(String name) {
+  public static String fileId(String name) {
     String hex = AclToken.hash("policy " + FoldedNames.fold(name));
     return new UUID(
             HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32))
@@ -90,7 +90,7 @@ public record AclPolicy(
     return !file.isEmpty();
   }
 
-  static AclPolicy management() {
+  public static AclPolicy management() {
     return builtIn(
         MANAGEMENT_ID,
         "global-management",

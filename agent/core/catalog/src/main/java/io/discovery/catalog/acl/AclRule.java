@@ -1,6 +1,6 @@
 package io.discovery.catalog.acl;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.FoldedNames;
 import java.util.List;
 
 /**

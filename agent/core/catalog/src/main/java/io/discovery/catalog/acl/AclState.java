@@ -1,17 +1,13 @@
 package io.discovery.catalog.acl;
 
-import io.discovery.catalog.Command;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -86,7 +82,7 @@ public record AclState(
     return stored == null && name.equalsIgnoreCase(AclPolicy.READ_ONLY_NAME) ? READ_ONLY : stored;
   }
 
-  @Nullable Versioned<AclPolicy> storedPolicyByName(String name) {
+  public @Nullable Versioned<AclPolicy> storedPolicyByName(String name) {
     return policies.values().stream()
         .filter(each -> each.value().name().equalsIgnoreCase(name))
         .min(Comparator.comparing(each -> each.value().isFromFile()))
@@ -157,21 +153,5 @@ public record AclState(
   public List<AclPolicy> declaredBy(String server) {
     Versioned<List<AclPolicy>> declared = declarations.get(server);
     return declared == null ? List.of() : declared.value();
-  }
-
-  /** Whether the command would change nothing. */
-  public boolean isDeclared(Command.DeclarePolicies command) {
-    return declarationAfter(command).equals(declaredBy(command.server()));
-  }
-
-  /** The server's declaration after the command, in the order of ids. */
-  List<AclPolicy> declarationAfter(Command.DeclarePolicies command) {
-    Set<String> broken = new HashSet<>(command.brokenFiles());
-    Map<String, AclPolicy> next = new TreeMap<>();
-    declaredBy(command.server()).stream()
-        .filter(each -> broken.contains(each.file()))
-        .forEach(each -> next.put(each.id(), each));
-    command.policies().forEach(each -> next.put(each.id(), each));
-    return List.copyOf(next.values());
   }
 }

@@ -1,7 +1,7 @@
 package io.discovery.catalog.acl;
 
 import com.google.protobuf.MessageLite;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.Versioned;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +11,7 @@ import org.pcollections.PSortedMap;
  * Derives an {@link AclState} from another, and maintains its size and its index of hashes. A null
  * entry removes.
  */
-final class AclStateBuilder {
+public final class AclStateBuilder {
   /** Approximate cost of an entry's objects and tree nodes, bytes. */
   private static final int ENTRY_BYTES = 384;
 
@@ -25,7 +25,7 @@ final class AclStateBuilder {
   private PSortedMap<String, Versioned<List<AclPolicy>>> declarations;
   private long bytes;
 
-  AclStateBuilder(AclState from) {
+  public AclStateBuilder(AclState from) {
     policies = from.policies();
     roles = from.roles();
     tokens = from.tokens();
@@ -34,15 +34,15 @@ final class AclStateBuilder {
     bytes = from.bytes();
   }
 
-  void policy(String id, @Nullable Versioned<AclPolicy> entry) {
+  public void policy(String id, @Nullable Versioned<AclPolicy> entry) {
     policies = set(policies, id, entry, AclModelCodec::encode);
   }
 
-  void role(String id, @Nullable Versioned<AclRole> entry) {
+  public void role(String id, @Nullable Versioned<AclRole> entry) {
     roles = set(roles, id, entry, AclModelCodec::encode);
   }
 
-  void token(String accessorId, @Nullable Versioned<AclToken> entry) {
+  public void token(String accessorId, @Nullable Versioned<AclToken> entry) {
     Versioned<AclToken> old = tokens.get(accessorId);
     if (old != null) {
       accessors = accessors.minus(old.value().secretHash());
@@ -53,19 +53,19 @@ final class AclStateBuilder {
     tokens = set(tokens, accessorId, entry, AclModelCodec::encode);
   }
 
-  void declaration(String server, @Nullable Versioned<List<AclPolicy>> entry) {
+  public void declaration(String server, @Nullable Versioned<List<AclPolicy>> entry) {
     declarations = set(declarations, server, entry, all -> AclModelCodec.encode(server, all));
   }
 
-  boolean hasAccessor(String accessorId) {
+  public boolean hasAccessor(String accessorId) {
     return tokens.containsKey(accessorId);
   }
 
-  boolean hasSecret(String hash) {
+  public boolean hasSecret(String hash) {
     return accessors.containsKey(hash);
   }
 
-  AclState build(long index, long bootstrapIndex) {
+  public AclState build(long index, long bootstrapIndex) {
     return new AclState(
         index, bootstrapIndex, policies, roles, tokens, accessors, declarations, bytes);
   }

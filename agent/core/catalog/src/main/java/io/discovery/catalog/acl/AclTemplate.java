@@ -1,8 +1,8 @@
 package io.discovery.catalog.acl;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.acl.AclRule.Level;
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.values.FoldedNames;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.discovery.catalog.acl;
 
-import io.discovery.catalog.Sha256;
+import io.discovery.catalog.values.Sha256;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -30,7 +30,7 @@ public record AclToken(
   public static final String LOCAL_SECRET = "local";
 
   /** Its hash is a literal, so that an agent without ACLs loads no security provider at start. */
-  static final AclToken ANONYMOUS =
+  public static final AclToken ANONYMOUS =
       new AclToken(
           ANONYMOUS_ID,
           "2f183a4e64493af3f377f745eda502363cd3e7ef6e4d266d444758de0a85fcc8",

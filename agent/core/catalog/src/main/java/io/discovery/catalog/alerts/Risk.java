@@ -1,9 +1,9 @@
 package io.discovery.catalog.alerts;
 
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.FeatureLevel;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -1,9 +1,6 @@
 /**
- * Open incidents, and the notifications that are not delivered yet.
- *
- * <p>Begin reading with {@link io.discovery.catalog.alerts.AlertState}, which also applies the
- * {@link io.discovery.catalog.AlertCommands}. The feature {@code notify} decides when an {@link
- * io.discovery.catalog.alerts.Incident} begins, and delivers its messages.
+ * What the catalog says about notifications: the contacts of a service, and the checks by which an
+ * agent reports its own faults. The feature {@code notify} reads them.
  */
 @NullMarked
 package io.discovery.catalog.alerts;

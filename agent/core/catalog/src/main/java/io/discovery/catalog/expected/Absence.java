@@ -1,16 +1,16 @@
 package io.discovery.catalog.expected;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.StateSize;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.EntrySize;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.InstanceState;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -41,7 +41,7 @@ public record Absence(
   public static final long STOPPED_MILLIS = 3_600_000;
 
   /** How long a reinstalled machine may take to declare it again: two runs of Puppet, ms. */
-  static final long REINSTALL_MILLIS = 3_600_000;
+  public static final long REINSTALL_MILLIS = 3_600_000;
 
   public Absence {
     checks = List.copyOf(checks);
@@ -79,7 +79,7 @@ public record Absence(
     return inMaintenance() ? InstanceState.OUT_OF_SERVICE : InstanceState.ABSENT;
   }
 
-  static boolean isMaintenance(Check check) {
+  public static boolean isMaintenance(Check check) {
     return check.id().equals(Check.NODE_MAINTENANCE)
         || check.id().startsWith(Check.SERVICE_MAINTENANCE);
   }
@@ -106,7 +106,7 @@ public record Absence(
   }
 
   /** The checks that an absence keeps. */
-  static List<Check> checksOf(NodeEntry on, String serviceId) {
+  public static List<Check> checksOf(NodeEntry on, String serviceId) {
     return on.checks().values().stream()
         .map(Versioned::value)
         .filter(c -> c.serviceId().isEmpty() || c.serviceId().equals(serviceId))
@@ -128,7 +128,7 @@ public record Absence(
         .toList();
   }
 
-  Absence reinstalled(long now) {
+  public Absence reinstalled(long now) {
     return new Absence(
         node,
         service,
@@ -140,7 +140,7 @@ public record Absence(
         stopped);
   }
 
-  Absence withoutChecks(Predicate<Check> dropped) {
+  public Absence withoutChecks(Predicate<Check> dropped) {
     return new Absence(
         node,
         service,
@@ -153,7 +153,7 @@ public record Absence(
   }
 
   /** Its agent runs again, so the maintenance from before no longer says anything. */
-  Absence refused() {
+  public Absence refused() {
     return new Absence(
             node,
             service,
@@ -166,14 +166,14 @@ public record Absence(
         .withoutChecks(Absence::isMaintenance);
   }
 
-  Absence released() {
+  public Absence released() {
     return new Absence(
         node, service, cause, sinceMillis, untilMillis, checks, declared, /* stopped= */ false);
   }
 
   long bytes() {
     return Stream.concat(Stream.<Object>of(node, service), checks.stream())
-        .mapToLong(each -> StateSize.bytes(unversioned(each)))
+        .mapToLong(each -> EntrySize.bytes(unversioned(each)))
         .sum();
   }
 }

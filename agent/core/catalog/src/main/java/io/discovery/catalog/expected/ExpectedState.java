@@ -1,8 +1,8 @@
 package io.discovery.catalog.expected;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.registry.InstanceKey;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The record of expected instances. The keys are folded names. Read it with {@link Expectations}.
+ * The record of expected instances. The keys are folded names. Read it with {@code Expectations}.
  *
  * @param plans of registered nodes, so the size of the registry limits them
  * @param absences those of a reinstalled machine may still be registered
@@ -36,10 +36,10 @@ public record ExpectedState(
           TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), TreePMap.empty(), 0, 0);
 
   /** Most memory of the absences: some 10,000 usual instances, bytes. */
-  static final long MAX_BYTES = 16L << 20;
+  public static final long MAX_BYTES = 16L << 20;
 
   /** Most removals: as many as there can be absences. */
-  static final int MAX_REMOVALS = 10_000;
+  public static final int MAX_REMOVALS = 10_000;
 
   public ExpectedState at(long changed) {
     return new ExpectedState(plans, absences, byService, removals, bytes, changed);
@@ -86,19 +86,19 @@ public record ExpectedState(
         .orElse(Long.MAX_VALUE);
   }
 
-  MachinePlan plan(String node) {
+  public MachinePlan plan(String node) {
     return plans.getOrDefault(FoldedNames.fold(node), MachinePlan.NONE);
   }
 
-  List<Absence> absencesOn(String node) {
+  public List<Absence> absencesOn(String node) {
     return onNode(absences, node);
   }
 
-  boolean hasDeclaredAbsence(String node) {
+  public boolean hasDeclaredAbsence(String node) {
     return absencesOn(node).stream().anyMatch(Absence::declared);
   }
 
-  List<Absence> absencesOf(String service) {
+  public List<Absence> absencesOf(String service) {
     PSortedSet<InstanceKey> keys = byService.get(FoldedNames.fold(service));
     return keys == null
         ? List.of()
@@ -107,7 +107,7 @@ public record ExpectedState(
             .toList();
   }
 
-  List<Removal> removalsOn(String node) {
+  public List<Removal> removalsOn(String node) {
     return onNode(removals, node);
   }
 
@@ -122,7 +122,7 @@ public record ExpectedState(
     return found;
   }
 
-  ExpectedState with(String node, MachinePlan plan) {
+  public ExpectedState with(String node, MachinePlan plan) {
     if (plan.equals(plan(node))) {
       return this;
     }
@@ -136,7 +136,7 @@ public record ExpectedState(
         index);
   }
 
-  ExpectedState plus(Absence added) {
+  public ExpectedState plus(Absence added) {
     InstanceKey key = added.key();
     ExpectedState rest = withoutAbsence(key);
     String service = FoldedNames.fold(added.service().name());
@@ -150,7 +150,7 @@ public record ExpectedState(
         index);
   }
 
-  ExpectedState withoutAbsence(InstanceKey key) {
+  public ExpectedState withoutAbsence(InstanceKey key) {
     Absence old = absences.get(key);
     if (old == null) {
       return this;
@@ -166,12 +166,12 @@ public record ExpectedState(
         index);
   }
 
-  ExpectedState plus(Removal added) {
+  public ExpectedState plus(Removal added) {
     return new ExpectedState(
         plans, absences, byService, removals.plus(added.key(), added), bytes, index);
   }
 
-  ExpectedState withoutRemoval(InstanceKey key) {
+  public ExpectedState withoutRemoval(InstanceKey key) {
     return removals.containsKey(key)
         ? new ExpectedState(plans, absences, byService, removals.minus(key), bytes, index)
         : this;

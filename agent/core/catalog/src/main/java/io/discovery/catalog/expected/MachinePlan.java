@@ -16,17 +16,17 @@ public record MachinePlan(
     long stopsUntil,
     long retiresUntil,
     String author) {
-  static final MachinePlan NONE = new MachinePlan(TreePMap.empty(), false, 0, 0, "");
+  public static final MachinePlan NONE = new MachinePlan(TreePMap.empty(), false, 0, 0, "");
 
-  MachinePlan declaring(PSortedMap<String, String> services, boolean isAutoscaled) {
+  public MachinePlan declaring(PSortedMap<String, String> services, boolean isAutoscaled) {
     return new MachinePlan(services, isAutoscaled, stopsUntil, retiresUntil, author);
   }
 
-  MachinePlan stopping(long until) {
+  public MachinePlan stopping(long until) {
     return new MachinePlan(declared, autoscaled, until, retiresUntil, author);
   }
 
-  MachinePlan retiring(long until, String by) {
+  public MachinePlan retiring(long until, String by) {
     return new MachinePlan(declared, autoscaled, stopsUntil, until, by);
   }
 }

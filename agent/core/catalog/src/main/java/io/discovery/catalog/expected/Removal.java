@@ -1,7 +1,7 @@
 package io.discovery.catalog.expected;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.InstanceKey;
+import io.discovery.catalog.values.FoldedNames;
 
 /**
  * Why an instance or a machine is no longer expected.
@@ -21,7 +21,7 @@ public record Removal(
     long millis,
     boolean unreported) {
   /** How long it is kept: longer than an outage of the servers delays a notification, ms. */
-  static final long KEPT_MILLIS = 86_400_000;
+  public static final long KEPT_MILLIS = 86_400_000;
 
   /** Snapshots contain the names. */
   public enum Reason {
@@ -35,13 +35,13 @@ public record Removal(
     RENAMED
   }
 
-  Removal(
+  public Removal(
       String node, String serviceId, String service, Reason reason, String author, long millis) {
     this(node, serviceId, service, reason, author, millis, false);
   }
 
   /** The same removal, which is unreported if it is wanted and of a declared instance. */
-  Removal declared(boolean isDeclared) {
+  public Removal declared(boolean isDeclared) {
     boolean isWanted = reason == Reason.RETIRED || reason == Reason.WITHDRAWN;
     return new Removal(node, serviceId, service, reason, author, millis, isDeclared && isWanted);
   }

@@ -5,8 +5,8 @@
  *
  * <p>Agents and Puppet say which instances are declared. The log entry that removes a node also
  * records its absent instances, so no reader sees an instance that is neither registered nor
- * absent. Readers begin with {@link io.discovery.catalog.expected.Expectations}; the rules begin in
- * {@link io.discovery.catalog.expected.ExpectedChange}.
+ * absent. Readers begin with {@link io.discovery.catalog.Expectations}; the rules begin in {@link
+ * io.discovery.catalog.change.expected.ExpectedChange}.
  *
  * <p>The ids that the report processor {@code discovery_expected} stores count as declared, and
  * retiring a machine deletes that key. A restore brings back the record of the snapshot, and

@@ -1,6 +1,6 @@
 package io.discovery.catalog.fleet;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.FoldedNames;
 
 /**
  * A question for a service that an agent has answered. Names are folded.

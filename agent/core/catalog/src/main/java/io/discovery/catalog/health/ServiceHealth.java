@@ -1,15 +1,14 @@
 package io.discovery.catalog.health;
 
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.expected.Absence;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.InstanceState;
-import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -46,6 +45,12 @@ public record ServiceHealth(List<Member> members) {
     }
   }
 
+  /** The state of a part that drains instances in order to change them. */
+  public interface Repairs {
+    /** Whether it changes an instance that had failed before. */
+    boolean isRepairing(String node, String serviceId);
+  }
+
   public ServiceHealth {
     members = List.copyOf(members);
   }
@@ -61,7 +66,7 @@ public record ServiceHealth(List<Member> members) {
     List<Member> members = new ArrayList<>();
     for (Instance each : registered) {
       InstanceState found = InstanceState.of(each, onlyPassing);
-      if (found == InstanceState.OUT_OF_SERVICE && isInRepair(each, state.rolling())) {
+      if (found == InstanceState.OUT_OF_SERVICE && isInRepair(each, state)) {
         found = InstanceState.IN_REPAIR;
       }
       members.add(new Member(each, found, selection.selects(each), null));
@@ -73,7 +78,7 @@ public record ServiceHealth(List<Member> members) {
   }
 
   /** Puppet's turn drains a failed instance, too, which does not make its failure planned. */
-  private static boolean isInRepair(Instance instance, RollingState rolling) {
+  private static boolean isInRepair(Instance instance, Snapshot state) {
     String id = instance.service().value().id();
     List<Check> critical =
         instance.checks().stream()
@@ -82,12 +87,10 @@ public record ServiceHealth(List<Member> members) {
             .toList();
     return !critical.isEmpty()
         && critical.stream().noneMatch(Check::isPlanned)
-        && rolling.of(instance.node().value().name()).turns().stream()
-            .filter(turn -> turn.state().holds() && turn.isChange())
-            .anyMatch(
-                turn ->
-                    turn.instances().containsKey(id)
-                        && !turn.request().run().served().contains(id));
+        && state
+            .parts()
+            .find(Repairs.class, (_, _) -> false)
+            .isRepairing(instance.node().value().name(), id);
   }
 
   public State state() {

@@ -1,7 +1,7 @@
 package io.discovery.catalog.kv;
 
-import io.discovery.catalog.SortedMaps;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.SortedMaps;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,5 +114,11 @@ public record KvStore(
     PSortedSet<String> left =
         held.getOrDefault(session, TreePSet.empty()).minus(entry.value().key());
     return left.isEmpty() ? held.minus(session) : held.plus(session, left);
+  }
+
+  /** Whether the store would be larger with this value for the key. */
+  public boolean growsBy(String key, byte[] value) {
+    Versioned<KvEntry> old = find(key);
+    return old == null || value.length > old.value().value().length;
   }
 }

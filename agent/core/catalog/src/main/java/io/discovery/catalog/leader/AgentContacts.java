@@ -1,14 +1,14 @@
 package io.discovery.catalog.leader;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.SerfHealth;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.RefusedFailure;
+import io.discovery.catalog.values.FoldedNames;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

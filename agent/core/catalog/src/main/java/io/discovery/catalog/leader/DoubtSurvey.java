@@ -1,12 +1,12 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.SerfHealth;
+import io.discovery.catalog.values.FeatureLevel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.values.FeatureLevel;
 import java.time.Duration;
 
 /**

@@ -1,11 +1,11 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.leader.Evidence.Question;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.SerfHealth;
+import io.discovery.catalog.values.FoldedNames;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.discovery.catalog.leader;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.leader.Evidence.Question;
 import io.discovery.catalog.leader.Reconciliation.Input;
 import io.discovery.catalog.registry.SerfHealth;
+import io.discovery.catalog.values.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

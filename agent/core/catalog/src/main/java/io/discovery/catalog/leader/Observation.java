@@ -1,12 +1,12 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.leader.Evidence.Question;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.Input;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.FoldedNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

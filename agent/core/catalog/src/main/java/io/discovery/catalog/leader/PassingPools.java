@@ -1,13 +1,13 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

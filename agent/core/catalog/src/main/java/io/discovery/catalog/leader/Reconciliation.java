@@ -1,9 +1,7 @@
 package io.discovery.catalog.leader;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -11,6 +9,8 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.SerfHealth;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,6 @@
 package io.discovery.catalog.leader;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -11,6 +9,8 @@ import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.discovery.catalog.leader;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.catalog.sessions.Sessions;
+import io.discovery.catalog.values.Versioned;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.discovery.catalog.mirror;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Mirrored;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.values.Versioned;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

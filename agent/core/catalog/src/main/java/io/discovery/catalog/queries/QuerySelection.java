@@ -1,14 +1,14 @@
 package io.discovery.catalog.queries;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.KnownDatacenter;
-import io.discovery.catalog.SortedMaps;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.KnownDatacenter;
+import io.discovery.catalog.values.SortedMaps;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;

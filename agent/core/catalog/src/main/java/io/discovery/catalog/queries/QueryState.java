@@ -1,9 +1,8 @@
 package io.discovery.catalog.queries;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.ReindexedState;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.sessions.Sessions;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -91,7 +90,7 @@ public record QueryState(
   }
 
   /** Adds or replaces a query. */
-  QueryState plus(Versioned<PreparedQuery> stored, PSortedMap<String, String> declaredBy) {
+  public QueryState plus(Versioned<PreparedQuery> stored, PSortedMap<String, String> declaredBy) {
     PreparedQuery query = stored.value();
     String id = query.id();
     QueryState rest = minus(id);
@@ -103,7 +102,7 @@ public record QueryState(
         declaredBy.isEmpty() ? rest.declarations : rest.declarations.plus(id, declaredBy));
   }
 
-  QueryState minus(String id) {
+  public QueryState minus(String id) {
     Versioned<PreparedQuery> stored = byId.get(id);
     if (stored == null) {
       return this;
@@ -118,7 +117,7 @@ public record QueryState(
   }
 
   /** The ids of the queries that end with a session. */
-  List<String> boundTo(String session) {
+  public List<String> boundTo(String session) {
     // '0' is the character after the slash.
     return List.copyOf(bound.subMap(session + "/", session + "0").values());
   }
@@ -133,7 +132,7 @@ public record QueryState(
     for (Versioned<PreparedQuery> each : byId.values()) {
       PreparedQuery query = each.value();
       if (query.session().isEmpty() || sessions.find(query.session()) != null) {
-        next = next.plus(ReindexedState.reindexed(each, at), declarationsOf(query.id()));
+        next = next.plus(each.writtenAt(at), declarationsOf(query.id()));
       }
     }
     return next;

@@ -4,7 +4,7 @@
  * <p>Begin reading with {@link io.discovery.catalog.queries.PreparedQuery}, then {@link
  * io.discovery.catalog.queries.QuerySelection}, which selects its instances. {@link
  * io.discovery.catalog.queries.QueryState} resolves a name to a query. {@link
- * io.discovery.catalog.queries.QueryChange} applies the {@link io.discovery.catalog.QueryCommands},
+ * io.discovery.catalog.change.QueryChange} applies the {@link io.discovery.catalog.QueryCommands},
  * and deletes a query when its session ends.
  */
 @NullMarked

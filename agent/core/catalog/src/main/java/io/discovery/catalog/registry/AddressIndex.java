@@ -1,8 +1,8 @@
 package io.discovery.catalog.registry;
 
-import io.discovery.catalog.Addresses;
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.Addresses;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ public record AddressIndex(PSortedSet<Entry> entries) {
   }
 
   /** The entries of a node. */
-  static List<Entry> entries(Node of) {
+  public static List<Entry> entries(Node of) {
     List<Entry> found = new ArrayList<>();
     InstanceKey key = new InstanceKey(FoldedNames.fold(of.name()), "");
     found.add(new Entry(Addresses.fold(of.address()), false, false, key));
@@ -83,7 +83,7 @@ public record AddressIndex(PSortedSet<Entry> entries) {
    *
    * @param node folded name of its node
    */
-  static List<Entry> entries(String node, Service of) {
+  public static List<Entry> entries(String node, Service of) {
     List<Entry> found = new ArrayList<>();
     InstanceKey key = new InstanceKey(node, of.id());
     if (!of.address().isEmpty()) {
@@ -98,11 +98,11 @@ public record AddressIndex(PSortedSet<Entry> entries) {
     return found;
   }
 
-  AddressIndex plus(List<Entry> added) {
+  public AddressIndex plus(List<Entry> added) {
     return added.isEmpty() ? this : new AddressIndex(entries.plusAll(added));
   }
 
-  AddressIndex minus(List<Entry> removed) {
+  public AddressIndex minus(List<Entry> removed) {
     return removed.isEmpty() ? this : new AddressIndex(entries.minusAll(removed));
   }
 

@@ -1,7 +1,7 @@
 package io.discovery.catalog.registry;
 
-import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.refusal.ReleasedTexts;
+import io.discovery.catalog.values.FeatureLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +49,9 @@ public record Check(
 
   /** Id of the check for the health of a node's agent; Consul uses the same name. */
   public static final String SERF_HEALTH = "serfHealth";
+
+  /** The author of the drains of turns, by which they are known also after a restart. */
+  public static final String TURN_AUTHOR = "discovery rolling";
 
   /** Id of the check of a node in maintenance. */
   public static final String NODE_MAINTENANCE = "_node_maintenance";
@@ -173,5 +176,10 @@ public record Check(
   /** Whether it stands for a decision of an operator or of the agent, and measures nothing. */
   public boolean isPlanned() {
     return type.equals(MAINTENANCE) || type.equals(ANNOUNCEMENT) || type.equals(WEIGHT);
+  }
+
+  /** Whether a turn has set this check to drain an instance. */
+  public boolean isDrainOfTurn() {
+    return decided().drains() && decided().author().equals(TURN_AUTHOR);
   }
 }

@@ -1,6 +1,6 @@
 package io.discovery.catalog.registry;
 
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.Versioned;
 import java.util.List;
 
 /**

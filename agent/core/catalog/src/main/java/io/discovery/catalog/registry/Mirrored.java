@@ -1,7 +1,7 @@
 package io.discovery.catalog.registry;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.refusal.ReleasedTexts;
+import io.discovery.catalog.values.Versioned;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,7 +1,6 @@
 package io.discovery.catalog.registry;
 
-import io.discovery.catalog.StateSize;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.Versioned;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -13,7 +12,7 @@ import org.pcollections.TreePMap;
  * @param checks by id
  * @param index last change of the node, its services or its checks, but not of its coordinate
  * @param coordinate its coordinate, if known
- * @param bytes approximate memory of the node, its services and checks ({@link StateSize}). It is
+ * @param bytes approximate memory of the node, its services and checks ({@link EntrySize}). It is
  *     updated with each change, because a node can have thousands of services.
  */
 public record NodeEntry(
@@ -24,17 +23,17 @@ public record NodeEntry(
     @Nullable NodeCoordinate coordinate,
     long bytes) {
 
-  static NodeEntry fresh(Versioned<Node> node, long index) {
+  public static NodeEntry fresh(Versioned<Node> node, long index) {
     return new NodeEntry(
-        node, TreePMap.empty(), TreePMap.empty(), index, null, StateSize.bytes(node));
+        node, TreePMap.empty(), TreePMap.empty(), index, null, EntrySize.bytes(node));
   }
 
-  NodeEntry withNode(Versioned<Node> next, long at) {
+  public NodeEntry withNode(Versioned<Node> next, long at) {
     return new NodeEntry(next, services, checks, at, coordinate, sizeWith(node, next));
   }
 
   /** Adds the service, or replaces the one with its id. */
-  NodeEntry withService(Versioned<Service> next, long at) {
+  public NodeEntry withService(Versioned<Service> next, long at) {
     String id = next.value().id();
     long size = sizeWith(services.get(id), next);
     return new NodeEntry(node, services.plus(id, next), checks, at, coordinate, size);
@@ -46,7 +45,7 @@ public record NodeEntry(
   }
 
   /** Adds the check, or replaces the one with its id. */
-  NodeEntry withCheck(Versioned<Check> next, long at) {
+  public NodeEntry withCheck(Versioned<Check> next, long at) {
     String id = next.value().id();
     long size = sizeWith(checks.get(id), next);
     return new NodeEntry(node, services, checks.plus(id, next), at, coordinate, size);
@@ -62,6 +61,6 @@ public record NodeEntry(
   }
 
   private long sizeWith(@Nullable Versioned<?> before, @Nullable Versioned<?> after) {
-    return bytes + StateSize.bytes(after) - StateSize.bytes(before);
+    return bytes + EntrySize.bytes(after) - EntrySize.bytes(before);
   }
 }

@@ -1,7 +1,7 @@
 package io.discovery.catalog.registry;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.util.List;
 
 /**

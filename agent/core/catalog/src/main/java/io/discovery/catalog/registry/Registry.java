@@ -1,7 +1,7 @@
 package io.discovery.catalog.registry;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.discovery.catalog.registry;
 
-import io.discovery.catalog.SortedMaps;
+import io.discovery.catalog.values.SortedMaps;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

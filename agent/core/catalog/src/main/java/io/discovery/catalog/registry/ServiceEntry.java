@@ -10,15 +10,15 @@ import org.pcollections.TreePSet;
  * @param index last change of an instance, of its node, or of a check that applies to it
  */
 public record ServiceEntry(String name, PSortedSet<InstanceKey> instances, long index) {
-  static ServiceEntry fresh(String name) {
+  public static ServiceEntry fresh(String name) {
     return new ServiceEntry(name, TreePSet.empty(), 0);
   }
 
-  ServiceEntry plus(InstanceKey key, long at) {
+  public ServiceEntry plus(InstanceKey key, long at) {
     return new ServiceEntry(name, instances.plus(key), at);
   }
 
-  ServiceEntry minus(InstanceKey key, long at) {
+  public ServiceEntry minus(InstanceKey key, long at) {
     return new ServiceEntry(name, instances.minus(key), at);
   }
 

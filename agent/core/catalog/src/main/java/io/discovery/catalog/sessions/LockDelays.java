@@ -47,7 +47,7 @@ public record LockDelays(PSortedMap<String, Long> until, PSortedSet<End> ends) {
   /**
    * Converts to another time: what is left of a delay at {@code then} is left of it at {@code now}.
    */
-  LockDelays moved(long then, long now) {
+  public LockDelays moved(long then, long now) {
     LockDelays moved = EMPTY;
     for (End end : at(then).ends) {
       moved = moved.plus(end.key(), now + Math.min(end.at() - then, MAX_MILLIS));
@@ -56,7 +56,7 @@ public record LockDelays(PSortedMap<String, Long> until, PSortedSet<End> ends) {
   }
 
   /** The delays of both; for a key that is in both, the later end. */
-  LockDelays plus(LockDelays others) {
+  public LockDelays plus(LockDelays others) {
     LockDelays all = this;
     for (End end : others.ends) {
       all = all.plus(end.key(), end.at());

@@ -83,7 +83,7 @@ public record Session(
   }
 
   /** For how long the keys that it held cannot be locked, ms, rounded up. */
-  long lockDelayMillis() {
+  public long lockDelayMillis() {
     Duration counted = lockDelay.compareTo(MAX_LOCK_DELAY) > 0 ? MAX_LOCK_DELAY : lockDelay;
     return counted.plusNanos(999_999).toMillis();
   }

@@ -1,7 +1,7 @@
 package io.discovery.catalog.sessions;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +91,7 @@ public record Sessions(
         floor);
   }
 
-  Sessions minus(Session session, long at) {
+  public Sessions minus(Session session, long at) {
     String node = FoldedNames.fold(session.node());
     OnNode left = onNodes.getOrDefault(node, OnNode.EMPTY).minus(session);
     return new Sessions(

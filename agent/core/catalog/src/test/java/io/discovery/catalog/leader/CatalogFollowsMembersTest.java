@@ -2,11 +2,11 @@ package io.discovery.catalog.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.StateStream;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.Input;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;

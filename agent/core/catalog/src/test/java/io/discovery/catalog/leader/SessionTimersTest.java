@@ -3,11 +3,11 @@ package io.discovery.catalog.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.StateStream;
 import io.discovery.catalog.leader.SessionTimers.Answer;
 import io.discovery.catalog.leader.SessionTimers.End;
 import io.discovery.catalog.leader.SessionTimers.Expiry;

@@ -3,9 +3,8 @@ package io.discovery.catalog.registry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.History;
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.Versioned;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,7 +40,7 @@ class AddressIndexTest {
                 new TreeMap<>(),
                 Weights.DEFAULT,
                 false));
-    history.apply(CommandCodec.decode(CommandCodec.encode(0, command)).command());
+    history.apply(History.readBack(command));
   }
 
   /** The node and the service at each address, separated by a slash. */

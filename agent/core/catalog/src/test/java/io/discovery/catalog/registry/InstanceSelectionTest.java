@@ -2,7 +2,7 @@ package io.discovery.catalog.registry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Versioned;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.discovery.gossip.simulation;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.leader.ContactReport;
 import io.discovery.catalog.leader.Evidence;
 import io.discovery.catalog.leader.HealthTrust;

@@ -7,7 +7,6 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
@@ -123,7 +122,7 @@ record CheckSteps(
     String text =
         (check.decided().drains() ? "it is " : "it is at ") + check.output() + reason(check);
     String remedy =
-        Turn.isDrain(check)
+        check.isDrainOfTurn()
             ? "wait for the end of this machine's turn; \"discovery rolling status\" shows the"
                 + " progress"
             : ShellWords.of("discovery", "drain", "-disable", "-service", check.serviceId()) + on();

@@ -1,7 +1,7 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.explanation.ExplanationStep.Link;

@@ -1,8 +1,8 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

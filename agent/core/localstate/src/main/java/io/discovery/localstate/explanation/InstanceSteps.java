@@ -1,7 +1,5 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.Addresses;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -9,6 +7,8 @@ import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Mirrored;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Addresses;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
 import io.discovery.localstate.explanation.ExplanationStep.Link;

@@ -1,9 +1,9 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Mirrored;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.time.Instant;
 import java.util.Optional;

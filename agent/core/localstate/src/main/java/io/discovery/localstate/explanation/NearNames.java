@@ -1,6 +1,6 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.Keys;
 import java.util.ArrayList;
 import java.util.Collection;

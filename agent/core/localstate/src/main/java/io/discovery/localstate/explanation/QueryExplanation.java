@@ -1,8 +1,8 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.util.ArrayList;
 import java.util.Collection;

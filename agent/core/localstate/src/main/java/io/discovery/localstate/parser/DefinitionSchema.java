@@ -2,7 +2,7 @@ package io.discovery.localstate.parser;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.discovery.catalog.rolling.RestartBudget;
+import io.discovery.catalog.registry.MaxUnavailable;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
 import java.io.IOException;
@@ -210,7 +210,7 @@ public final class DefinitionSchema {
           range(List.of("integer", "string"), whole.min(), whole.max())
               .with("pattern", "^[0-9]{1,18}(\\.0*)?$");
       case ValueForm.Count count ->
-          range(List.of("integer", "string"), 1, RestartBudget.MAX_LIMIT)
+          range(List.of("integer", "string"), 1, MaxUnavailable.MAX_LIMIT)
               .with("pattern", count.shape().pattern().pattern());
       case ValueForm.IntList list ->
           node("type", "array").with("items", range("integer", list.min(), list.max()));

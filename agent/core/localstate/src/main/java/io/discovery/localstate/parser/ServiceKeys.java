@@ -1,7 +1,7 @@
 package io.discovery.localstate.parser;
 
 import io.discovery.catalog.registry.InstanceSelection;
-import io.discovery.catalog.rolling.RestartBudget;
+import io.discovery.catalog.registry.MaxUnavailable;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -98,12 +98,12 @@ final class ServiceKeys {
 
   static final ValueForm.Shape RESTART_LIMIT =
       ValueForm.Shape.of(
-          RestartBudget.LIMIT,
+          MaxUnavailable.LIMIT,
           "is neither a number of instances nor a percentage",
           "write a whole number of at least 1, or a percentage such as \"25%\"");
 
   static final DefinitionKey MAX_UNAVAILABLE =
-      DefinitionKey.of(RestartBudget.KEY, new ValueForm.Count(RESTART_LIMIT))
+      DefinitionKey.of(MaxUnavailable.KEY, new ValueForm.Count(RESTART_LIMIT))
           .byDefault("1")
           .doc(
               "How many instances a rollout may leave unavailable: a number such as 2, or a"

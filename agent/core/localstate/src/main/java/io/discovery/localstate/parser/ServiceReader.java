@@ -5,13 +5,13 @@ import static io.discovery.localstate.parser.ServiceKeys.META;
 import static io.discovery.localstate.parser.ServiceKeys.NAME;
 import static io.discovery.localstate.parser.ServiceKeys.TAGS;
 
-import io.discovery.catalog.Addresses;
 import io.discovery.catalog.alerts.Contacts;
 import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.MaxUnavailable;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceAddress;
 import io.discovery.catalog.registry.Weights;
-import io.discovery.catalog.rolling.RestartBudget;
+import io.discovery.catalog.values.Addresses;
 import io.discovery.document.Durations;
 import io.discovery.document.Fields;
 import io.discovery.document.Keys;
@@ -257,7 +257,7 @@ final class ServiceReader {
 
   /** Like the threshold, the limit is stored as metadata. */
   private static void addRestartLimit(Fields fields, SortedMap<String, String> meta) {
-    String key = RestartBudget.KEY;
+    String key = MaxUnavailable.KEY;
     if (!fields.has(key)) {
       return;
     }
@@ -265,7 +265,7 @@ final class ServiceReader {
     String limit =
         fields.raw(key) instanceof Value.Text text
             ? text.text()
-            : Long.toString(fields.integer(key, 1, 1, RestartBudget.MAX_LIMIT));
+            : Long.toString(fields.integer(key, 1, 1, MaxUnavailable.MAX_LIMIT));
     if (shape.fits(limit)) {
       meta.put(key, limit);
     } else {

@@ -1,11 +1,11 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.document.Position;
 import io.discovery.document.Problem;
 import io.discovery.document.secret.CommandLine;

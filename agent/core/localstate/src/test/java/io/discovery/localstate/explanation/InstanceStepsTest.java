@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Check;
@@ -15,7 +14,7 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.localstate.Owner;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
@@ -333,7 +332,7 @@ class InstanceStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"bob, drain -disable", Turn.DRAIN_AUTHOR + ", rolling status"})
+  @CsvSource({"bob, drain -disable", Check.TURN_AUTHOR + ", rolling status"})
   void theRemedyForADrainDependsOnItsAuthor(String author, String remedy) {
     String output = "drained by " + author + " until it is ended";
     register(

@@ -1,14 +1,14 @@
 package io.discovery.external.core;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Topic;
-import io.discovery.catalog.Versioned;
-import io.discovery.catalog.external.ExternalService;
-import io.discovery.catalog.external.ExternalState.Entry;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
+import io.discovery.external.part.ExternalService;
+import io.discovery.external.part.ExternalState;
+import io.discovery.external.part.ExternalState.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public record ExternalAssignments(long index, long version, List<Item> items) {
   public static ExternalAssignments of(Snapshot state, String node) {
     String name = FoldedNames.fold(node);
     List<Item> items = new ArrayList<>();
-    for (Entry each : state.external().entries().values()) {
+    for (Entry each : ExternalState.in(state).entries().values()) {
       boolean confirms = each.confirmer().equals(name) && !each.suspected().isEmpty();
       ExternalService of = each.service();
       if (confirms || each.runner().equals(name)) {
@@ -64,7 +64,9 @@ public record ExternalAssignments(long index, long version, List<Item> items) {
       }
     }
     return new ExternalAssignments(
-        state.indexOf(new Topic.RunnerOf(name)), state.external().runner(name).version(), items);
+        state.indexOf(new ExternalState.RunnerOf(name)),
+        ExternalState.in(state).runner(name).version(),
+        items);
   }
 
   private static List<Known> known(Snapshot state, Entry entry, boolean confirms) {

@@ -1,11 +1,11 @@
 package io.discovery.external.core;
 
-import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.ExternalCommands.Finding;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.external.core.ExternalAssignments.Item;
 import io.discovery.external.core.ExternalAssignments.Known;
+import io.discovery.external.part.ExternalCommands;
+import io.discovery.external.part.ExternalCommands.Finding;
 import io.discovery.localstate.CommandOutcome;
 import io.discovery.localstate.Output;
 import io.discovery.localstate.StandaloneChecks;

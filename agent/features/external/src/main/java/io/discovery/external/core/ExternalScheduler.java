@@ -1,16 +1,16 @@
 package io.discovery.external.core;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.ExternalCommands.Assignment;
-import io.discovery.catalog.ExternalCommands.Intervene;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.external.ExternalService;
-import io.discovery.catalog.external.ExternalState;
-import io.discovery.catalog.external.ExternalState.Entry;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.external.part.ExternalCommands;
+import io.discovery.external.part.ExternalCommands.Assignment;
+import io.discovery.external.part.ExternalCommands.Intervene;
+import io.discovery.external.part.ExternalService;
+import io.discovery.external.part.ExternalState;
+import io.discovery.external.part.ExternalState.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -95,14 +95,14 @@ public final class ExternalScheduler {
           new ExternalCommands.Assign(
               assignments.subList(i, Math.min(assignments.size(), i + MAX_ASSIGNMENTS))));
     }
-    for (Intervene each : state.external().interventions().values()) {
+    for (Intervene each : ExternalState.in(state).interventions().values()) {
       if (each.until() <= millis) {
         commands.add(
             new ExternalCommands.EndIntervention(each.node(), each.check().id(), each.until()));
       }
     }
     Map<String, Long> departed = new TreeMap<>();
-    state.external().entries().values().stream()
+    ExternalState.in(state).entries().values().stream()
         .flatMap(each -> each.declaredBy().keySet().stream())
         .filter(server -> state.registry().node(server).isEmpty())
         .forEach(server -> departed.put(server, departedSince.getOrDefault(server, now)));
@@ -110,7 +110,7 @@ public final class ExternalScheduler {
     departed.forEach(
         (server, since) -> {
           if (now - since >= DEPARTED.toNanos()) {
-            commands.add(state.external().difference(server, List.of(), _ -> false));
+            commands.add(ExternalState.in(state).difference(server, List.of(), _ -> false));
           }
         });
     return commands;
@@ -132,14 +132,14 @@ public final class ExternalScheduler {
 
     List<Assignment> changes() {
       Set<String> named = new HashSet<>();
-      for (Entry each : state.external().entries().values()) {
+      for (Entry each : ExternalState.in(state).entries().values()) {
         named.addAll(allowed(each.service()));
         load.merge(each.runner(), each.service().checks().size(), Integer::sum);
       }
       machines.keySet().retainAll(named);
       named.forEach(name -> machines.putIfAbsent(name, new Machine(now, now, null)));
       List<Assignment> changes = new ArrayList<>();
-      for (Entry each : state.external().entries().values()) {
+      for (Entry each : ExternalState.in(state).entries().values()) {
         place(each).ifPresent(changes::add);
       }
       uncheckedSince = unchecked;

@@ -4,22 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
-import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.ExternalCommands.Finding;
-import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.History;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.SnapshotCodec;
-import io.discovery.catalog.external.ExternalService;
-import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.external.part.ExternalCommands;
+import io.discovery.external.part.ExternalCommands.Finding;
+import io.discovery.external.part.ExternalPart;
+import io.discovery.external.part.ExternalService;
+import io.discovery.external.part.ExternalState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +34,7 @@ class ExternalSchedulerTest {
   private static final String KEY = ExternalService.key("db1", "db");
 
   private final ExternalScheduler scheduler = new ExternalScheduler();
-  private Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.EXTERNAL);
+  private Snapshot state = History.beginning(FeatureLevel.EXTERNAL, new ExternalPart());
   private long now;
 
   @BeforeEach
@@ -51,13 +51,11 @@ class ExternalSchedulerTest {
 
   /** Applies the command as the log has it, and checks that a snapshot keeps the result. */
   private Command.Result apply(Command command) {
-    Command logged = CommandCodec.decode(CommandCodec.encode(0, command)).command();
+    Command logged = History.readBack(command, new ExternalPart());
     assertEquals(command, logged);
     ApplyResult applied = Apply.apply(state, state.index() + 1, 1000, logged);
     state = applied.next();
-    SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
-    SnapshotCodec.records(state).forEachRemaining(reader::accept);
-    assertEquals(state.external(), reader.finish().external());
+    assertEquals(ExternalState.in(state), ExternalState.in(History.readBack(state)));
     return applied.result();
   }
 
@@ -78,7 +76,7 @@ class ExternalSchedulerTest {
 
   private void declare(String server, ExternalService... own) {
     ExternalCommands.Declare command =
-        state.external().difference(server, List.of(own), _ -> false);
+        ExternalState.in(state).difference(server, List.of(own), _ -> false);
     if (!command.isEmpty()) {
       apply(command);
     }
@@ -98,7 +96,7 @@ class ExternalSchedulerTest {
     return apply(
         new ExternalCommands.Report(
             runner,
-            state.external().runner(runner).version(),
+            ExternalState.in(state).runner(runner).version(),
             List.of(new Finding(KEY, "c", status, "text"))));
   }
 
@@ -112,7 +110,7 @@ class ExternalSchedulerTest {
   }
 
   private Map<String, Long> loads() {
-    return state.external().entries().values().stream()
+    return ExternalState.in(state).entries().values().stream()
         .collect(Collectors.groupingBy(ExternalState.Entry::runner, Collectors.counting()));
   }
 

@@ -1,11 +1,9 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.expected.Absence;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -13,6 +11,9 @@ import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
+import io.discovery.rolling.part.RollingState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -96,7 +97,7 @@ final class CatalogView {
   CatalogView at(Snapshot next) {
     return next.registry() == state.registry()
             && next.expected() == state.expected()
-            && next.rolling() == state.rolling()
+            && RollingState.in(next) == RollingState.in(state)
         ? this
         : new CatalogView(next, onlyPassing);
   }

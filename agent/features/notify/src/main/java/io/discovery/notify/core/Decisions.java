@@ -1,18 +1,20 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.alerts.Contacts;
-import io.discovery.catalog.alerts.Incident;
-import io.discovery.catalog.alerts.Silences;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.expected.Removal;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
+import io.discovery.notify.part.Silences;
+import io.discovery.rolling.part.RollingState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -74,8 +76,8 @@ public final class Decisions {
     this.timing = timing;
     this.globalContacts = globalContacts;
     this.signals = signals;
-    silences = new Silences(state.alerts(), now);
-    for (Incident each : state.alerts().incidents().values()) {
+    silences = new Silences(AlertState.in(state), now);
+    for (Incident each : AlertState.in(state).incidents().values()) {
       incidents.computeIfAbsent(each.kind(), _ -> new ArrayList<>()).add(each);
       noteOutages(each);
     }
@@ -211,7 +213,7 @@ public final class Decisions {
 
   /** Changes an incident without a message, if it differs from the stored one. */
   void change(Incident incident) {
-    if (!isFull() && !incident.equals(state.alerts().incidents().get(incident.id()))) {
+    if (!isFull() && !incident.equals(AlertState.in(state).incidents().get(incident.id()))) {
       open.add(incident);
     }
   }
@@ -297,7 +299,7 @@ public final class Decisions {
 
   /** Whether the machine reboots in its turn, and is not overdue. */
   boolean isRebooting(String node) {
-    return state.rolling().isRebooting(node, times.clusterTime(now));
+    return RollingState.in(state).isRebooting(node, times.clusterTime(now));
   }
 
   boolean isSilenced(Signals.InstanceId key) {

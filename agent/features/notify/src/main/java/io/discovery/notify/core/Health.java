@@ -1,11 +1,11 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

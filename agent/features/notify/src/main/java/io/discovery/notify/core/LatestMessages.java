@@ -1,8 +1,8 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.notify.core.Notification.Event;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.Incident;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

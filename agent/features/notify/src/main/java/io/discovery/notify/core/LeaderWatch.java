@@ -1,8 +1,8 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Notification.Event;
+import io.discovery.notify.part.Incident;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,11 +3,11 @@ package io.discovery.notify.core;
 import static io.discovery.notify.core.MachineReport.NAMED;
 import static io.discovery.notify.core.MachineReport.SERVICES_LISTED;
 
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
+import io.discovery.notify.part.Incident;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

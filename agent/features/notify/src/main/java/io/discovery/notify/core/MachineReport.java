@@ -1,11 +1,11 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Item;

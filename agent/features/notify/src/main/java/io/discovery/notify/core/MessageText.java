@@ -1,12 +1,12 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.registry.Check;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.Incident;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.discovery.notify.core;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.alerts.Incident;
-import io.discovery.catalog.expected.PuppetDeclarations;
+import io.discovery.catalog.change.expected.PuppetDeclarations;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
+import io.discovery.notify.part.Incident;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

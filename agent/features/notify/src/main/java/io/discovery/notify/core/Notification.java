@@ -1,7 +1,7 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.registry.Check;
+import io.discovery.notify.part.Incident;
 import java.util.List;
 
 /**

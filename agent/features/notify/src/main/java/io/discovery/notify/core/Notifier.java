@@ -1,8 +1,9 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.WallTimes;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.notify.part.AlertState;
 import java.util.List;
 import java.util.Map;
 
@@ -64,7 +65,7 @@ public final class Notifier {
       removed.decide(out, signals);
     }
     // The timeline learns of the beginning and the end of a silence only with a log entry.
-    if (state.alerts().silences().stream()
+    if (AlertState.in(state).silences().stream()
         .anyMatch(it -> it.isActive(now) != it.isActive(lastStep))) {
       out.requireEntry();
     }

@@ -1,8 +1,8 @@
 package io.discovery.notify.core;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.rolling.RollingState;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,7 +14,7 @@ public record OpenTurn(String node, Turn turn) {
   /** The open turns of each service; names are compared in any case. */
   public static SortedMap<String, List<OpenTurn>> byService(Snapshot state) {
     SortedMap<String, List<OpenTurn>> found = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    for (RollingState.NodeTurns own : state.rolling().nodes().values()) {
+    for (RollingState.NodeTurns own : RollingState.in(state).nodes().values()) {
       for (Turn turn : own.turns()) {
         if (turn.state().isOpen()) {
           for (String service : new TreeSet<>(turn.instances().values())) {

@@ -1,7 +1,7 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.alerts.Contacts;
+import io.discovery.notify.part.AlertMessage;
 import io.discovery.runtime.retry.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;

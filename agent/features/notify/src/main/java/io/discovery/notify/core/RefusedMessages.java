@@ -1,6 +1,6 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.notify.part.AlertMessage;
 import io.discovery.runtime.retry.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.expected.Removal;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.text.Phrases;
+import io.discovery.notify.part.Incident;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

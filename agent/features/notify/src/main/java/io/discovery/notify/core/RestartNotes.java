@@ -1,8 +1,8 @@
 package io.discovery.notify.core;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.rolling.RollingState;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -12,7 +12,7 @@ final class RestartNotes {
 
   /** A sentence for each turn of the node that holds slots. Its reason names Puppet's version. */
   static List<String> of(Snapshot state, String node, Predicate<Turn> concerned) {
-    RollingState.NodeTurns own = state.rolling().of(node);
+    RollingState.NodeTurns own = RollingState.in(state).of(node);
     return own.turns().stream()
         .filter(turn -> turn.state().holds() && concerned.test(turn))
         .map(turn -> of(own.node(), turn))

@@ -1,16 +1,16 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.Versioned;
-import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.alerts.Risk;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.document.text.Phrases;
+import io.discovery.notify.part.Incident;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

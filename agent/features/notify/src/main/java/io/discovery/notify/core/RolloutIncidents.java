@@ -1,14 +1,14 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
-import io.discovery.catalog.rolling.Doubt;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
+import io.discovery.notify.part.Incident;
+import io.discovery.rolling.part.Doubt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

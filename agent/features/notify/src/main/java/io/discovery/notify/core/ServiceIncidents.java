@@ -1,18 +1,19 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.ServiceEntry;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;
 import io.discovery.notify.core.Signals.InstanceId;
+import io.discovery.notify.part.Incident;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,13 +129,13 @@ final class ServiceIncidents {
   /** A restart that fails makes its Puppet run fail. The message about the service covers both. */
   private boolean isRunOfFailedRestart(InstanceId key) {
     NodeEntry node = view.nodes().get(key.node());
-    if (node == null || !out.state.rolling().holding().contains(key.node())) {
+    if (node == null || !RollingState.in(out.state).holding().contains(key.node())) {
       return false;
     }
     List<Check> critical = view.failures(key.node(), key.id());
     return !critical.isEmpty()
         && critical.stream().allMatch(check -> check.type().equals(Check.PUPPET))
-        && out.state.rolling().of(key.node()).turns().stream()
+        && RollingState.in(out.state).of(key.node()).turns().stream()
             .anyMatch(
                 turn ->
                     turn.state() == Turn.State.FAILED && !turn.instances().containsKey(key.id()));

@@ -1,8 +1,8 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.notify.core.Signals.InstanceId;
+import io.discovery.notify.part.Incident;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

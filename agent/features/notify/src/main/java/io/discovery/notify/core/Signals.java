@@ -1,12 +1,12 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.Contacts;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.catalog.values.Versioned;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.notify.core.Notification.Event;
+import io.discovery.notify.part.Incident;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.notify.core.TrueSite.Machine;
 import io.discovery.notify.core.TrueSite.Power;
+import io.discovery.notify.part.AlertMessage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,9 @@ package io.discovery.notify.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.Incident;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
 import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,7 +15,7 @@ class LatestMessagesTest {
   private final LatestMessages latest = new LatestMessages();
 
   private List<AlertMessage> repeated() {
-    Collection<Incident> open = site.state.alerts().incidents().values();
+    Collection<Incident> open = AlertState.in(site.state).incidents().values();
     latest.retain(site.now, open);
     return latest.of(open, MessageText.DEFAULT, "home");
   }

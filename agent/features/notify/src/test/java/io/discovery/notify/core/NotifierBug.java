@@ -1,12 +1,13 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.Incident;
-import io.discovery.catalog.alerts.Silence;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
+import io.discovery.notify.part.Silence;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +42,7 @@ enum NotifierBug {
         return List.of(command);
       }
       List<AlertMessage> sent = new ArrayList<>(c.messages());
-      for (Incident each : before.alerts().incidents().values()) {
+      for (Incident each : AlertState.in(before).incidents().values()) {
         sent.removeIf(
             it ->
                 each.acknowledgement() != null

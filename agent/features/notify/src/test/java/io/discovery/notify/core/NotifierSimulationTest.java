@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.History;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.SnapshotCodec;
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.Incident;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -127,8 +128,8 @@ class NotifierSimulationTest {
         site.now += 1000L * STEP_SECONDS;
       }
       inbox.checkAllHaveEnded();
-      assertEquals(Map.of(), site.state.alerts().incidents(), seed);
-      assertEquals(List.of(), site.state.alerts().outbox(), seed);
+      assertEquals(Map.of(), AlertState.in(site.state).incidents(), seed);
+      assertEquals(List.of(), AlertState.in(site.state).outbox(), seed);
       // A notice opens no incident, and so has no recovery.
       received.values().stream()
           .filter(each -> !each.event().equals("notice"))
@@ -144,9 +145,7 @@ class NotifierSimulationTest {
       leader = (leader + 1 + random.nextInt(2)) % servers.size();
       // The return of the server is a write, from which it learns the age of absences.
       site.machine("server", true);
-      SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
-      SnapshotCodec.records(site.state).forEachRemaining(reader::accept);
-      assertEquals(site.state.alerts(), reader.finish().alerts(), seed);
+      assertEquals(AlertState.in(site.state), AlertState.in(History.readBack(site.state)), seed);
     }
 
     private void step() {
@@ -175,7 +174,7 @@ class NotifierSimulationTest {
     }
 
     private void deliver(Outbox outbox) {
-      for (Outbox.Delivery each : outbox.start(site.now, site.state.alerts().outbox())) {
+      for (Outbox.Delivery each : outbox.start(site.now, AlertState.in(site.state).outbox())) {
         AlertMessage message = each.message();
         boolean accepted = !happens(3);
         outbox.ended(site.now, each, accepted);
@@ -206,7 +205,7 @@ class NotifierSimulationTest {
 
     private void checkMembers() {
       List<String> members =
-          site.state.alerts().incidents().values().stream()
+          AlertState.in(site.state).incidents().values().stream()
               .map(Incident::members)
               .flatMap(List::stream)
               .toList();

@@ -6,17 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.Risk;
-import io.discovery.catalog.expected.PuppetDeclarations;
+import io.discovery.catalog.change.expected.PuppetDeclarations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.Doubt;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
+import io.discovery.rolling.part.Doubt;
+import io.discovery.rolling.part.Turn;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,7 +137,7 @@ class NotifierTest {
         List.of(site.messages.getFirst().id()),
         site.messages.stream().map(each -> each.incident()).distinct().toList());
     assertEquals(5, site.messages.stream().map(each -> each.id()).distinct().count());
-    assertTrue(site.state.alerts().incidents().isEmpty());
+    assertTrue(AlertState.in(site.state).incidents().isEmpty());
   }
 
   @Test
@@ -319,7 +320,7 @@ class NotifierTest {
       site.apply(new Command.DeregisterService(node, Risk.SERVICE));
     }
     assertEquals(1, site.pass(HOUR).size());
-    assertTrue(site.state.alerts().incidents().isEmpty());
+    assertTrue(AlertState.in(site.state).incidents().isEmpty());
   }
 
   @Test

@@ -3,11 +3,12 @@ package io.discovery.notify.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.AlertCommands;
-import io.discovery.catalog.Apply;
-import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.alerts.Silence;
+import io.discovery.catalog.History;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertPart;
+import io.discovery.notify.part.Silence;
+import io.discovery.rolling.part.RollingPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -72,7 +73,7 @@ class OpenIncidentsTest {
 
   @Test
   void aClusterWithOlderServersAlsoReportsTheLastInstance() {
-    site.state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SILENCES - 1);
+    site.state = History.beginning(FeatureLevel.SILENCES - 1, new AlertPart(), new RollingPart());
     oneFails();
     site.expect(60, ONE);
     site.acknowledge("web", 0);

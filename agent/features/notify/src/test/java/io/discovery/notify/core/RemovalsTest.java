@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.alerts.Risk;
-import io.discovery.catalog.alerts.Silence;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Silence;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +46,7 @@ class RemovalsTest {
     site.expect(10);
     site.restartServer();
     site.expect(60, REMOVED);
-    assertTrue(site.state.alerts().incidents().isEmpty());
+    assertTrue(AlertState.in(site.state).incidents().isEmpty());
     site.restartServer();
     site.expect(HOUR);
   }
@@ -100,7 +101,7 @@ class RemovalsTest {
     site.expect(
         HOUR, "[GONE] job is no longer registered on b after 1m 0s: no instance is in service");
     assertEquals("ok", site.messages.getLast().severity());
-    assertTrue(site.state.alerts().incidents().isEmpty());
+    assertTrue(AlertState.in(site.state).incidents().isEmpty());
   }
 
   @ParameterizedTest

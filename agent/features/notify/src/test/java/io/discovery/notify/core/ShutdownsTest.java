@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.expected.Absence;
+import io.discovery.notify.part.AlertState;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,7 +121,7 @@ class ShutdownsTest {
     site.now += Absence.MAX_MILLIS;
     site.apply(new ExpectedCommands.Expire());
     site.expect(HOUR, "[GONE] a did not return within 7d 0h; no further message follows");
-    assertTrue(site.state.alerts().incidents().isEmpty());
+    assertTrue(AlertState.in(site.state).incidents().isEmpty());
   }
 
   @Test

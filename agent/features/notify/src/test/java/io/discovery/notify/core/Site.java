@@ -2,24 +2,28 @@ package io.discovery.notify.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.AlertCommands;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.History;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.WallTimes;
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.alerts.Risk;
-import io.discovery.catalog.alerts.Silence;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.AlertPart;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
+import io.discovery.notify.part.Silence;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingPart;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +36,7 @@ final class Site {
   static final Timing TIMING = new Timing(30_000, 86_400_000, 1_200_000);
   static final List<String> CONTACTS = List.of("ops@example.lan");
 
-  Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
+  Snapshot state = History.beginning(FeatureLevel.SUPPORTED, new AlertPart(), new RollingPart());
   long now = 1_700_000_000_000L;
 
   /** All servers have once been down for three hours. */
@@ -48,7 +52,7 @@ final class Site {
   @Nullable NotifierBug bug;
 
   Command.Result apply(Command command) {
-    assertEquals(command, CommandCodec.decode(CommandCodec.encode(0, command)).command());
+    assertEquals(command, History.readBack(command, new AlertPart(), new RollingPart()));
     Command.Result result = new Command.Result.Done();
     for (Command each : bug == null ? List.of(command) : bug.instead(state, command)) {
       var applied = Apply.apply(state, state.index() + 1, times.clusterTime(now), each);
@@ -121,7 +125,9 @@ final class Site {
     Turn.Request request =
         new Turn.Request(
             "1", List.of("puppetmaster"), reboot, wanted, "Puppet", "version 7", 600_000, "");
-    apply(new RollingCommands.Declare(node, state.rolling().of(node).version(), List.of(request)));
+    apply(
+        new RollingCommands.Declare(
+            node, RollingState.in(state).of(node).version(), List.of(request)));
   }
 
   /** Declares the turn of a Puppet run, each with a new id as the agent does. */
@@ -143,7 +149,9 @@ final class Site {
             1,
             "the reload has failed",
             run);
-    apply(new RollingCommands.Declare(node, state.rolling().of(node).version(), List.of(request)));
+    apply(
+        new RollingCommands.Declare(
+            node, RollingState.in(state).of(node).version(), List.of(request)));
   }
 
   void machine(String node, boolean alive) {
@@ -197,7 +205,7 @@ final class Site {
 
   static AlertCommands.Decide decision(Snapshot basis, Decisions decisions) {
     return new AlertCommands.Decide(
-        basis.alerts().version(),
+        AlertState.in(basis).version(),
         decisions.open(),
         decisions.closed(),
         decisions.notifications().stream()

@@ -1,8 +1,8 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.alerts.Silence;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.Silence;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

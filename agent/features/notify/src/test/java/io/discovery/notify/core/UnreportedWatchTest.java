@@ -3,6 +3,7 @@ package io.discovery.notify.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.notify.part.AlertState;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +23,7 @@ class UnreportedWatchTest {
           follower
               .step(site.now, site.state, site.times, false, Site.TIMING, Site.CONTACTS)
               .isEmpty());
-      long version = site.state.alerts().version();
+      long version = AlertState.in(site.state).version();
       Notification found =
           watch.step(site.now, follower.unreported(), version, Site.TIMING, Site.CONTACTS);
       if (found != null) {

@@ -1,15 +1,15 @@
 package io.discovery.rolling.core;
 
-import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
-import io.discovery.catalog.rolling.Doubt;
-import io.discovery.catalog.rolling.RestartBudget;
-import io.discovery.catalog.rolling.RollingState;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.rolling.part.Doubt;
+import io.discovery.rolling.part.RestartBudget;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -72,8 +72,9 @@ public record CatalogTurns(
 
   /** The topics whose changes raise the index. */
   public static List<Topic> topics(Snapshot state, String node) {
-    List<Topic> topics = new ArrayList<>(List.of(new Topic.TurnsOf(node), new Topic.OfNode(node)));
-    state.rolling().of(node).turns().stream()
+    List<Topic> topics =
+        new ArrayList<>(List.of(new RollingState.TurnsOf(node), new Topic.OfNode(node)));
+    RollingState.in(state).of(node).turns().stream()
         .filter(turn -> turn.state().holds())
         .flatMap(turn -> turn.instances().values().stream())
         .distinct()
@@ -83,7 +84,7 @@ public record CatalogTurns(
 
   /** Reads the turns of a node. */
   public static CatalogTurns of(Snapshot state, String node) {
-    RollingState.NodeTurns own = state.rolling().of(node);
+    RollingState.NodeTurns own = RollingState.in(state).of(node);
     return new CatalogTurns(
         topics(state, node).stream().mapToLong(state::indexOf).max().orElseThrow(),
         state.featureLevel() >= FeatureLevel.ROLLING,
@@ -131,7 +132,7 @@ public record CatalogTurns(
   }
 
   private static List<Doubt> binding(Snapshot state, Turn turn) {
-    List<Doubt> accepted = state.rolling().budgets().acceptedFor(turn, state.clusterTime());
+    List<Doubt> accepted = RollingState.in(state).budgets().acceptedFor(turn, state.clusterTime());
     return Stream.of(Doubt.values()).filter(it -> !accepted.contains(it)).toList();
   }
 
@@ -147,7 +148,7 @@ public record CatalogTurns(
     String on = instance.node().value().name();
     String id = instance.service().value().id();
     return (FoldedNames.fold(on).equals(node) && turn.request().serviceIds().contains(id))
-        || state.rolling().of(on).turns().stream()
+        || RollingState.in(state).of(on).turns().stream()
             .anyMatch(
                 it ->
                     it.state() == Turn.State.HELD
@@ -167,7 +168,7 @@ public record CatalogTurns(
   }
 
   private static List<String> proved(Snapshot state, String node, Turn turn) {
-    return state.rolling().nodes().entrySet().stream()
+    return RollingState.in(state).nodes().entrySet().stream()
         .filter(each -> !each.getKey().equals(node))
         .flatMap(each -> each.getValue().turns().stream())
         .filter(Turn::isProof)

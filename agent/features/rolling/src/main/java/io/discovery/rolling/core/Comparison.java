@@ -1,8 +1,8 @@
 package io.discovery.rolling.core;
 
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.catalog.rolling.Doubt;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.part.Doubt;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.discovery.rolling.core;
 
-import io.discovery.catalog.rolling.Doubt;
-import io.discovery.catalog.rolling.RollingState;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.rolling.part.Doubt;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -1,10 +1,11 @@
 package io.discovery.rolling.core;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.rolling.RestartBudget;
-import io.discovery.catalog.rolling.Turn;
-import io.discovery.catalog.rolling.Turn.State;
+import io.discovery.catalog.values.FoldedNames;
+import io.discovery.rolling.part.RestartBudget;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
+import io.discovery.rolling.part.Turn.State;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -81,7 +82,7 @@ public final class RunPermits {
   }
 
   private static @Nullable Turn awaitingRun(Snapshot state, String node, String id) {
-    return state.rolling().of(node).turns().stream()
+    return RollingState.in(state).of(node).turns().stream()
         .filter(turn -> turn.request().id().equals(id))
         .filter(turn -> turn.state() == State.PENDING || turn.state() == State.FAILED)
         .findFirst()
@@ -90,13 +91,13 @@ public final class RunPermits {
 
   private boolean hasRoom(
       Snapshot state, String service, String node, Turn turn, boolean early, long millis) {
-    boolean paused = state.rolling().pauseOf(service) != null;
+    boolean paused = RollingState.in(state).pauseOf(service) != null;
     if (turn.state() == State.FAILED) {
       return !paused;
     }
     RestartBudget budget = new RestartBudget(state, service, millis);
     long queued =
-        count(state, state.rolling().waiting(), service, State.WAITING)
+        count(state, RollingState.in(state).waiting(), service, State.WAITING)
             + permits.values().stream().filter(it -> it.turn().concerns(service)).count();
     permits.forEach((other, permit) -> budget.hold(other, permit.turn()));
     if (budget.obstacle(node, turn).isEmpty() || budget.needsNewCatalog(node, turn)) {
@@ -105,8 +106,8 @@ public final class RunPermits {
     }
     return early
         && !paused
-        && count(state, state.rolling().holding(), service, State.FAILED) == 0
-        && queued < count(state, state.rolling().holding(), service, State.HELD);
+        && count(state, RollingState.in(state).holding(), service, State.FAILED) == 0
+        && queued < count(state, RollingState.in(state).holding(), service, State.HELD);
   }
 
   private static long retryMillis(Snapshot state, Turn turn) {
@@ -121,7 +122,7 @@ public final class RunPermits {
 
   private static long count(Snapshot state, Collection<String> nodes, String service, State in) {
     return nodes.stream()
-        .flatMap(node -> state.rolling().of(node).turns().stream())
+        .flatMap(node -> RollingState.in(state).of(node).turns().stream())
         .filter(turn -> turn.state() == in && turn.concerns(service) && !turn.isRemoval())
         .count();
   }

@@ -1,6 +1,6 @@
 package io.discovery.rolling.core;
 
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.rolling.part.Turn;
 import java.util.List;
 
 /**

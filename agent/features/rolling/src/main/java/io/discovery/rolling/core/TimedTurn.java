@@ -1,10 +1,10 @@
 package io.discovery.rolling.core;
 
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.catalog.rolling.Doubt;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.core.LocalTurn.Outcome;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.part.Doubt;
+import io.discovery.rolling.part.Turn;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

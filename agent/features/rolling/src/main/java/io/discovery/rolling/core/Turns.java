@@ -1,11 +1,11 @@
 package io.discovery.rolling.core;
 
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.catalog.rolling.RollingState;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.core.LocalTurn.Outcome;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,18 +2,20 @@ package io.discovery.rolling.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.History;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
-import io.discovery.catalog.rolling.Standby;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.rolling.core.LocalTurn.Outcome;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.part.RollingPart;
+import io.discovery.rolling.part.Standby;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,7 +38,7 @@ final class Pool {
   final Machine b = new Machine("b");
   final Machine c = new Machine("c");
 
-  Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
+  Snapshot state = History.beginning(FeatureLevel.SUPPORTED, new RollingPart());
 
   /** The meta of all instances. */
   final Map<String, String> meta = new TreeMap<>();

@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.rolling.Doubt;
-import io.discovery.catalog.rolling.RestartBudget;
-import io.discovery.catalog.rolling.Standby;
+import io.discovery.catalog.registry.MaxUnavailable;
 import io.discovery.rolling.core.LocalTurn.Outcome;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.part.Doubt;
+import io.discovery.rolling.part.RestartBudget;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Standby;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,7 @@ class RolloutRulesTest {
   private final Pool.Machine c = pool.c;
 
   RolloutRulesTest() {
-    pool.meta.put(RestartBudget.KEY, "100%");
+    pool.meta.put(MaxUnavailable.KEY, "100%");
     List.of(a, b, c).forEach(it -> it.instances.put("other", PASSING));
     pool.pass(1);
   }
@@ -86,7 +88,7 @@ class RolloutRulesTest {
   }
 
   private List<String> holders() {
-    return List.copyOf(pool.state.rolling().holding());
+    return List.copyOf(RollingState.in(pool.state).holding());
   }
 
   @ParameterizedTest
@@ -99,7 +101,7 @@ class RolloutRulesTest {
     assertEquals(List.of(fault), a.turn().evidence().doubts());
     String obstacle =
         new RestartBudget(pool.state, "web")
-            .obstacle("b", pool.state.rolling().of("b").turns().getFirst());
+            .obstacle("b", RollingState.in(pool.state).of("b").turns().getFirst());
     assertTrue(obstacle.contains("discovery rolling accept -service web"), obstacle);
     accept();
     assertEquals(Phase.READY, b.phase());
@@ -274,7 +276,7 @@ class RolloutRulesTest {
     a.change();
     b.ask(0);
     a.report(Outcome.FAILED, unchanged);
-    assertEquals(List.of(), pool.state.rolling().of("a").turns());
+    assertEquals(List.of(), RollingState.in(pool.state).of("a").turns());
     assertEquals(Phase.READY, b.phase());
     b.postpone();
     commit(b, Doubt.UNREACHABLE);

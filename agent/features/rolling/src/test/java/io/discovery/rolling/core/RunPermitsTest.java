@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.core.LocalTurn.Outcome;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -98,7 +99,7 @@ class RunPermitsTest {
           new Command.Register(Node.ofAgent(node, "", "192.0.2.2"), false, List.of(), List.of()));
       Turn.Request held =
           new Turn.Request(node + 1, List.of(node), false, Turn.State.PENDING, "Puppet", "", 1, "");
-      long version = pool.state.rolling().of(node).version();
+      long version = RollingState.in(pool.state).of(node).version();
       pool.apply(new RollingCommands.Declare(node, version, List.of(held)));
       granted += may(node) ? 1 : 0;
     }

@@ -11,10 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.rolling.core.LocalTurn.Outcome;
 import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.part.RestartBudget;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -191,7 +192,7 @@ class TurnsTest {
     a.set(PASSING);
     a.report("2");
     pool.pass(FIRST_PROOF);
-    assertEquals(List.of(), List.copyOf(pool.state.rolling().holding()));
+    assertEquals(List.of(), List.copyOf(RollingState.in(pool.state).holding()));
   }
 
   @Test
@@ -267,7 +268,7 @@ class TurnsTest {
     assertEquals(Phase.PENDING, a.phase());
     assertEquals(first, a.turn().order().requestedAt());
     a.withdraw();
-    assertEquals(List.of(), pool.state.rolling().of("a").turns());
+    assertEquals(List.of(), RollingState.in(pool.state).of("a").turns());
   }
 
   @Test
@@ -372,6 +373,6 @@ class TurnsTest {
     assertEquals("the restart of web by kim is in progress", a.restart(false));
     a.end(false);
     assertEquals(Phase.ABORTED, a.phase());
-    assertEquals(List.of(), List.copyOf(pool.state.rolling().holding()));
+    assertEquals(List.of(), List.copyOf(RollingState.in(pool.state).holding()));
   }
 }

@@ -2,7 +2,7 @@ package io.discovery.snapshots.archive;
 
 import static io.discovery.snapshots.archive.ArchiveCorruption.unreadable;
 
-import io.discovery.catalog.Sha256;
+import io.discovery.catalog.values.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

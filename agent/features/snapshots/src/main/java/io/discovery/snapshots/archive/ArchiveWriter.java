@@ -1,8 +1,8 @@
 package io.discovery.snapshots.archive;
 
-import io.discovery.catalog.Sha256;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
+import io.discovery.catalog.codec.StateStream;
+import io.discovery.catalog.values.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;

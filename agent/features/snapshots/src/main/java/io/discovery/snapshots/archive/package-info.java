@@ -12,8 +12,8 @@
  *   <li>{@code meta.json}: index, term, size, the other fields of Raft's snapshot metadata, and the
  *       cluster's id ({@link io.discovery.snapshots.archive.ArchiveMeta});
  *   <li>{@code state.bin}: one line that names format and version, then the encoding of {@link
- *       io.discovery.catalog.StateStream}. It does not contain the cluster's id, because another
- *       cluster may restore the state; that cluster then ends the sessions in it;
+ *       io.discovery.catalog.codec.StateStream}. It does not contain the cluster's id, because
+ *       another cluster may restore the state; that cluster then ends the sessions in it;
  *   <li>{@code SHA256SUMS}: the digests of these two files.
  * </ul>
  *

@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.StateStream;
+import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.codec.StateStream;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import java.io.ByteArrayInputStream;
@@ -78,7 +79,7 @@ class ArchiveTest {
 
   @Test
   void anArchiveReadsBackUnchanged() throws IOException {
-    StateStream.Decoder state = new StateStream.Decoder();
+    StateStream.Decoder state = new StateStream.Decoder(Parts.NONE);
     Archive read =
         ArchiveReader.read(
             new ByteArrayInputStream(archive), (bytes, length) -> state.accept(bytes, 0, length));

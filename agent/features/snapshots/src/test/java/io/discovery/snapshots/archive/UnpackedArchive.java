@@ -1,6 +1,6 @@
 package io.discovery.snapshots.archive;
 
-import io.discovery.catalog.Sha256;
+import io.discovery.catalog.values.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.discovery.timeline.store;
 
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.timeline.core.Block;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventCodec;

@@ -1,10 +1,10 @@
 package io.discovery.simulator.agents;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.localstate.LocalView;
 import java.util.Objects;
 import java.util.Set;

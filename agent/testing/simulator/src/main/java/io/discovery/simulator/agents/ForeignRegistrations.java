@@ -2,8 +2,8 @@ package io.discovery.simulator.agents;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.values.Versioned;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -2,10 +2,10 @@ package io.discovery.simulator.locks;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.leader.SessionTimers;
 import io.discovery.catalog.sessions.Session;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.history.LockExclusivity;
 import io.discovery.history.LockTenure;
 import io.discovery.simulator.Violation;

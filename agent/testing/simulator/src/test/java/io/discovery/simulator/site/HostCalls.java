@@ -2,7 +2,6 @@ package io.discovery.simulator.site;
 
 import static io.discovery.simulator.site.HostProcess.current;
 
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.CheckResult;
 import io.discovery.checks.CheckRun;
@@ -11,6 +10,7 @@ import io.discovery.command.Response;
 import io.discovery.local.puppet.PuppetRuns;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
+import io.discovery.notify.part.AlertMessage;
 import io.discovery.raft.Limits;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.raft.log.Disk;

@@ -1,13 +1,13 @@
 package io.discovery.simulator.site;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.command.Response;
 import io.discovery.fleet.FleetJson;
 import io.discovery.history.promises.Facts;
 import io.discovery.history.promises.Limits;
 import io.discovery.history.promises.Promises;
+import io.discovery.notify.part.AlertMessage;
 import io.discovery.os.HostPort;
 import io.discovery.simulator.Violation;
 import java.nio.charset.StandardCharsets;

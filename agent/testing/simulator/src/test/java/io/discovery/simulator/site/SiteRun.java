@@ -2,6 +2,7 @@ package io.discovery.simulator.site;
 
 import io.discovery.history.promises.Facts;
 import io.discovery.os.Failures;
+import io.discovery.rolling.part.RollingState;
 import io.discovery.simulator.Violation;
 import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;
@@ -131,7 +132,7 @@ final class SiteRun implements AutoCloseable {
         return each + " remains behind or down";
       }
     }
-    Set<String> holders = leader.catalog().published().snapshot().rolling().holding();
+    Set<String> holders = RollingState.in(leader.catalog().published().snapshot()).holding();
     if (!holders.isEmpty()) {
       return "slots remain held by " + holders;
     }

@@ -1,14 +1,15 @@
 package io.discovery.timeline.core.derive;
 
 import io.discovery.acl.AuditedChange;
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.FleetCommands;
 import io.discovery.catalog.Origin;
-import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Topic;
+import io.discovery.fleet.part.FleetCommands;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertState;
+import io.discovery.rolling.part.RollingCommands;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.OperatorAction;
@@ -99,7 +100,7 @@ final class CommandEvents {
 
   private static Event.Builder ofIncidents(Event.Builder event, String name, EntryEvents events) {
     boolean isMachine =
-        events.entry.before().alerts().incidents().values().stream()
+        AlertState.in(events.entry.before()).incidents().values().stream()
             .flatMap(each -> each.machines().stream())
             .anyMatch(name::equalsIgnoreCase);
     return isMachine ? events.onMachine(event, name) : event.service(name);

@@ -2,8 +2,10 @@ package io.discovery.timeline.core.derive;
 
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.expected.Expectations;
+import io.discovery.notify.part.AlertState;
+import io.discovery.rolling.part.RollingState;
 import io.discovery.timeline.core.Event;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +69,7 @@ public final class Derivation {
     if (command != null && entry.result() instanceof Command.Result.Done) {
       CommandEvents.add(command, events);
     }
-    if (before.rolling() != after.rolling()) {
+    if (RollingState.in(before) != RollingState.in(after)) {
       TurnEvents.add(events);
     }
     if (before.registry() != after.registry() || before.expected() != after.expected()) {
@@ -79,7 +81,7 @@ public final class Derivation {
       new InstanceEvents(events, tallies, outages, onlyPassing).add(nodes);
       NodeEvents.addOtherResults(nodes, events);
     }
-    if (before.alerts() != after.alerts()) {
+    if (AlertState.in(before) != AlertState.in(after)) {
       IncidentEvents.add(events);
     }
     SilenceEvents.addCoveredFailures(events);

@@ -1,11 +1,11 @@
 package io.discovery.timeline.core.derive;
 
 import io.discovery.catalog.AppliedEntry;
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.acl.AclToken;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.discovery.timeline.core.derive;
 
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.MapDiff;
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.AlertState;
-import io.discovery.catalog.alerts.Incident;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import java.util.LinkedHashMap;
@@ -31,8 +31,8 @@ final class IncidentEvents {
       addFailure(delivery, events);
     }
     MapDiff.between(
-        entry.before().alerts().incidents(),
-        entry.after().alerts().incidents(),
+        AlertState.in(entry.before()).incidents(),
+        AlertState.in(entry.after()).incidents(),
         (id, before, after) -> addChange(before, after, messages.remove(id), events));
     messages.values().forEach(each -> events.add(event(EventKind.INCIDENT_UPDATED, each, events)));
   }
@@ -73,7 +73,7 @@ final class IncidentEvents {
 
   private static void addFailure(AlertCommands.Delivery delivery, EntryEvents events) {
     AlertState.Failure failure = delivery.failure();
-    for (AlertMessage each : events.entry.before().alerts().outbox()) {
+    for (AlertMessage each : AlertState.in(events.entry.before()).outbox()) {
       if (failure != null && each.id().equals(delivery.message())) {
         String text =
             "%s has not reached %s, and is %s: %s"
@@ -88,7 +88,7 @@ final class IncidentEvents {
   }
 
   private static Event.Builder event(EventKind kind, AlertMessage message, EntryEvents events) {
-    Incident open = events.entry.before().alerts().incidents().get(message.incident());
+    Incident open = AlertState.in(events.entry.before()).incidents().get(message.incident());
     return onMachines(Event.of(kind), open == null ? List.of() : open.machines())
         .subject(message.incident())
         .services(message.services())

@@ -1,15 +1,15 @@
 package io.discovery.timeline.core.derive;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.expected.Absence;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.Event.Cause;
 import io.discovery.timeline.core.Event.Counts;

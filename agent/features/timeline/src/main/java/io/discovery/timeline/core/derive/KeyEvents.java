@@ -2,13 +2,14 @@ package io.discovery.timeline.core.derive;
 
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.MapDiff;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.Versioned;
-import io.discovery.catalog.git.GitRevision;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.values.Versioned;
+import io.discovery.git.part.GitCommands;
+import io.discovery.git.part.GitRevision;
+import io.discovery.git.part.GitState;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import java.util.ArrayList;
@@ -101,8 +102,8 @@ final class KeyEvents {
 
   private Event.Builder event(EventKind kind) {
     Event.Builder event = Event.of(kind);
-    if (entry.command() instanceof Command.Git git) {
-      GitRevision revision = entry.after().git().source(git.source()).revision();
+    if (entry.command() instanceof GitCommands git) {
+      GitRevision revision = GitState.in(entry.after()).source(git.source()).revision();
       event.version(revision.commit());
       return git instanceof GitCommands.Publish
           ? event.actor(revision.author()).text("from Git")

@@ -1,13 +1,12 @@
 package io.discovery.timeline.core.derive;
 
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.expected.Absence;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.SerfHealth;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.OperatorAction;
@@ -36,7 +35,7 @@ final class NodeEvents {
     for (NodeDiff.CheckDiff each : node.checks) {
       Check check = each.latest();
       if (isIntervention(check)
-          && !Turn.isDrain(check)
+          && !check.isDrainOfTurn()
           && hasTarget(node.after, check)
           && !isContinued(each, node.name(), events.entry.before())) {
         events.add(intervention(node.name(), check, each.after() != null, events));

@@ -1,11 +1,10 @@
 package io.discovery.timeline.core.derive;
 
-import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.catalog.values.Versioned;
 import io.discovery.timeline.core.Event.Cause;
 import java.util.Objects;
 
@@ -32,7 +31,7 @@ record Obstacle(Cause cause, Check check) {
     return switch (check.type()) {
       case Check.MAINTENANCE -> Cause.MAINTENANCE;
       case Check.ANNOUNCEMENT -> Cause.ANNOUNCEMENT;
-      default -> Turn.isDrain(check) ? Cause.TURN : Cause.DRAIN;
+      default -> check.isDrainOfTurn() ? Cause.TURN : Cause.DRAIN;
     };
   }
 
@@ -40,7 +39,7 @@ record Obstacle(Cause cause, Check check) {
   static String text(Check check) {
     return switch (check.type()) {
       case Check.MAINTENANCE, Check.WEIGHT ->
-          Turn.isDrain(check) || check.output().isEmpty()
+          check.isDrainOfTurn() || check.output().isEmpty()
               ? check.notes()
               : check.output() + ": " + check.notes();
       default -> check.output();

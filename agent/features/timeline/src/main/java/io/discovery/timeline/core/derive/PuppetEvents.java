@@ -1,11 +1,12 @@
 package io.discovery.timeline.core.derive;
 
-import io.discovery.catalog.FleetCommands;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.fleet.FleetChange;
 import io.discovery.catalog.fleet.PuppetRun;
-import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.fleet.ResourceChange;
+import io.discovery.fleet.part.FleetChange;
+import io.discovery.fleet.part.FleetCommands;
+import io.discovery.fleet.part.FleetState;
+import io.discovery.fleet.part.PuppetStatus;
 import io.discovery.localstate.explanation.AgeText;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
@@ -22,7 +23,7 @@ final class PuppetEvents {
 
   static void add(FleetCommands.ReportPuppet report, EntryEvents events) {
     Snapshot before = events.entry.before();
-    PuppetStatus known = before.fleet().of(report.node()).puppet();
+    PuppetStatus known = FleetState.in(before).of(report.node()).puppet();
     PuppetRun run = report.status().run();
     if (run != null
         && FleetChange.isNewRun(before, report)

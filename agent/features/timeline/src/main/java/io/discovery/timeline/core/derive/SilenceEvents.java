@@ -1,7 +1,8 @@
 package io.discovery.timeline.core.derive;
 
 import io.discovery.catalog.AppliedEntry;
-import io.discovery.catalog.alerts.Silence;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Silence;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import io.discovery.timeline.core.OperatorAction;
@@ -36,7 +37,7 @@ final class SilenceEvents {
     long since =
         previous > 0 ? previous : now - entry.after().clusterTime() + entry.before().clusterTime();
     previous = now;
-    List<Silence> silences = entry.before().alerts().silences();
+    List<Silence> silences = AlertState.in(entry.before()).silences();
     if (silences == seen && since <= now && now < next) {
       return;
     }
@@ -64,7 +65,7 @@ final class SilenceEvents {
 
   /** Names the silence beside each failure that it covers, however long ago it has begun. */
   static void addCoveredFailures(EntryEvents events) {
-    List<Silence> silences = events.entry.after().alerts().silences();
+    List<Silence> silences = AlertState.in(events.entry.after()).silences();
     if (silences.isEmpty()) {
       return;
     }

@@ -1,7 +1,8 @@
 package io.discovery.timeline.core.derive;
 
 import io.discovery.catalog.MapDiff;
-import io.discovery.catalog.rolling.Turn;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import java.util.ArrayList;
@@ -19,8 +20,8 @@ final class TurnEvents {
   static void add(EntryEvents events) {
     List<Event.Builder> started = new ArrayList<>();
     MapDiff.between(
-        events.entry.before().rolling().nodes(),
-        events.entry.after().rolling().nodes(),
+        RollingState.in(events.entry.before()).nodes(),
+        RollingState.in(events.entry.after()).nodes(),
         (_, was, now) -> {
           String node = now != null ? now.node() : Objects.requireNonNull(was).node();
           List<Turn> before = was == null ? List.of() : was.turns();

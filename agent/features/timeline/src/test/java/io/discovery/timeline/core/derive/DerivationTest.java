@@ -7,21 +7,22 @@ import static io.discovery.timeline.core.derive.TestLog.register;
 import static io.discovery.timeline.core.derive.TestLog.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FleetCommands;
-import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Origin;
-import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.fleet.PuppetRun;
-import io.discovery.catalog.fleet.PuppetStatus;
 import io.discovery.catalog.fleet.ResourceChange;
-import io.discovery.catalog.git.GitKey;
-import io.discovery.catalog.git.GitRevision;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.catalog.sessions.Session;
+import io.discovery.fleet.part.FleetCommands;
+import io.discovery.fleet.part.PuppetStatus;
+import io.discovery.git.part.GitCommands;
+import io.discovery.git.part.GitKey;
+import io.discovery.git.part.GitRevision;
+import io.discovery.rolling.part.RollingCommands;
+import io.discovery.rolling.part.RollingState;
+import io.discovery.rolling.part.Turn;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
 import java.time.Duration;
@@ -141,7 +142,7 @@ class DerivationTest {
   private Command turn(String node, String id, Turn.State state) {
     return new RollingCommands.Declare(
         node,
-        log.state.rolling().of(node).version(),
+        RollingState.in(log.state).of(node).version(),
         List.of(new Turn.Request(id, List.of("w"), false, state, "puppet", "new", 1000, "down")));
   }
 

@@ -3,14 +3,14 @@ package io.discovery.timeline.core.derive;
 import static io.discovery.timeline.core.derive.TestLog.NOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.alerts.AlertMessage;
-import io.discovery.catalog.alerts.AlertState;
-import io.discovery.catalog.alerts.Incident;
-import io.discovery.catalog.alerts.Silence;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
+import io.discovery.notify.part.AlertCommands;
+import io.discovery.notify.part.AlertMessage;
+import io.discovery.notify.part.AlertState;
+import io.discovery.notify.part.Incident;
+import io.discovery.notify.part.Silence;
 import io.discovery.timeline.core.Event;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ class IncidentEventsTest {
     Incident incident =
         new Incident("i", Incident.Kind.SERVICE, List.of(members), web, List.of(), NOW, last, null);
     return new AlertCommands.Decide(
-        log.state.alerts().version(),
+        AlertState.in(log.state).version(),
         members.length == 0 ? List.of() : List.of(incident),
         members.length == 0 ? List.of("i") : List.of(),
         subject.isEmpty()

@@ -11,10 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Expectations;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.expected.Expectations;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -22,7 +22,6 @@ import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.intervention.Intervention;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.Event.Counts;
@@ -106,7 +105,7 @@ class InstanceEventsTest {
         "instance.entered n1 web w MAINTENANCE");
     Service drained = service("w", "web", 0, 0);
     log.expect(
-        register("n1", drained, intervention(Intervention.Kind.WEIGHT, "w", Turn.DRAIN_AUTHOR)),
+        register("n1", drained, intervention(Intervention.Kind.WEIGHT, "w", Check.TURN_AUTHOR)),
         "instance.left n1 web w TURN kernel");
     log.expect(register("n1", WEB), "instance.entered n1 web w TURN");
     log.expect(

@@ -4,19 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.AppliedEntry;
-import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.History;
 import io.discovery.catalog.Origin;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
+import io.discovery.fleet.part.FleetPart;
+import io.discovery.git.part.GitPart;
 import io.discovery.localstate.intervention.Intervention;
+import io.discovery.notify.part.AlertPart;
+import io.discovery.rolling.part.RollingPart;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.Event.Cause;
 import io.discovery.timeline.core.EventCodec;
@@ -36,7 +40,8 @@ public final class TestLog {
 
   private final Derivation derivation;
   private final boolean onlyPassing;
-  Snapshot state = Apply.configured(Snapshot.EMPTY, 0, FeatureLevel.SUPPORTED);
+  Snapshot state =
+      new History(new AlertPart(), new FleetPart(), new GitPart(), new RollingPart()).now();
   Origin origin = ROOT;
 
   public TestLog(boolean onlyPassing) {

@@ -1,0 +1,130 @@
+package io.discovery.catalog.change.expected;
+
+import static io.discovery.catalog.change.expected.NodeChanges.hasFailed;
+import static io.discovery.catalog.change.expected.NodeChanges.isReinstalled;
+import static io.discovery.catalog.change.expected.NodeChanges.isRenamed;
+
+import io.discovery.catalog.expected.Absence;
+import io.discovery.catalog.expected.Absence.Cause;
+import io.discovery.catalog.expected.MachinePlan;
+import io.discovery.catalog.expected.Removal;
+import io.discovery.catalog.expected.Removal.Reason;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.Versioned;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Begins and ends absences when a node is removed, returns, or is installed again. */
+final class NodeTransitions {
+  private final ExpectedDraft draft;
+  private final AbsenceEnding ending;
+
+  NodeTransitions(ExpectedDraft draft) {
+    this.draft = draft;
+    ending = new AbsenceEnding(draft);
+  }
+
+  void followNode(String name, @Nullable NodeEntry old) {
+    NodeEntry node = draft.at.registry().findNode(name);
+    if (node != null) {
+      registered(name, old, node);
+    } else if (old != null) {
+      removed(old);
+    }
+  }
+
+  private void removed(NodeEntry old) {
+    String name = old.node().value().name();
+    MachinePlan plan = draft.next.plan(name);
+    boolean stopped = draft.now < plan.stopsUntil();
+    boolean failed = hasFailed(old) && !stopped;
+    if (draft.now < plan.retiresUntil()) {
+      ending.endMachine(name, old, Reason.RETIRED, plan.author());
+    } else if (plan.autoscaled() && failed) {
+      ending.endMachine(name, old, Reason.EXPIRED, "");
+    } else if (plan.autoscaled()) {
+      ending.endMachine(name, old, Reason.RETIRED, "autoscaling");
+    } else if (!plan.equals(MachinePlan.NONE) && hasOtherName(old.node().value())) {
+      ending.endMachine(name, old, Reason.RENAMED, "");
+    } else {
+      addAbsences(old, failed ? Cause.FAILED : Cause.SHUT_DOWN, stopped);
+    }
+    draft.next = draft.next.with(name, MachinePlan.NONE);
+  }
+
+  private boolean hasOtherName(Node old) {
+    return draft.at.registry().nodeAt(old.address()) != null
+        && draft.at.registry().nodes().values().stream()
+            .anyMatch(each -> isRenamed(old, each.node().value()) && !hasFailed(each));
+  }
+
+  private void addAbsences(NodeEntry old, Cause cause, boolean stopped) {
+    Node node = old.node().value();
+    Set<String> ids =
+        PuppetDeclarations.declared(draft.at, node.name(), draft.next.plan(node.name()));
+    for (Versioned<Service> each : old.services().values()) {
+      String id = each.value().id();
+      boolean declared = ids.contains(id);
+      if (declared || stopped) {
+        long until = draft.now + (declared ? Absence.MAX_MILLIS : Absence.STOPPED_MILLIS);
+        Absence added =
+            new Absence(
+                node,
+                each.value(),
+                cause,
+                draft.now,
+                until,
+                Absence.checksOf(old, id),
+                declared,
+                stopped);
+        draft.next = draft.next.plus(added).withoutRemoval(added.key());
+      }
+    }
+  }
+
+  private void registered(String name, @Nullable NodeEntry old, NodeEntry node) {
+    if (old != null && isReinstalled(old.node().value(), node.node().value())) {
+      // The new agent deregisters the instances, because Puppet writes their files after its start.
+      if (!draft.next.plan(name).autoscaled()) {
+        addAbsences(old, Cause.FAILED, /* stopped= */ false);
+      }
+      draft.next = draft.next.with(name, MachinePlan.NONE);
+    } else if (old != null && node.services().size() < old.services().size()) {
+      draft.next =
+          RefusedFiles.remember(draft.next, old, id -> !node.services().containsKey(id), draft.now);
+    }
+    Predicate<String> isNew =
+        id -> node.services().containsKey(id) && (old == null || !old.services().containsKey(id));
+    for (Absence each : draft.next.absencesOn(name)) {
+      if (isNew.test(each.service().id())) {
+        returned(name, each);
+      } else if (each.cause() != Cause.REINSTALLED
+          && isReinstalled(each.node(), node.node().value())) {
+        draft.next = draft.next.plus(each.reinstalled(draft.now));
+      }
+    }
+    for (Removal each : draft.next.removalsOn(name)) {
+      // The leader may register the bare node of an agent again before it learns that it has left.
+      if (each.serviceId().isEmpty() ? !node.services().isEmpty() : isNew.test(each.serviceId())) {
+        draft.next = draft.next.withoutRemoval(each.key());
+      }
+    }
+  }
+
+  /** It stays declared, because the machine may stop again before its agent has declared it. */
+  private void returned(String node, Absence absence) {
+    draft.next = draft.next.withoutAbsence(absence.key());
+    if (absence.declared()) {
+      MachinePlan plan = draft.next.plan(node);
+      Service service = absence.service();
+      draft.next =
+          draft.next.with(
+              node,
+              plan.declaring(
+                  plan.declared().plus(service.id(), service.name()), plan.autoscaled()));
+    }
+  }
+}
