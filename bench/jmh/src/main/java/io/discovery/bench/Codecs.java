@@ -1,6 +1,7 @@
 package io.discovery.bench;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.codec.CommandCodec;
@@ -87,7 +88,7 @@ public class Codecs {
   /** The same, read. */
   @Benchmark
   public Object decodePut() {
-    return CommandCodec.decode(putBytes);
+    return CommandCodec.decode(putBytes, Parts.NONE);
   }
 
   /** A node with a service and its check. */
@@ -99,7 +100,7 @@ public class Codecs {
   /** The same, read. */
   @Benchmark
   public Object decodeRegister() {
-    return CommandCodec.decode(registerBytes);
+    return CommandCodec.decode(registerBytes, Parts.NONE);
   }
 
   /** A thousand nodes with a service each. */
@@ -115,7 +116,7 @@ public class Codecs {
   /** The same, read. */
   @Benchmark
   public Snapshot decodeCatalog() {
-    SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
+    SnapshotCodec.Reader reader = new SnapshotCodec.Reader(Parts.NONE);
     catalogBytes.forEach(reader::accept);
     return reader.finish();
   }

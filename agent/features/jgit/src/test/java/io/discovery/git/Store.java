@@ -7,7 +7,7 @@ import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.History;
+import io.discovery.catalog.Parts;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.apply.Apply;
@@ -15,6 +15,7 @@ import io.discovery.catalog.codec.CommandCodec;
 import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.git.part.GitPart;
 import io.discovery.raft.RaftCore;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -23,7 +24,9 @@ import java.util.concurrent.CompletionStage;
 
 /** The real state machine without a log. Its leader can fail at a chosen command. */
 final class Store implements CatalogAccess {
-  volatile Snapshot state = History.beginning(FeatureLevel.SUPPORTED, new GitPart());
+  volatile Snapshot state =
+      Apply.configured(
+          Snapshot.EMPTY.with(Parts.of(List.of(new GitPart()))), 1, FeatureLevel.SUPPORTED);
 
   /** The leader fails at this command from now, counted from 1; 0: never. */
   int failsAt;

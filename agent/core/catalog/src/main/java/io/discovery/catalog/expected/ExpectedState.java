@@ -41,6 +41,11 @@ public record ExpectedState(
   /** Most removals: as many as there can be absences. */
   public static final int MAX_REMOVALS = 10_000;
 
+  /** Only the restore of a state that no server has saved can cause that. */
+  public boolean isOverLimit() {
+    return bytes > MAX_BYTES || removals.size() > MAX_REMOVALS;
+  }
+
   public ExpectedState at(long changed) {
     return new ExpectedState(plans, absences, byService, removals, bytes, changed);
   }

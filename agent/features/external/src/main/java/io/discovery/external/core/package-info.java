@@ -4,7 +4,7 @@
  *
  * <p>Begin reading with {@link io.discovery.external.core.ExternalScheduler}, which runs on the
  * leader. Each machine reads its {@link io.discovery.external.core.ExternalAssignments} from the
- * catalog ({@link io.discovery.catalog.external}) and runs them in {@link
+ * catalog ({@link io.discovery.external.part}) and runs them in {@link
  * io.discovery.external.core.ExternalChecks}.
  */
 @NullMarked

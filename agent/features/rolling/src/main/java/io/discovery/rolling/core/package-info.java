@@ -4,7 +4,7 @@
  *
  * <p>Begin reading with {@link io.discovery.rolling.core.Turns}, then {@code TimedTurn}, which has
  * the phases and time limits of one turn. The catalog grants the slots ({@link
- * io.discovery.catalog.rolling}).
+ * io.discovery.rolling.part}).
  *
  * <p>If another instance becomes unavailable during the drain, so that the limit is exceeded, the
  * drain ends and the change is held. The drain also ends if the last other instance fails. After

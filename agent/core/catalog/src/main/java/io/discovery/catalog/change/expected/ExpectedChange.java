@@ -63,7 +63,7 @@ public final class ExpectedChange {
 
   /** Follows what any command has done to nodes, and to the keys of {@link PuppetDeclarations}. */
   public static ApplyResult follow(Snapshot before, ApplyResult applied) {
-    if (before.featureLevel() < FeatureLevel.EXPECTED || !isFollowed(applied)) {
+    if (before.featureLevel() < FeatureLevel.EXPECTED || !isFollowed(before, applied)) {
       return applied;
     }
     // Sorted, because the order of the topics differs between servers.
@@ -88,10 +88,14 @@ public final class ExpectedChange {
     return finish(draft, applied.result());
   }
 
-  private static boolean isFollowed(ApplyResult applied) {
+  /** Most registrations concern no expected instance, and end here. */
+  private static boolean isFollowed(Snapshot before, ApplyResult applied) {
+    Snapshot next = applied.next();
     for (Topic topic : applied.changed()) {
-      if (topic instanceof Topic.OfNode
-          || (topic instanceof Topic.Key key && key.key().startsWith(PuppetDeclarations.PREFIX))) {
+      if (topic instanceof Topic.OfNode node
+          ? !NodeTransitions.isUneventful(before, next, node.name())
+              || next.expected().isOverLimit()
+          : topic instanceof Topic.Key key && key.key().startsWith(PuppetDeclarations.PREFIX)) {
         return true;
       }
     }

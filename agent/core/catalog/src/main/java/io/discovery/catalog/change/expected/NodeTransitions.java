@@ -4,6 +4,7 @@ import static io.discovery.catalog.change.expected.NodeChanges.hasFailed;
 import static io.discovery.catalog.change.expected.NodeChanges.isReinstalled;
 import static io.discovery.catalog.change.expected.NodeChanges.isRenamed;
 
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.expected.Absence.Cause;
 import io.discovery.catalog.expected.MachinePlan;
@@ -25,6 +26,18 @@ final class NodeTransitions {
   NodeTransitions(ExpectedDraft draft) {
     this.draft = draft;
     ending = new AbsenceEnding(draft);
+  }
+
+  /** Whether {@link #followNode} would change nothing. */
+  static boolean isUneventful(Snapshot before, Snapshot after, String name) {
+    NodeEntry old = before.registry().findNode(name);
+    NodeEntry node = after.registry().findNode(name);
+    return node != null
+        && (old == null
+            || (!isReinstalled(old.node().value(), node.node().value())
+                && node.services().size() >= old.services().size()))
+        && after.expected().absencesOn(name).isEmpty()
+        && after.expected().removalsOn(name).isEmpty();
   }
 
   void followNode(String name, @Nullable NodeEntry old) {
