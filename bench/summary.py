@@ -46,12 +46,12 @@ def agents():
                 each.kill()
 
 
-def await_service(member, name, instances):
+def await_service(member: Member, name: str, instances: int) -> None:
     """Waits until the agent's DNS answers that many instances."""
     until((member.address, member.ports["dns"]), f"{name}.service.consul", instances, pause=0.01)
 
 
-def start(command):
+def start(command: str) -> dict[str, float]:
     """Measures a single server until DNS answers the service of its definition file."""
     with agents() as (home, started):
         begun = time.monotonic()
@@ -72,7 +72,7 @@ def cold(command):
     return figures
 
 
-def fill(cluster):
+def fill(cluster: Cluster) -> None:
     """Writes the key and the service that READS and dns_load ask for."""
     cluster.leader.put("/v1/kv/key", "v" * 128)
     for number in (1, 2, 3):
