@@ -7,8 +7,11 @@ import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,14 +36,30 @@ class LoadedClassesTest {
   /** The JDK generates a class for each type switch that runs, and no cache keeps it. */
   private static final int MOST_TYPE_SWITCHES = 70;
 
+  /** Of a feature that is not used: its keys, routes and metrics, and their handlers. */
+  private static final int MOST_OF_A_FEATURE = 35;
+
+  /** Features that every agent takes part in have their own limits. */
+  private static final Map<String, Integer> MOST_OF_USED_FEATURES =
+      Map.of("external", 70, "rolling", 90, "snapshots", 90, "timeline", 140, "web", 50);
+
+  private static final String FEATURES =
+      "datacenters doctor expected external fleet git inventory jgit migration notify queries"
+          + " reservations rolling snapshots templates timeline watches web";
+
+  /** The threads of features that a plain agent does not use. */
+  private static final Pattern OPTIONAL_THREAD =
+      Pattern.compile(
+          "consul-mirror|external-|extra-runs|git-|notify|reservations|rolling|template");
+
   private final int serverPort = Ports.free();
   private final int gossipPort = Ports.free();
 
-  /** The lines of each agent's log of classes. */
-  private record Loaded(List<String> server, List<String> client) {}
+  /** The lines of each agent's log of classes, and the names of the threads of both. */
+  private record Loaded(List<String> server, List<String> client, List<String> threads) {}
 
   @Test
-  void aStartUsesItsCacheAndLoadsNoLibraryOfAFeature() throws IOException {
+  void aStartUsesItsCacheAndPaysForNoUnusedFeature() throws IOException {
     Loaded loaded = startBoth();
     for (List<String> all : List.of(loaded.server(), loaded.client())) {
       assertTrue(uncached(all).size() < all.size() / 2, "the cache is not in use");
@@ -50,7 +69,17 @@ class LoadedClassesTest {
           List.of(),
           all.stream().filter(line -> LAZY.matcher(line).lookingAt()).toList(),
           "neither a plain start nor the training may load these classes");
+      for (String feature : FEATURES.split(" ", -1)) {
+        List<String> own =
+            all.stream().filter(it -> it.startsWith("io.discovery." + feature + ".")).toList();
+        assertTrue(
+            own.size() <= MOST_OF_USED_FEATURES.getOrDefault(feature, MOST_OF_A_FEATURE),
+            () -> "every agent would keep these classes in memory:\n" + String.join("\n", own));
+      }
     }
+    assertEquals(
+        List.of(),
+        loaded.threads().stream().filter(it -> OPTIONAL_THREAD.matcher(it).lookingAt()).toList());
   }
 
   /** A measurement: on a busy machine, more timers fire during the training and the start. */
@@ -58,7 +87,7 @@ class LoadedClassesTest {
   @Tag("long")
   void aServerAndAClientAgentWithAScriptCheckLoadFewClasses() throws IOException {
     Loaded loaded = startBoth();
-    assertCounts("server", loaded.server(), 11_100, 120);
+    assertCounts("server", loaded.server(), 10_700, 120);
     assertCounts("client agent", loaded.client(), 8_800, 120);
   }
 
@@ -70,9 +99,25 @@ class LoadedClassesTest {
       List<String> ofServer = Files.readAllLines(servers.resolve("classes.log"));
       try (Agent client = start(clients, "127.0.0.2", "\"retry_join\": [\"127.0.0.1\"]")) {
         awaitPassingCheck(client, "127.0.0.2");
-        return new Loaded(ofServer, Files.readAllLines(clients.resolve("classes.log")));
+        List<String> threads = threads(server);
+        threads.addAll(threads(client));
+        return new Loaded(ofServer, Files.readAllLines(clients.resolve("classes.log")), threads);
       }
     }
+  }
+
+  private static List<String> threads(Agent agent) throws IOException {
+    List<String> names = new ArrayList<>();
+    try (Stream<Path> tasks = Files.list(Path.of("/proc/" + agent.process().pid(), "task"))) {
+      for (Path task : tasks.toList()) {
+        try {
+          names.add(Files.readString(task.resolve("comm")).strip());
+        } catch (IOException _) {
+          // The thread has ended.
+        }
+      }
+    }
+    return names;
   }
 
   /** Starts an agent from files alone, as the package does. */

@@ -32,29 +32,18 @@ final class TrainingRequests {
   private static final int TYPE_SRV = 33;
   private static final int TYPE_ANY = 255;
 
-  private static final List<String> READS =
+  /** What programs ask again and again. */
+  private static final List<String> FREQUENT_READS =
       List.of(
           "/v1/status/leader",
           "/v1/status/peers",
           "/v1/agent/self",
-          "/v1/agent/version",
-          "/v1/agent/cluster",
-          "/v1/agent/host",
-          "/v1/agent/definitions",
           "/v1/agent/members",
-          "/v1/agent/metrics",
           "/v1/agent/metrics?format=prometheus",
           "/v1/agent/services",
           "/v1/agent/checks",
-          "/v1/agent/interventions",
-          "/v1/agent/why/web",
-          "/v1/agent/check/service:api/history",
-          "/v1/catalog/datacenters",
-          "/v1/operator/autopilot/state",
-          "/v1/operator/usage",
           "/v1/catalog/nodes",
           "/v1/catalog/services",
-          "/v1/catalog/services?filter=ServicePort!=0",
           "/v1/catalog/service/web",
           "/v1/catalog/node/training",
           "/v1/health/service/web?passing",
@@ -64,7 +53,23 @@ final class TrainingRequests {
           "/v1/kv/training/key",
           "/v1/kv/training/key?raw",
           "/v1/kv/training?recurse",
-          "/v1/kv/training?keys",
+          "/v1/kv/training?keys");
+
+  /** Asked once, because the profile of a method takes more memory than its code. */
+  private static final List<String> RARE_READS =
+      List.of(
+          "/v1/agent/version",
+          "/v1/agent/cluster",
+          "/v1/agent/host",
+          "/v1/agent/definitions",
+          "/v1/agent/metrics",
+          "/v1/agent/interventions",
+          "/v1/agent/why/web",
+          "/v1/agent/check/service:api/history",
+          "/v1/catalog/datacenters",
+          "/v1/operator/autopilot/state",
+          "/v1/operator/usage",
+          "/v1/catalog/services?filter=ServicePort!=0",
           "/v1/event/list",
           "/v1/coordinate/nodes",
           "/v1/session/list",
@@ -86,8 +91,11 @@ final class TrainingRequests {
     lock();
     members();
     define();
+    for (String path : RARE_READS) {
+      agent.http("GET", path, "");
+    }
     for (int round = 0; round < WARM_ROUNDS; round++) {
-      for (String path : READS) {
+      for (String path : FREQUENT_READS) {
         agent.http("GET", path, "");
       }
     }

@@ -10,7 +10,7 @@
  *
  * <p><b>Training.</b> A cache is recorded during a training run: a real agent on free ports of
  * 127.0.0.1 gets typical requests and is then stopped. Code that the training run does not execute
- * starts cold. If you add an interface, add a request to {@link
+ * starts cold. If you add an interface that most sites use, add a request to {@link
  * io.discovery.dist.TrainingRequests}, and a frequent one to {@link
  * io.discovery.dist.TrainingLoad}. Library classes that are too old for a cache get a newer format
  * ({@link io.discovery.dist.ClassFileUpgrade}). The project's own classes are shipped as they were
