@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Reads the bodies of {@code /v1/catalog/register} and {@code deregister}. */
 record RegistrationBody(String datacenter) {
@@ -96,9 +95,13 @@ record RegistrationBody(String datacenter) {
 
   /** Whether a client has sent its default value. Stored, that would be critical for ever. */
   private static boolean isEmptyCheck(Fields check) {
-    return Stream.of("CheckID", "Name", "Status", "Notes", "Output", "ServiceID", "Type")
-            .allMatch(key -> check.text(key, "").isEmpty())
-        && ExternalDefinition.read(check).isEmpty();
+    for (String key :
+        List.of("CheckID", "Name", "Status", "Notes", "Output", "ServiceID", "Type")) {
+      if (!check.text(key, "").isEmpty()) {
+        return false;
+      }
+    }
+    return ExternalDefinition.read(check).isEmpty();
   }
 
   /**

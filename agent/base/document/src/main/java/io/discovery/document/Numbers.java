@@ -33,7 +33,7 @@ final class Numbers {
    * returned unchanged.
    */
   static String plain(String number) {
-    boolean integer = number.chars().noneMatch(c -> c == '.' || c == 'e' || c == 'E');
+    boolean integer = number.indexOf('.') < 0 && number.indexOf('e') < 0 && number.indexOf('E') < 0;
     if (integer || number.length() > LONGEST || !NUMBER.matcher(number).matches()) {
       return number;
     }

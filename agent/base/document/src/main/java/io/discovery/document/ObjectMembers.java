@@ -106,7 +106,10 @@ final class ObjectMembers {
   }
 
   @Nullable Value get(String key) {
-    String folded = Keys.fold(key);
+    return get(key, Keys.fold(key));
+  }
+
+  private @Nullable Value get(String key, String folded) {
     known.putIfAbsent(folded, key);
     Entry entry = entries.get(folded);
     return entry == null || entry.absent() ? null : entry.member().value();
@@ -114,13 +117,16 @@ final class ObjectMembers {
 
   /** Like {@link #get}, for a key that takes no list. From now on it has the unwrapped value. */
   @Nullable Value single(String key) {
-    String folded = Keys.fold(key);
-    Entry entry = entries.get(folded);
-    if (unwraps && entry != null && entry.member().value() instanceof Value.Arr list) {
+    return single(key, Keys.fold(key));
+  }
+
+  private @Nullable Value single(String key, String folded) {
+    Entry entry = unwraps ? entries.get(folded) : null;
+    if (entry != null && entry.member().value() instanceof Value.Arr list) {
       Value.Member unwrapped = new Value.Member(entry.member().keyAt(), single(list));
       entries.put(folded, new Entry(entry.name(), unwrapped));
     }
-    return get(key);
+    return get(key, folded);
   }
 
   /** The value for a place that takes no list. */
@@ -137,8 +143,9 @@ final class ObjectMembers {
 
   /** Like {@link #single(String)}; problems may then quote the value, unless the key is secret. */
   @Nullable Value plain(String key) {
-    markPlain(key);
-    return single(key);
+    String folded = Keys.fold(key);
+    plain.add(folded);
+    return single(key, folded);
   }
 
   void markPlain(String key) {

@@ -83,12 +83,14 @@ public final class RegistryChange {
   }
 
   private @Nullable String unknownService(Command.Register c) {
-    Set<String> known = new HashSet<>(Set.of(""));
+    Set<String> known = new HashSet<>();
     c.services().forEach(service -> known.add(service.id()));
     NodeEntry entry = nodes.get(FoldedNames.fold(c.node().name()));
     for (Check check : c.checks()) {
       String id = check.serviceId();
-      if (!known.contains(id) && (entry == null || !entry.services().containsKey(id))) {
+      if (!id.isEmpty()
+          && !known.contains(id)
+          && (entry == null || !entry.services().containsKey(id))) {
         return id;
       }
     }
@@ -297,7 +299,9 @@ public final class RegistryChange {
   private void touchService(String name) {
     String folded = FoldedNames.fold(name);
     ServiceEntry entry = Invariant.present(services.get(folded), "entry of a service");
-    services = services.plus(folded, entry.touched(index));
+    if (entry.index() != index) {
+      services = services.plus(folded, entry.touched(index));
+    }
     topics.add(new Topic.OfService(name));
   }
 }

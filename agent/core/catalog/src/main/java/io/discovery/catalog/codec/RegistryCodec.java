@@ -24,6 +24,7 @@ import io.discovery.catalog.wire.SnapshotHeader;
 import io.discovery.catalog.wire.SnapshotRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -47,6 +48,9 @@ public final class RegistryCodec {
   }
 
   private static SortedMap<String, String> interned(Map<String, String> texts) {
+    if (texts.isEmpty()) {
+      return Collections.emptySortedMap();
+    }
     SortedMap<String, String> shared = new TreeMap<>();
     texts.forEach((key, text) -> shared.put(key.intern(), text.intern()));
     return shared;

@@ -1,7 +1,5 @@
 package io.discovery.catalog.registry;
 
-import java.util.Comparator;
-
 /**
  * Identifies a service instance.
  *
@@ -9,11 +7,9 @@ import java.util.Comparator;
  * @param serviceId id of the instance on the node
  */
 public record InstanceKey(String node, String serviceId) implements Comparable<InstanceKey> {
-  private static final Comparator<InstanceKey> ORDER =
-      Comparator.comparing(InstanceKey::node).thenComparing(InstanceKey::serviceId);
-
   @Override
   public int compareTo(InstanceKey other) {
-    return ORDER.compare(this, other);
+    int order = node.compareTo(other.node);
+    return order == 0 ? serviceId.compareTo(other.serviceId) : order;
   }
 }
