@@ -1,10 +1,10 @@
 package io.discovery.server;
 
 import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.CommandFailure;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
 import io.discovery.raft.ReadConsistency;
+import io.discovery.server.replica.RaftOutcomes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,6 @@ public record ConfirmedLeadership(CatalogAccess catalog, String address) impleme
   }
 
   private static CompletionStage<@Nullable Void> noLeader() {
-    return CompletableFuture.failedStage(
-        new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader"));
+    return CompletableFuture.failedStage(RaftOutcomes.noLeader());
   }
 }

@@ -13,14 +13,16 @@ import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.apply.Apply;
+import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.catalog.codec.StateStream;
 import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.raft.log.ServerIdentity;
+import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.consensus.InitialState;
 import io.discovery.server.consensus.Transport;
-import io.discovery.server.replica.LeaderConnection;
+import io.discovery.server.replica.Applier;
 import io.discovery.server.replica.ReplicatedCatalog;
 import io.discovery.snapshots.archive.ArchiveWriter;
 import java.io.ByteArrayInputStream;
@@ -51,7 +53,13 @@ class RestoreThroughTheLogTest {
   @TempDir Path directory;
 
   private ReplicatedCatalog open() throws IOException {
-    ReplicatedCatalog catalog = new ReplicatedCatalog(_ -> "here", LeaderConnection.NONE);
+    ReplicatedCatalog catalog =
+        new ReplicatedCatalog(
+            Scheduler.SYSTEM,
+            _ -> "here",
+            (_, _, _) -> fail("forwarded"),
+            StateSizeLimit.NONE,
+            Applier.STANDARD);
     InitialState sole = InitialState.sole(new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()));
     InitialState initial =
         new InitialState(sole.ifNew(), sole.initial(), sole.timing(), FeatureLevel.SUPPORTED);

@@ -1,8 +1,10 @@
 package io.discovery.timeline;
 
 import io.discovery.api.http.Routes;
+import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
+import io.discovery.backend.LeaderTask;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.runtime.Scheduler;
@@ -14,16 +16,12 @@ import io.discovery.timeline.store.ServerTimeline;
 import io.discovery.timeline.store.TimelineKeys;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /** The timeline of events, which the servers keep on their disks. */
 public final class TimelineFeature implements Feature {
   private final Predicate<FollowedValues> notifies;
-
-  /** For an agent without notifications. */
-  public TimelineFeature() {
-    this(_ -> false);
-  }
 
   /**
    * @param notifies whether a server with these settings has a notifier, which opens incidents
@@ -55,15 +53,24 @@ public final class TimelineFeature implements Feature {
 
   private final class OnServer implements Running {
     private final ServerTimeline stored;
-    private final Recording recording;
+    private final EventRecorder recorder;
+    private final LeaderTask elections;
     private final TimelineEndpoints questions;
 
     OnServer(Host host) {
-      stored = new ServerTimeline(host, Scheduler.SYSTEM);
-      recording = new Recording(Scheduler.SYSTEM, host, stored::append);
+      Server server = Objects.requireNonNull(host.server());
+      AgentParts agent = host.parts();
+      Scheduler scheduler = Scheduler.SYSTEM;
+      stored = new ServerTimeline(host, scheduler);
+      recorder =
+          new EventRecorder(
+              scheduler, server.applied(), agent.settings().page().onlyPassing(), stored::append);
+      ElectionNote note =
+          new ElectionNote(scheduler, agent.catalog(), server.leadership(), agent.node());
+      elections = new LeaderTask("timeline-leader", agent.catalog(), server.leadership(), note);
       questions =
           new TimelineEndpoints(
-              host.parts(), new EventSource(stored::scan, stored::recordedIndex), Scheduler.SYSTEM);
+              agent, new EventSource(stored::scan, stored::recordedIndex), scheduler);
     }
 
     @Override
@@ -74,13 +81,14 @@ public final class TimelineFeature implements Feature {
 
     @Override
     public void use(FollowedValues values) {
-      recording.deriveIncidents(!notifies.test(values));
+      recorder.deriveIncidents(!notifies.test(values));
     }
 
     @Override
     public void start(Serving serving) {
       stored.start(serving);
-      recording.start();
+      recorder.start();
+      elections.wake();
     }
 
     @Override
@@ -90,7 +98,8 @@ public final class TimelineFeature implements Feature {
 
     @Override
     public void close() {
-      recording.close();
+      elections.close();
+      recorder.close();
       stored.close();
     }
   }

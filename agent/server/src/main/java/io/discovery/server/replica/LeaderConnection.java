@@ -6,13 +6,6 @@ import java.util.concurrent.CompletionStage;
 
 /** Sends commands to the leader if it is another server. Any thread; returns at once. */
 public interface LeaderConnection {
-  /** For a cluster of one server, which never sends commands. */
-  LeaderConnection NONE =
-      (_, _, _) -> {
-        throw new IllegalStateException(
-            "internal error: the only server of a cluster tried to forward a write");
-      };
-
   /**
    * Sends a command to the leader, which proposes it. Completes once the leader has applied it;
    * fails with {@link CommandFailure}.

@@ -23,7 +23,7 @@ public final class RaftOutcomes {
     };
   }
 
-  static CommandFailure noLeader() {
+  public static CommandFailure noLeader() {
     return new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
   }
 

@@ -78,12 +78,6 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   /** Whether a leader has confirmed the published state since the start. */
   private volatile boolean confirmed;
 
-  /** Creates a catalog without a size limit. */
-  public ReplicatedCatalog(
-      Function<Status, String> leaderAddress, LeaderConnection leaderConnection) {
-    this(Scheduler.SYSTEM, leaderAddress, leaderConnection, StateSizeLimit.NONE, Applier.STANDARD);
-  }
-
   /**
    * @param leaderAddress returns the {@code ip:port} of the leader in a status, or an empty string
    * @param leaderConnection sends commands to the leader

@@ -55,7 +55,7 @@ class ClusterTimeTest {
   @Test
   void aNewLeaderContinuesFromAStampThatItHadNotAppliedAtItsElection(@TempDir Path directory)
       throws IOException, InterruptedException {
-    try (ReplicatedCatalog catalog = new ReplicatedCatalog(_ -> "", LeaderConnection.NONE)) {
+    try (ReplicatedCatalog catalog = TestCatalogs.alone(_ -> "", Applier.STANDARD)) {
       Consensus<Command.Result> log = open(catalog, directory);
       List<Entry> entries = List.of(stamped(1, 1_000), stamped(2, 1_001));
       log.received(new Message.Append(PEER, SELF, 1, 0, 0, entries, 1));
@@ -78,14 +78,14 @@ class ClusterTimeTest {
   @Test
   void aRestartedServerThatLeadsToCommitItsRemovalDoesNotStampByItsWallClock(
       @TempDir Path directory) throws IOException, InterruptedException {
-    try (ReplicatedCatalog catalog = new ReplicatedCatalog(_ -> "", LeaderConnection.NONE)) {
+    try (ReplicatedCatalog catalog = TestCatalogs.alone(_ -> "", Applier.STANDARD)) {
       Entry removal =
           new Entry(Entry.Kind.CONFIGURATION, 1, 2, Configuration.of(List.of(PEER)).encode());
       List<Entry> entries = List.of(stamped(1, 1_000), removal);
       open(catalog, directory).received(new Message.Append(PEER, SELF, 1, 0, 0, entries, 0));
       assertInstanceOf(Message.Appended.class, sent.take());
     }
-    try (ReplicatedCatalog catalog = new ReplicatedCatalog(_ -> "", LeaderConnection.NONE)) {
+    try (ReplicatedCatalog catalog = TestCatalogs.alone(_ -> "", Applier.STANDARD)) {
       Consensus<Command.Result> log = open(catalog, directory);
       Message next = awaitElection(log);
       var _ = catalog.submit(PUT);

@@ -46,7 +46,7 @@ class RefusedCommandsTest {
 
   @Test
   void aCommandThatExceedsTheEntryLimitIsTooLarge(@TempDir Path directory) throws IOException {
-    try (ReplicatedCatalog catalog = new ReplicatedCatalog(_ -> "", LeaderConnection.NONE)) {
+    try (ReplicatedCatalog catalog = TestCatalogs.alone(_ -> "", Applier.STANDARD)) {
       open(catalog, directory);
       byte[] value = new byte[RaftCore.MAX_PAYLOAD_BYTES + 1];
       assertEquals(CommandFailure.Kind.TOO_LARGE, refused(catalog, value).kind());
@@ -59,7 +59,7 @@ class RefusedCommandsTest {
         new ReplicatedCatalog(
             Scheduler.SYSTEM,
             _ -> "",
-            LeaderConnection.NONE,
+            TestCatalogs.NO_OTHER_SERVER,
             new StateSizeLimit(0),
             Applier.STANDARD)) {
       open(catalog, directory);

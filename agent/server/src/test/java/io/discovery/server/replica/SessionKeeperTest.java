@@ -47,7 +47,7 @@ class SessionKeeperTest {
   private SessionKeeper keeper = keeper();
 
   private static ReplicatedCatalog open() {
-    return new ReplicatedCatalog(status -> status.leads() ? LEADER : "", LeaderConnection.NONE);
+    return TestCatalogs.alone(status -> status.leads() ? LEADER : "", Applier.STANDARD);
   }
 
   private SessionKeeper keeper() {

@@ -44,11 +44,6 @@ public final class EventVisibility {
     this(reader, keyList, "");
   }
 
-  /** Whether the reader may know the counts of a service, which include every machine. */
-  public boolean showsCounts(String service) {
-    return allNodes && reads(Resource.SERVICE, service);
-  }
-
   /**
    * What the reader lacks to see all events of a selection. It does not depend on the events, so it
    * tells nothing about them.

@@ -1,7 +1,6 @@
 package io.discovery.timeline.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,7 +59,6 @@ class EventVisibilityTest {
     Event.Builder event = Event.of(EventKind.INSTANCE_LEFT).node("n1").service("web").text("down");
     assertEquals(event.build(), seen(TEAM, event.counts(COUNTS, COUNTS)));
     assertEquals(event.build(), seen(Permissions.BuiltIn.PUBLIC, event));
-    assertFalse(new EventVisibility(TEAM, false).showsCounts("web"));
   }
 
   @Test

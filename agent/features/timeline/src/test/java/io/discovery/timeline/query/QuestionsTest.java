@@ -60,7 +60,7 @@ class QuestionsTest {
 
   private VerbRun run(String token, String words) {
     return VerbRun.of(
-        new TimelineFeature(),
+        new TimelineFeature(_ -> false),
         "timeline -since=2026-01-05T02:00Z -until=2026-01-05T08:00Z " + words,
         agent.addressOption(),
         "-token=" + token);
@@ -291,7 +291,7 @@ class QuestionsTest {
   @Test
   void anAgentWithoutTheRouteIsReportedAsOld(@TempDir Path data) {
     try (FeatureAgent old = new FeatureAgent(_ -> _ -> {}, data)) {
-      VerbRun.of(new TimelineFeature(), "timeline", old.addressOption())
+      VerbRun.of(new TimelineFeature(_ -> false), "timeline", old.addressOption())
           .fails(1, "older than 0.5.0");
     }
   }
