@@ -36,11 +36,22 @@ public final class AppliedEntries {
    */
   private static final long URGENT_BYTES = 256 << 10;
 
+  /** With this much, a dozen registrations within {@link #DELAY}, a burst of writes has begun. */
+  private static final long BURST_BYTES = 64 << 10;
+
+  /** How long the reader leaves the processors to a burst, unless half the memory is used. */
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  /** Pauses are rare, because under a lasting load they would only add to the collections. */
+  private static final Duration BETWEEN_PAUSES = Duration.ofSeconds(20);
+
   private record Waiting(AppliedEntry entry, long bytes) {}
 
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private long bytes;
   private @Nullable Loop reader;
+  private long pauseBegan = -BETWEEN_PAUSES.toNanos();
+  private boolean paused;
 
   /** Wakes the loop soon after an entry has arrived. */
   public synchronized void readBy(Loop loop) {
@@ -51,7 +62,7 @@ public final class AppliedEntries {
   public synchronized void add(AppliedEntry entry, int payloadBytes) {
     long topics = 1L + entry.changed().size();
     long size = Math.min(MAX_ENTRY_BYTES, payloadBytes + topics * TOPIC_BYTES);
-    boolean urgent = bytes + size > URGENT_BYTES;
+    boolean urgent = bytes + size > (paused ? MAX_BYTES / 2 : URGENT_BYTES);
     if (reader != null && (urgent || waiting.isEmpty())) {
       reader.wakeWithin(urgent ? Duration.ZERO : DELAY);
     }
@@ -60,6 +71,23 @@ public final class AppliedEntries {
     while (bytes > MAX_BYTES) {
       bytes -= waiting.remove().bytes();
     }
+  }
+
+  /**
+   * Returns how long the reader should wait before it takes entries, so that the clients of a burst
+   * get their answers first. It is woken earlier if it could lose entries otherwise.
+   *
+   * @param now of {@link io.discovery.runtime.Scheduler#nanos}
+   */
+  public synchronized Duration pause(long now) {
+    boolean hasRoom = bytes <= MAX_BYTES / 2;
+    if (bytes > BURST_BYTES && hasRoom && now - pauseBegan >= BETWEEN_PAUSES.toNanos()) {
+      pauseBegan = now;
+      paused = true;
+    }
+    Duration left = PAUSE.minusNanos(now - pauseBegan);
+    paused &= hasRoom && left.isPositive();
+    return paused ? left : Duration.ZERO;
   }
 
   /** Removes some of the oldest entries; none only if none waits. */

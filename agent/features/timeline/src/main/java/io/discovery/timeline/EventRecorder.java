@@ -87,6 +87,10 @@ final class EventRecorder implements AutoCloseable {
 
   private Duration derive() {
     boolean last = closing;
+    Duration pause = applied.pause(scheduler.nanos());
+    if (pause.isPositive() && !last) {
+      return pause;
+    }
     List<AppliedEntry> entries = applied.take();
     // Asked before the work, so that a steady stream of entries is taken in batches.
     boolean more = !applied.isEmpty();

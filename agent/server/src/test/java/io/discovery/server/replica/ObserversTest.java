@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.discovery.backend.AppliedEntries;
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.runtime.Loop;
@@ -80,5 +81,24 @@ class ObserversTest {
         assertEquals("key-" + i, observed.take());
       }
     }
+  }
+
+  @Test
+  void theReaderWaitsForOneBurstButNotUntilItLosesEntries() {
+    AppliedEntry entry = AppliedEntry.ofRaft(Snapshot.EMPTY, Snapshot.EMPTY);
+    applied.add(entry, 100);
+    assertEquals(Duration.ZERO, applied.pause(0));
+
+    applied.add(entry, 1 << 20);
+    Duration pause = applied.pause(0);
+    assertTrue(pause.isPositive());
+    assertEquals(Duration.ZERO, applied.pause(pause.toNanos()));
+
+    long later = Duration.ofHours(1).toNanos();
+    assertTrue(applied.pause(later).isPositive());
+    applied.add(entry, 4 << 20);
+    applied.add(entry, 4 << 20);
+    assertEquals(Duration.ZERO, applied.pause(later));
+    assertEquals(4, applied.take().size());
   }
 }

@@ -42,8 +42,8 @@ public record TimelineEndpoints(AgentParts agent, @Nullable EventSource source, 
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** Together more than the second after which the events of an entry can be read. */
-  private static final int ATTEMPTS = 8;
+  /** Together more than the three seconds after which the events of an entry can be read. */
+  private static final int ATTEMPTS = 14;
 
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(250);
 
