@@ -28,7 +28,7 @@ public final class AppliedEntries {
   private static final int BATCH = 256;
 
   /** Entries are collected for this time, because waking a thread costs more than applying one. */
-  private static final Duration DELAY = Duration.ofMillis(100);
+  private static final Duration DELAY = Duration.ofMillis(400);
 
   /**
    * With this much, some 150 small entries, the reader is woken at once. Each collection copies the
@@ -36,10 +36,7 @@ public final class AppliedEntries {
    */
   private static final long URGENT_BYTES = 256 << 10;
 
-  /** With this much, a dozen registrations within {@link #DELAY}, a burst of writes has begun. */
-  private static final long BURST_BYTES = 64 << 10;
-
-  /** How long the reader leaves the processors to a burst, unless half the memory is used. */
+  /** How long the reader yields to a burst that has woken it, unless half the memory is used. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   /** Pauses are rare, because under a lasting load they would only add to the collections. */
@@ -81,7 +78,7 @@ public final class AppliedEntries {
    */
   public synchronized Duration pause(long now) {
     boolean hasRoom = bytes <= MAX_BYTES / 2;
-    if (bytes > BURST_BYTES && hasRoom && now - pauseBegan >= BETWEEN_PAUSES.toNanos()) {
+    if (bytes > URGENT_BYTES && hasRoom && now - pauseBegan >= BETWEEN_PAUSES.toNanos()) {
       pauseBegan = now;
       paused = true;
     }
