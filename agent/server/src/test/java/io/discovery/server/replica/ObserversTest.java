@@ -55,7 +55,9 @@ class ObserversTest {
     ServerIdentity identity = new ServerIdentity(new UUID(0, 1), new UUID(0, 2));
     try (Loop observer = Scheduler.SYSTEM.loop("observer", this::observe);
         ReplicatedCatalog catalog =
-            TestCatalogs.alone(_ -> "", new RecordingApplier(applied, () -> 1, () -> true))) {
+            TestCatalogs.alone(
+                _ -> "",
+                new RecordingApplier(Snapshot.EMPTY.parts(), applied, () -> 1, () -> true))) {
       applied.readBy(observer);
       var _ =
           catalog.start(machine -> Consensus.open(directory, identity, machine, why -> fail(why)));

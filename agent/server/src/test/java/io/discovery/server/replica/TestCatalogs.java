@@ -2,7 +2,7 @@ package io.discovery.server.replica;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.discovery.catalog.StateSizeLimit;
+import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.raft.Status;
 import io.discovery.runtime.Scheduler;
 import java.util.function.Function;

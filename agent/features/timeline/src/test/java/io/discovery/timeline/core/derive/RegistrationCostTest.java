@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.codec.CommandCodec;
 import io.discovery.catalog.registry.CheckStatus;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,8 @@ class RegistrationCostTest {
             TestLog.check("service:" + id, id, CheckStatus.PASSING, ""));
     byte[] payload = CommandCodec.encode(1, command);
     long begun = threads.getCurrentThreadAllocatedBytes();
-    AppliedEntry entry = log.entry(CommandCodec.decode(payload).command(), TestLog.NOW);
+    AppliedEntry entry =
+        log.entry(CommandCodec.decode(payload, log.state.parts()).command(), TestLog.NOW);
     long applied = threads.getCurrentThreadAllocatedBytes();
     var _ = derivation.of(entry);
     return new Cost(applied - begun, threads.getCurrentThreadAllocatedBytes() - applied);
