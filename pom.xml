@@ -368,7 +368,7 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-freeports</artifactId>
+        <artifactId>discovery-fixtures</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -832,10 +832,12 @@
                 <!-- not shipped -->
                 <exclude>io/discovery/acceptance/**</exclude>
                 <exclude>io/discovery/dist/**</exclude>
+                <exclude>io/discovery/fixtures/**</exclude>
                 <exclude>io/discovery/freeports/**</exclude>
                 <exclude>io/discovery/history/**</exclude>
                 <exclude>io/discovery/progress/**</exclude>
                 <exclude>io/discovery/simulator/**</exclude>
+                <exclude>io/discovery/world/**</exclude>
               </excludes>
             </configuration>
             <executions>

@@ -58,7 +58,7 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
+      <artifactId>discovery-fixtures</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>

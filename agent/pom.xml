@@ -13,7 +13,7 @@
 
   <modules>
     <module>testing/progress</module>
-    <module>testing/freeports</module>
+    <module>testing/fixtures</module>
     <module>base/runtime</module>
     <module>core/raft</module>
     <module>core/gossip</module>
@@ -40,6 +40,14 @@
     <module>dist</module>
     <module>testing/architecture</module>
   </modules>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-fixtures</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
 
   <profiles>
     <!-- testing/fuzz.bash; no part of the build -->

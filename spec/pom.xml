@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
+      <artifactId>discovery-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -28,11 +28,6 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-local</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

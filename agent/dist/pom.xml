@@ -35,7 +35,7 @@
     <!-- for the training runs only -->
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
+      <artifactId>discovery-fixtures</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -114,7 +114,7 @@
             <configuration>
               <includeScope>provided</includeScope>
               <outputDirectory>${project.build.directory}/git-jars</outputDirectory>
-              <excludeArtifactIds>discovery-freeports</excludeArtifactIds>
+              <excludeArtifactIds>discovery-fixtures</excludeArtifactIds>
               <stripVersion>true</stripVersion>
             </configuration>
           </execution>
@@ -149,7 +149,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-classpath</argument>
-                <argument>${project.build.outputDirectory}:${project.basedir}/../testing/freeports/target/classes:${project.build.directory}/jars/*</argument>
+                <argument>${project.build.outputDirectory}:${project.basedir}/../testing/fixtures/target/classes:${project.build.directory}/jars/*</argument>
                 <argument>io.discovery.dist.Assemble</argument>
                 <argument>${project.build.directory}</argument>
                 <argument>${project.build.directory}/jars</argument>

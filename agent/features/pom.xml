@@ -37,11 +37,6 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-command</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <profiles>

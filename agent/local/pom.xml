@@ -20,11 +20,6 @@
       <artifactId>discovery-tls</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
       <scope>test</scope>

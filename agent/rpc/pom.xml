@@ -28,11 +28,6 @@
       <artifactId>discovery-tls</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>

@@ -27,11 +27,6 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-os</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -24,10 +24,5 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -31,11 +31,6 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-freeports</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
       <artifactId>discovery-catalog</artifactId>
       <scope>test</scope>
     </dependency>

@@ -2,6 +2,7 @@ package io.discovery.localstate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
@@ -10,6 +11,7 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.fixtures.Seeds;
 import io.discovery.localstate.checkpoint.Resumption;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.CheckDefinition;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,17 +46,9 @@ class AnnouncementHistoriesTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void everyServiceIsAnsweredNeitherTooEarlyNorTooLate(boolean runHangsAtTheEnd) {
-    int waited = 0;
-    for (int seed = 0; seed < HISTORIES; seed++) {
-      try {
-        History history = new History(seed);
-        history.run(runHangsAtTheEnd);
-        waited += history.waited;
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("seed " + seed, e);
-      }
-    }
-    assertTrue(waited > HISTORIES, "too few services had to wait: " + waited);
+    AtomicInteger waited = new AtomicInteger();
+    new Seeds(0, HISTORIES).each(seed -> waited.addAndGet(new History(seed).run(runHangsAtTheEnd)));
+    assertTrue(waited.get() > HISTORIES, "too few services had to wait: " + waited);
   }
 
   /** Checks the test itself: it must detect a service that is answered too early. */
@@ -65,13 +60,7 @@ class AnnouncementHistoriesTest {
     history.m.apply(
         new Command.Register(
             SimulatedMachine.NODE, false, List.of(Service.of("s0", "s0", 1)), List.of()));
-    AssertionError found = null;
-    try {
-      history.evaluate();
-    } catch (AssertionError e) {
-      found = e;
-    }
-    assertTrue(found != null, "not found");
+    assertThrows(AssertionError.class, history::evaluate);
   }
 
   private static final class History {
@@ -96,7 +85,7 @@ class AnnouncementHistoriesTest {
     private Snapshot seen = Snapshot.EMPTY;
     int waited;
 
-    History(int seed) {
+    History(long seed) {
       random = new SplittableRandom(seed);
       settleNew = random.nextBoolean() ? Duration.ZERO : Duration.ofSeconds(3);
       settleRun = random.nextInt(4) == 0 ? Duration.ZERO : Duration.ofSeconds(10);
@@ -109,7 +98,8 @@ class AnnouncementHistoriesTest {
           SimulatedMachine.NODE, Declaration.NONE, settleNew, settleRun, random.nextLong());
     }
 
-    void run(boolean runHangs) {
+    /** Returns the number of services that had to wait. */
+    int run(boolean runHangs) {
       for (int step = 0; step < STEPS; step++) {
         step();
         book();
@@ -129,6 +119,7 @@ class AnnouncementHistoriesTest {
         }
       }
       end();
+      return waited;
     }
 
     private void step() {

@@ -10,6 +10,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.values.Versioned;
+import io.discovery.fixtures.Seeds;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
@@ -34,8 +35,7 @@ import org.junit.jupiter.api.Test;
  * catalog must match the local state.
  */
 class HistoriesEndInAgreementTest {
-  private static final int HISTORIES = Integer.getInteger("local.histories", 600);
-  private static final int FIRST = Integer.getInteger("local.first", 0);
+
   private static final int STEPS = 150;
 
   /** Port of the services that other clients register; this machine never uses it. */
@@ -43,13 +43,7 @@ class HistoriesEndInAgreementTest {
 
   @Test
   void afterFaultsEndTheCatalogMatchesTheLocalState() {
-    for (int seed = FIRST; seed < FIRST + HISTORIES; seed++) {
-      try {
-        new History(seed).run();
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("seed " + seed, e);
-      }
-    }
+    Seeds.of("local", 600).each(seed -> new History(seed).run());
   }
 
   private static final class History {
@@ -64,7 +58,7 @@ class HistoriesEndInAgreementTest {
     /** Services and checks that a command of an earlier process may still create. */
     private final Set<String> ofEarlierProcess = new HashSet<>();
 
-    History(int seed) {
+    History(long seed) {
       random = new SplittableRandom(seed);
       m = new SimulatedMachine(settings());
     }

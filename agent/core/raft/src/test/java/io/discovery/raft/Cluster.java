@@ -1,6 +1,7 @@
 package io.discovery.raft;
 
 import io.discovery.raft.persistent.Configuration;
+import io.discovery.world.World;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -33,24 +33,19 @@ final class Cluster {
     static final Faults ALL = new Faults(50, 30, 60, 100);
   }
 
-  private record Event(long at, long order, Runnable what) {}
-
+  final World world = new World(0, false);
   final SplittableRandom random;
   final Map<UUID, Server> servers = new HashMap<>();
   final List<UUID> ids = new ArrayList<>();
   final RaftProperties properties = new RaftProperties();
   Faults faults = Faults.NONE;
-  long now;
   long steps;
 
   /** Sees each message that a server sends. */
   Consumer<Message> observer = _ -> {};
 
-  private final PriorityQueue<Event> events =
-      new PriorityQueue<>(
-          (a, b) -> a.at != b.at ? Long.compare(a.at, b.at) : Long.compare(a.order, b.order));
   private final Set<String> cut = new HashSet<>();
-  private long order;
+
   private long nextProposal;
 
   Cluster(int size, long seed) {
@@ -88,28 +83,16 @@ final class Cluster {
     return server(ids.get(i));
   }
 
-  void at(long when, Runnable what) {
-    events.add(new Event(when, order++, what));
-  }
-
   /** Runs the cluster for this long. */
   void run(long nanos) {
-    long end = now + nanos;
-    Event next = events.peek();
-    while (next != null && next.at() <= end) {
-      events.remove();
-      now = Math.max(now, next.at());
-      next.what().run();
-      next = events.peek();
-    }
-    now = end;
+    world.runUntil(world.now() + nanos);
   }
 
   /** Runs the cluster until the condition holds, or fails after a virtual minute. */
   void until(String what, BooleanSupplier condition) {
-    long deadline = now + 60_000 * MILLI;
+    long deadline = world.now() + 60_000 * MILLI;
     while (!condition.getAsBoolean()) {
-      if (now > deadline) {
+      if (world.now() > deadline) {
         throw new AssertionError("not within a minute: " + what);
       }
       run(5 * MILLI);
@@ -132,8 +115,8 @@ final class Cluster {
     if (chance(faults.longDelay())) {
       delay += random.nextLong(150 * MILLI);
     }
-    at(
-        now + delay,
+    world.after(
+        delay,
         () -> {
           Server to = server(message.to());
           if (to.up() && !cut.contains(message.from() + ">" + message.to())) {

@@ -3,6 +3,7 @@ package io.discovery.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.fixtures.Seeds;
 import io.discovery.raft.persistent.Member;
 import java.util.List;
 import java.util.UUID;
@@ -14,10 +15,10 @@ import org.junit.jupiter.api.Test;
  * which replays the run.
  */
 class ClusterTest {
-  /** The simulator tests whole servers in longer runs. */
-  private static final int SEEDS = Integer.getInteger("raft.seeds", 300);
 
-  private static final long FIRST = Long.getLong("raft.seed", 1);
+  /** The simulator tests whole servers in longer runs. */
+  private static final Seeds SEEDS = Seeds.of("raft", 300);
+
   private static final long MILLI = Cluster.MILLI;
 
   private int elections;
@@ -30,21 +31,16 @@ class ClusterTest {
 
   @Test
   void aClusterIsSafeDuringFaultsAndRecoversAfterThem() {
-    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-      try {
-        run(seed);
-      } catch (RuntimeException | AssertionError e) {
-        throw new AssertionError("replay with -Draft.seeds=1 -Draft.seed=" + seed, e);
-      }
-    }
-    if (SEEDS >= 100) {
-      assertTrue(elections > 2 * SEEDS, "elections: " + elections);
-      assertTrue(committed > 30 * SEEDS, "committed: " + committed);
-      assertTrue(reads > 10 * SEEDS, "reads: " + reads);
-      assertTrue(changes > SEEDS, "changes of members: " + changes);
-      assertTrue(installed > SEEDS / 2, "snapshots at followers: " + installed);
-      assertTrue(torn > SEEDS / 10, "cut tails: " + torn);
-      assertTrue(steps > 1000L * SEEDS, "steps: " + steps);
+    SEEDS.each(this::run);
+    long runs = SEEDS.count();
+    if (runs >= 100) {
+      assertTrue(elections > 2 * runs, "elections: " + elections);
+      assertTrue(committed > 30 * runs, "committed: " + committed);
+      assertTrue(reads > 10 * runs, "reads: " + reads);
+      assertTrue(changes > runs, "changes of members: " + changes);
+      assertTrue(installed > runs / 2, "snapshots at followers: " + installed);
+      assertTrue(torn > runs / 10, "cut tails: " + torn);
+      assertTrue(steps > 1000L * runs, "steps: " + steps);
     }
   }
 

@@ -29,8 +29,8 @@ class FailoverTest {
       cluster.run(Cluster.MILLI);
     }
     leader.crash();
-    long death = cluster.now;
+    long death = cluster.world.now();
     cluster.elect();
-    return cluster.now - death;
+    return cluster.world.now() - death;
   }
 }

@@ -169,7 +169,7 @@ final class Server {
     steps++;
     Output output;
     try {
-      output = running.step(cluster.now, input);
+      output = running.step(cluster.world.now(), input);
     } catch (UnsupportedFeatureLevel e) {
       upgrade();
       return;
@@ -184,7 +184,7 @@ final class Server {
     }
     waiting.add(output.waiting());
     send(output.messages());
-    output.chunks().forEach(wanted -> cluster.at(cluster.now, inThisRun(() -> read(wanted))));
+    output.chunks().forEach(wanted -> cluster.world.after(0, inThisRun(() -> read(wanted))));
     if (output.restored() != Output.NOTHING_RESTORED) {
       restore(output.restored());
     }
@@ -192,8 +192,7 @@ final class Server {
     recordOutcomes(output);
     cluster.properties.status(this);
     if (output.probeStorage()) {
-      cluster.at(
-          cluster.now + Cluster.MILLI, inThisRun(() -> step(new Input.StorageProbed(!full))));
+      cluster.world.after(Cluster.MILLI, inThisRun(() -> step(new Input.StorageProbed(!full))));
     }
     Output.SnapshotWanted wanted = output.snapshot();
     if (wanted != null) {
@@ -246,8 +245,8 @@ final class Server {
     MemoryDisk.Image image =
         new MemoryDisk.Image(
             wanted.index(), wanted.term(), wanted.configuration(), List.copyOf(state));
-    cluster.at(
-        cluster.now + 5 * Cluster.MILLI,
+    cluster.world.after(
+        5 * Cluster.MILLI,
         inThisRun(
             () -> {
               if (full) {
@@ -278,8 +277,8 @@ final class Server {
       return;
     }
     wakeAt = when;
-    cluster.at(
-        Math.max(when, cluster.now),
+    cluster.world.after(
+        Math.max(0, when - cluster.world.now()),
         inThisRun(
             () -> {
               if (wakeAt == when) {
@@ -316,7 +315,7 @@ final class Server {
     syncing = true;
     boolean slow = cluster.chance(cluster.faults.slowDisk());
     long takes = slow ? cluster.random.nextLong(80 * Cluster.MILLI) : syncNanos;
-    cluster.at(cluster.now + takes, inThisRun(this::synced));
+    cluster.world.after(takes, inThisRun(this::synced));
   }
 
   private void synced() {

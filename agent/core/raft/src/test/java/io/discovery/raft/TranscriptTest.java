@@ -1,7 +1,6 @@
 package io.discovery.raft;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
+import io.discovery.fixtures.Transcripts;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.HardState;
@@ -9,65 +8,49 @@ import io.discovery.raft.persistent.Persist;
 import io.discovery.raft.persistent.RestoredState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Scenarios of one server, with the expected output of the core after each input. {@code
- * -Dtranscripts.rewrite=true} writes the expected lines anew, to be reviewed as a diff. After
- * etcd's {@code rafttest}.
- */
+/** {@link Transcripts} of one server with its outputs, and of several with their messages. */
 class TranscriptTest {
-  private static final Path DIRECTORY = Path.of("src", "test", "resources", "transcripts");
   private static final UUID SELF = new UUID(1, 1);
 
-  static List<Path> scenarios() throws IOException {
-    try (Stream<Path> files = Files.list(DIRECTORY)) {
-      return files.sorted().toList();
-    }
+  private final List<String> lines = new ArrayList<>();
+  private @Nullable RaftCore core;
+
+  static List<Path> ofOneServer() throws IOException {
+    return Transcripts.in("transcripts");
+  }
+
+  static List<Path> ofClusters() throws IOException {
+    return Transcripts.in("clusters");
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("scenarios")
+  @MethodSource("ofOneServer")
   void theCoreBehavesAsExpected(Path scenario) throws IOException {
-    String expected = Files.readString(scenario);
-    String actual = replay(expected.lines().toList());
-    if (Boolean.getBoolean("transcripts.rewrite")) {
-      Files.writeString(scenario, actual);
-    } else {
-      assertEquals(expected, actual);
-    }
+    Transcripts.replay(scenario, lines, this::play);
   }
 
-  private static String replay(List<String> lines) {
-    StringBuilder out = new StringBuilder();
-    RaftCore core = null;
-    for (String line : lines) {
-      if (line.startsWith("    ")) {
-        continue;
-      }
-      out.append(line).append('\n');
-      if (line.isEmpty() || line.startsWith("#")) {
-        continue;
-      }
-      String[] words = line.split(" ", -1);
-      if (words[0].equals("restore")) {
-        core = new RaftCore(SELF, restored(words));
-        continue;
-      }
-      if (core == null) {
-        throw new IllegalArgumentException("a scenario begins with restore");
-      }
-      describe(out, core.step(Long.parseLong(words[0]), input(words)));
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("ofClusters")
+  void theServersBehaveAsExpected(Path scenario) throws IOException {
+    Transcripts.replay(scenario, lines, new TranscriptCluster(lines)::play);
+  }
+
+  private void play(String[] words) {
+    if (words[0].equals("restore")) {
+      core = new RaftCore(SELF, restored(words));
+    } else {
+      RaftCore started = Objects.requireNonNull(core, "a scenario begins with restore");
+      describe(started.step(Long.parseLong(words[0]), input(words)));
     }
-    return out.toString();
   }
 
   /** {@code restore TERM SNAPSHOT-INDEX TERM-OF-ENTRY...}. */
@@ -108,12 +91,11 @@ class TranscriptTest {
     };
   }
 
-  private static void describe(StringBuilder out, Output output) {
+  private void describe(Output output) {
     Persist persist = output.persist();
     if (persist != null) {
       HardState state = persist.hardState();
-      line(
-          out,
+      lines.add(
           "persist term="
               + persist.term()
               + " index="
@@ -122,11 +104,10 @@ class TranscriptTest {
               + entries(persist.entries()));
     }
     if (!output.apply().isEmpty()) {
-      line(out, "apply" + entries(output.apply()));
+      lines.add("apply" + entries(output.apply()));
     }
     for (Output.Resolved each : output.outcomes()) {
-      line(
-          out,
+      lines.add(
           "outcome "
               + each.id()
               + " "
@@ -138,8 +119,7 @@ class TranscriptTest {
               });
     }
     Status status = output.status();
-    line(
-        out,
+    lines.add(
         status.role()
             + " term="
             + status.term()
@@ -172,9 +152,5 @@ class TranscriptTest {
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static void line(StringBuilder out, String line) {
-    out.append("    ").append(line).append('\n');
   }
 }

@@ -144,6 +144,7 @@ class DependencyTest {
         ModuleClasses.CATALOG,
         ModuleClasses.FEDERATION,
         ModuleClasses.PARTS,
+        ModuleClasses.WORLD,
         ModuleClasses.HISTORY);
   }
 

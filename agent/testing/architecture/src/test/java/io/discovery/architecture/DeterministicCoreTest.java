@@ -35,6 +35,7 @@ class DeterministicCoreTest {
     ModuleClasses.TIMELINE,
     ModuleClasses.PARTS,
     ModuleClasses.HISTORY,
+    ModuleClasses.WORLD,
     ModuleClasses.SIMULATOR
   };
 

@@ -26,13 +26,18 @@ final class ModuleClasses {
   static final String PARTS = "io.discovery.*.part..";
   static final String CLI = "io.discovery.cli..";
   static final String HISTORY = "io.discovery.history..";
+  static final String WORLD = "io.discovery.world..";
   static final String SIMULATOR = "io.discovery.simulator..";
 
   static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .importPackages("io.discovery")
-          .that(resideOutsideOfPackages("io.discovery.progress..", "io.discovery.freeports.."));
+          .that(
+              resideOutsideOfPackages(
+                  "io.discovery.progress..",
+                  "io.discovery.freeports..",
+                  "io.discovery.fixtures.."));
 
   private ModuleClasses() {}
 }

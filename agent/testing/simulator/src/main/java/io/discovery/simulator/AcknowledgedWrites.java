@@ -1,5 +1,6 @@
 package io.discovery.simulator;
 
+import io.discovery.world.Violation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

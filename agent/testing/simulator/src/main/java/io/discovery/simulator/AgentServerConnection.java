@@ -4,7 +4,7 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.localstate.CommandOutcome;
 import io.discovery.simulator.agents.ServerConnection;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

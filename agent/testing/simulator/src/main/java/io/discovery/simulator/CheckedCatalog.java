@@ -10,6 +10,7 @@ import io.discovery.raft.persistent.Entry;
 import io.discovery.rolling.part.RollingPart;
 import io.discovery.server.consensus.StateMachine;
 import io.discovery.server.replica.Applier;
+import io.discovery.world.Violation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

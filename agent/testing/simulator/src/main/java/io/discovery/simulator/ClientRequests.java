@@ -7,6 +7,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.codec.CommandCodec;
 import io.discovery.server.consensus.ProposalResult;
 import io.discovery.server.replica.RaftOutcomes;
+import io.discovery.world.Violation;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

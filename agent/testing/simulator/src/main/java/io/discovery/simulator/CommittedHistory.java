@@ -10,6 +10,7 @@ import io.discovery.catalog.codec.SnapshotCodec;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Entry;
 import io.discovery.simulator.locks.LockChecker;
+import io.discovery.world.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

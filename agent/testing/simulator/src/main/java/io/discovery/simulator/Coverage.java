@@ -1,9 +1,7 @@
 package io.discovery.simulator;
 
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Counts what happened in the runs. A simulation in which the expected faults did not occur proves
@@ -72,7 +70,7 @@ public final class Coverage {
     PAUSES_IN_AN_EVENT,
     /** Jumps of a wall clock. */
     CLOCK_JUMPS,
-    /** Interrupted connections between clients and servers. */
+    /** Interrupted connections. */
     CUTS,
     /** Partitions between servers. */
     PARTITIONS,
@@ -123,51 +121,64 @@ public final class Coverage {
     /** Operations without an answer. */
     UNANSWERED,
     /** Registers whose history was checked. */
-    HISTORIES
+    HISTORIES,
+
+    // The others occur only while servers form a cluster.
+
+    /** Processes that were killed. */
+    KILLS,
+    /** Processes that ended between two effects, or within a write. */
+    CRASHES_IN_AN_EFFECT,
+    /** Those whose server had accepted a plan. */
+    WIPES_OF_ACCEPTED_PLANS,
+    /** Old queries that were delivered again. */
+    REPLAYS,
+    /** Plans that a server accepted. */
+    ACCEPTED_PLANS,
+    /** Accepted plans that a server released. */
+    RELEASED_PLANS,
+    /** Plans that a server refused. */
+    REFUSALS,
+    /** Plans that at least one server accepted. */
+    PLANS,
+    /** Clusters that were formed. */
+    CLUSTERS,
+    /** Servers that formed a cluster. */
+    FORMED,
+    /** Servers that joined a cluster. */
+    JOINED,
+    /** Clusters that were recovered from a surviving server. */
+    RECOVERED,
+    /** Servers that need an operator, and reported it. */
+    BLOCKED,
+    /** Runs in which no plan was refused. */
+    WITHOUT_REFUSAL
   }
 
-  private static final class Count {
-    private long times;
-  }
+  private final Map<Counter, Long> counts = new EnumMap<>(Counter.class);
 
-  private final Map<Counter, Count> counts = new EnumMap<>(Counter.class);
-
-  /** All counters are zero. */
-  public Coverage() {
-    for (Counter each : Counter.values()) {
-      counts.put(each, new Count());
-    }
-  }
-
-  void add(Counter what) {
+  /** Counts one occurrence. */
+  public void add(Counter what) {
     add(what, 1);
   }
 
-  void add(Counter what, long times) {
-    count(what).times += times;
-  }
-
-  private Count count(Counter what) {
-    return Objects.requireNonNull(counts.get(what), "every counter has a value");
+  /** Counts several. */
+  public void add(Counter what, long times) {
+    counts.merge(what, times, Long::sum);
   }
 
   /** Adds the counts of other runs. */
   public void add(Coverage other) {
-    other.counts.forEach((what, count) -> add(what, count.times));
+    other.counts.forEach(this::add);
   }
 
   /** The value of a counter. */
   public long of(Counter what) {
-    return count(what).times;
+    return counts.getOrDefault(what, 0L);
   }
 
-  /** One line for each counter. */
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder();
-    for (Counter what : Counter.values()) {
-      text.append("%12d %s%n".formatted(of(what), what.name().toLowerCase(Locale.ROOT)));
-    }
-    return text.toString();
+    return counts.toString();
   }
 }

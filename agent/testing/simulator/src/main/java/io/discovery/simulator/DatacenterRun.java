@@ -1,6 +1,7 @@
 package io.discovery.simulator;
 
-import io.discovery.simulator.world.World;
+import io.discovery.world.Violation;
+import io.discovery.world.World;
 
 /**
  * Two clusters with all their faults, and a lossy line between them. Servers and a client agent of

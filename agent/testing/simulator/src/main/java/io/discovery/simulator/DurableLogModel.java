@@ -6,6 +6,7 @@ import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.Persist;
 import io.discovery.raft.persistent.RestoredState;
+import io.discovery.world.Violation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;

@@ -2,6 +2,7 @@ package io.discovery.simulator;
 
 import io.discovery.raft.Status;
 import io.discovery.raft.persistent.Configuration;
+import io.discovery.world.Violation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.discovery.simulator;
 
 import io.discovery.simulator.FaultSchedule.Fault;
 import io.discovery.simulator.ScriptedFaults.Script;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

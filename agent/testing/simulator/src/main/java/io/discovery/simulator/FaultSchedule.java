@@ -2,8 +2,8 @@ package io.discovery.simulator;
 
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Member;
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.world.RandomSource;
+import io.discovery.world.World;
 import java.util.List;
 import java.util.UUID;
 

@@ -3,6 +3,7 @@ package io.discovery.simulator;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.Member;
+import io.discovery.world.Violation;
 import java.util.UUID;
 
 /** The feature level may rise only when every voter supports it, and never falls. */

@@ -6,6 +6,7 @@ import io.discovery.raft.Output;
 import io.discovery.raft.Status;
 import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.Persist;
+import io.discovery.world.Violation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package io.discovery.simulator;
 
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.world.RandomSource;
+import io.discovery.world.World;
 
 /** The monotonic clock of a process. It starts at a random value and drifts. */
 public final class LocalClock {

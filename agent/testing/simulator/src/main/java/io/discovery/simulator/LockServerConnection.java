@@ -2,7 +2,7 @@ package io.discovery.simulator;
 
 import io.discovery.catalog.Command;
 import io.discovery.simulator.locks.LockConnection;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

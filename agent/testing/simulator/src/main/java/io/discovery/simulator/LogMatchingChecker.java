@@ -2,6 +2,7 @@ package io.discovery.simulator;
 
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Entry;
+import io.discovery.world.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

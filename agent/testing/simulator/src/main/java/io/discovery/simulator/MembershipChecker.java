@@ -3,6 +3,7 @@ package io.discovery.simulator;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.Member;
+import io.discovery.world.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

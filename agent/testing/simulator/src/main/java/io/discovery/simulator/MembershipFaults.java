@@ -1,8 +1,8 @@
 package io.discovery.simulator;
 
 import io.discovery.raft.MemberChange;
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.world.RandomSource;
+import io.discovery.world.World;
 import java.util.List;
 
 /** The {@link ScriptedFaults} that occur during a change of members. */

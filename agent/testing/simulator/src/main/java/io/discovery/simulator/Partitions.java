@@ -1,10 +1,10 @@
 package io.discovery.simulator;
 
 import io.discovery.raft.Message;
-import io.discovery.simulator.world.Network;
-import io.discovery.simulator.world.NetworkConditions;
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.world.Network;
+import io.discovery.world.NetworkConditions;
+import io.discovery.world.RandomSource;
+import io.discovery.world.World;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -12,6 +12,7 @@ import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.Persist;
 import io.discovery.server.consensus.ConsensusObserver;
 import io.discovery.server.consensus.Transport;
+import io.discovery.world.Violation;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,7 +2,7 @@ package io.discovery.simulator;
 
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -5,6 +5,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.values.Versioned;
 import io.discovery.history.Operation;
+import io.discovery.world.Violation;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

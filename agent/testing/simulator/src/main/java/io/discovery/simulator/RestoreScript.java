@@ -6,7 +6,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.codec.StateStream;
 import io.discovery.history.Operation;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.Persist;
 import io.discovery.raft.persistent.RestoredState;
+import io.discovery.world.Violation;
 
 /** Checks one server: what it reads at each start, and every step. */
 final class ServerChecker {

@@ -5,6 +5,7 @@ import io.discovery.raft.MemberChange;
 import io.discovery.raft.Message;
 import io.discovery.rpc.Reply;
 import io.discovery.server.SessionRenewals;
+import io.discovery.world.Violation;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;

@@ -21,7 +21,7 @@ import io.discovery.server.LocalServer;
 import io.discovery.server.SessionRenewals;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.replica.ReplicatedCatalog;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,8 +7,9 @@ import io.discovery.history.Verdict;
 import io.discovery.simulator.agents.Agents;
 import io.discovery.simulator.agents.ServerConnection;
 import io.discovery.simulator.locks.LockClient;
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.world.RandomSource;
+import io.discovery.world.Violation;
+import io.discovery.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +74,9 @@ final class SimulationRun {
   private final @Nullable Agents agents;
   private long values;
 
-  SimulationRun(long seed, BugSeams seams, FaultMix mix, boolean traced) {
-    this(Kind.of(seed), new World(seed, traced), seams, mix);
+  /** Carries out the run of a seed, in the world of that seed. */
+  static Coverage run(long seed, World world, BugSeams seams, FaultMix mix) {
+    return new SimulationRun(Kind.of(seed), world, seams, mix).run();
   }
 
   /** Creates a run in a world that it may share with another one. */
@@ -114,7 +116,7 @@ final class SimulationRun {
    *
    * @throws Violation if an invariant was violated
    */
-  Coverage run() {
+  private Coverage run() {
     begin();
     if (kind == Kind.REGISTERS) {
       diskFaults.copyDisksUntil(kind.faultNanos());
@@ -252,9 +254,5 @@ final class SimulationRun {
                     .formatted(each.getKey(), u.configurations()));
       }
     }
-  }
-
-  List<String> trace() {
-    return world.trace();
   }
 }

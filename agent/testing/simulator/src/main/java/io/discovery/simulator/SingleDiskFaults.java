@@ -2,8 +2,9 @@ package io.discovery.simulator;
 
 import io.discovery.catalog.Command;
 import io.discovery.simulator.disk.SimulatedDisk;
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.world.RandomSource;
+import io.discovery.world.Violation;
+import io.discovery.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

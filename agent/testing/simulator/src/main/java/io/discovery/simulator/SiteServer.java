@@ -13,7 +13,7 @@ import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
 import io.discovery.raft.ReadConsistency;
-import io.discovery.simulator.world.World;
+import io.discovery.world.World;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;

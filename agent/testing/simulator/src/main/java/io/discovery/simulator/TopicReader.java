@@ -8,7 +8,7 @@ import io.discovery.federation.Publisher;
 import io.discovery.federation.Scope;
 import io.discovery.federation.TopicCache;
 import io.discovery.federation.Update;
-import io.discovery.simulator.world.World;
+import io.discovery.world.World;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;

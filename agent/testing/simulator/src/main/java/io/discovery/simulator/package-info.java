@@ -2,9 +2,9 @@
  * Simulations of whole clusters with random faults, each repeatable from its seed.
  *
  * <p>Begin reading with {@code SimulationRun}, which is one run, then {@code Server} and {@code
- * ServerProcess}. {@link io.discovery.simulator.SimulationRunner} runs a seed. If an invariant is
- * violated, its message contains the seed, the command that prints the whole trace, and the end of
- * the trace. {@code InvariantChecks} leads to the invariants, {@code FaultSchedule} to the faults.
+ * ServerProcess}. {@code Simulation} in the tests runs the seeds. If an invariant is violated, its
+ * message contains the seed, the command that prints the whole trace, and the end of the trace.
+ * {@code InvariantChecks} leads to the invariants, {@code FaultSchedule} to the faults.
  *
  * <p><b>Purpose.</b> Many bugs of a replicated system show only if a crash, a full disk, a
  * partition or a pause occurs at one particular moment. So the product's core, log and catalog run

@@ -1,10 +1,10 @@
 package io.discovery.simulator;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.fixtures.Seeds;
+import io.discovery.world.Violation;
 import java.util.Locale;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dsimulator.first=N} the first seed.
  */
 class DatacenterSimulationTest {
-  private static final long RUNS = ParallelRuns.runs(20);
-  private static final long FIRST = Long.getLong("simulator.first", 1);
+  private static final long RUNS = Simulation.runs(20);
+
   private static final double MILLIS_PER_HOUR = 3.6e6;
 
   /** A planted bug must be found within so many runs. */
@@ -30,7 +30,7 @@ class DatacenterSimulationTest {
   @Tag("seeds")
   void noWriteCrossesWronglyAndNoAnswerIsOlderThanItSays() throws InterruptedException {
     DatacenterRun.Counts[] counts = new DatacenterRun.Counts[Math.toIntExact(RUNS)];
-    ParallelRuns.each(RUNS, i -> () -> counts[(int) i] = run(FIRST + i));
+    Simulation.inParallel(new Seeds(0, RUNS), i -> counts[(int) i] = run(Simulation.FIRST + i));
     DatacenterRun.Counts all = Stream.of(counts).reduce(DatacenterRun.Counts::plus).orElseThrow();
     System.out.printf(
         Locale.ROOT, "%.1f cluster-hours: %s%n", all.clusterMillis() / MILLIS_PER_HOUR, all);
@@ -54,13 +54,8 @@ class DatacenterSimulationTest {
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
   void aPlantedBugIsFound(DatacenterRun.Bug bug) {
-    Violation found =
-        assertThrows(
-            Violation.class,
-            () ->
-                LongStream.rangeClosed(1, MAX_SEARCH)
-                    .forEach(seed -> DatacenterRun.run(seed, bug)));
+    String found = new Seeds(1, MAX_SEARCH).detect(bug, seed -> DatacenterRun.run(seed, bug));
     String expected = bug == DatacenterRun.Bug.REPEATS_WRITES ? "write " : "older than the stated";
-    assertTrue(String.valueOf(found.getMessage()).contains(expected), found.getMessage());
+    assertTrue(found.contains(expected), found);
   }
 }

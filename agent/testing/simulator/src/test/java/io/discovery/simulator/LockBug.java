@@ -138,25 +138,7 @@ enum LockBug implements BugSeams {
 
   private static ApplyResult with(
       ApplyResult applied, KvStore kv, Sessions sessions, LockDelays delays) {
-    Snapshot now = applied.next();
-    Snapshot next =
-        new Snapshot(
-            now.index(),
-            now.clusterTime(),
-            now.featureLevel(),
-            now.termStart(),
-            now.registry(),
-            kv,
-            sessions,
-            delays,
-            now.autopilot(),
-            now.gossipKeys(),
-            now.acl(),
-            now.queries(),
-            now.expected(),
-            now.parts(),
-            now.upgraded(),
-            now.restoring());
+    Snapshot next = applied.next().with(kv, sessions, delays);
     return new ApplyResult(next, applied.result(), applied.changed());
   }
 }

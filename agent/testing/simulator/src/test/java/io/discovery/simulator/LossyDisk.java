@@ -4,11 +4,10 @@ import io.discovery.raft.log.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 
-/** A disk that omits some effects, as if the log had not requested them. */
-record LossyDisk(Disk disk, String prefix, Set<Effect> omitted) implements Disk {
+/** A disk that omits one effect, as if the log had not requested it. */
+record LossyDisk(Disk disk, String prefix, Effect omitted) implements Disk {
   /** The effects that can be omitted. */
   enum Effect {
     SYNC,
@@ -49,7 +48,7 @@ record LossyDisk(Disk disk, String prefix, Set<Effect> omitted) implements Disk 
 
   @Override
   public void syncNames() throws IOException {
-    if (!omitted.contains(Effect.SYNC_OF_NAMES)) {
+    if (omitted != Effect.SYNC_OF_NAMES) {
       disk.syncNames();
     }
   }
@@ -58,7 +57,7 @@ record LossyDisk(Disk disk, String prefix, Set<Effect> omitted) implements Disk 
     return name.startsWith(prefix) ? new LossyHandle(handle, omitted) : handle;
   }
 
-  private record LossyHandle(Handle handle, Set<Effect> omitted) implements Handle {
+  private record LossyHandle(Handle handle, Effect omitted) implements Handle {
     @Override
     public long size() throws IOException {
       return handle.size();
@@ -76,20 +75,20 @@ record LossyDisk(Disk disk, String prefix, Set<Effect> omitted) implements Disk 
 
     @Override
     public void truncate(long size) throws IOException {
-      if (!omitted.contains(Effect.TRUNCATION)) {
+      if (omitted != Effect.TRUNCATION) {
         handle.truncate(size);
       }
     }
 
     @Override
     public void sync() throws IOException {
-      if (omitted.contains(Effect.SYNC)) {
+      if (omitted == Effect.SYNC) {
         return;
       }
       try {
         handle.sync();
       } catch (IOException e) {
-        if (!omitted.contains(Effect.FAILURE_OF_SYNC)) {
+        if (omitted != Effect.FAILURE_OF_SYNC) {
           throw e;
         }
       }

@@ -3,7 +3,7 @@ package io.discovery.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.simulator.disk.SimulatedDisk;
-import io.discovery.simulator.world.World;
+import io.discovery.world.World;
 import org.junit.jupiter.api.Test;
 
 class MachineTest {

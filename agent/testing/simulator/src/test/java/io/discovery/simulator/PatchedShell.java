@@ -1,8 +1,8 @@
 package io.discovery.simulator;
 
+import io.discovery.fixtures.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class PatchedShell {
   /** The packages that refer to the shell. The others are shared, and so is their compiled code. */
   private static final Pattern OWN =
-      Pattern.compile("io\\.discovery\\.(simulator(?!\\.(disk|world)\\.)|server|backend)\\..*");
+      Pattern.compile("io\\.discovery\\.(simulator(?!\\.disk\\.)|server|backend)\\..*");
 
   private final EditedClasses classes;
 
@@ -32,27 +32,22 @@ final class PatchedShell {
   }
 
   /**
-   * Like {@link BugSearch#search}, on the edited shell.
+   * Searches on the edited shell.
    *
    * @param planted false for the same runs without the bug
    */
-  BugSearch.Found search(ShellBug bug, boolean planted, long first, int most) {
-    Map.Entry<?, ?> found =
-        (Map.Entry<?, ?>)
-            classes.call(PatchedShell.class, "searchHere", bug.name(), planted, first, most);
-    return new BugSearch.Found((Integer) found.getKey(), (String) found.getValue());
+  Seeds.Found search(ShellBug bug, boolean planted, Seeds seeds) {
+    return (Seeds.Found) classes.call(PatchedShell.class, "searchHere", bug.name(), planted, seeds);
   }
 
-  /** Runs in the other class loader, so its arguments and its result have only types of the JDK. */
-  static Map.Entry<Integer, String> searchHere(String name, boolean planted, long first, int most) {
+  /** Runs in the other class loader, so its arguments and its result have only shared types. */
+  static Seeds.Found searchHere(String name, boolean planted, Seeds seeds) {
     ShellBug bug = ShellBug.valueOf(name);
     if (planted) {
       ShellBug.PLANTED.set(bug);
     }
     try {
-      BugSearch.Found found =
-          BugSearch.search(BugSeams.SOUND, ProvokingFaults.of(bug), first, most);
-      return Map.entry(found.runs(), found.how());
+      return seeds.search(Simulation.ofClusters(BugSeams.SOUND, ProvokingFaults.of(bug))::run);
     } finally {
       ShellBug.PLANTED.remove();
     }

@@ -3,14 +3,16 @@ package io.discovery.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.simulator.BugSearch.Found;
+import io.discovery.fixtures.Seeds;
+import io.discovery.fixtures.Seeds.Found;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,15 +34,13 @@ class PlantedBugTest {
   /** Most bugs are detected within the first few runs. */
   private static final int RUNS_WITHOUT_BUG = 30;
 
-  private static final int MAX_SHOWN = 100;
-
-  /** Like {@link BugSearch#search}, with or without the bug. */
+  /** Searches with or without the bug. */
   private interface Runs<T> {
-    Found search(T bug, boolean planted, long first, int most);
+    Found search(T bug, boolean planted, Seeds seeds);
   }
 
   private static List<BugSeams> bugsInSeams() {
-    List<BugSeams> planted = new ArrayList<>(BrokenSafetyRule.ALL);
+    List<BugSeams> planted = new ArrayList<>(List.of(BrokenSafetyRule.values()));
     planted.addAll(List.of(ServerBug.values()));
     planted.addAll(List.of(LockBug.values()));
     planted.addAll(List.of(AgentBug.values()));
@@ -52,8 +52,10 @@ class PlantedBugTest {
   void everyPlantedBugIsDetected() throws InterruptedException {
     assertDetected(
         bugsInSeams(),
-        (bug, planted, first, most) ->
-            BugSearch.search(planted ? bug : BugSeams.SOUND, ProvokingFaults.of(bug), first, most));
+        (bug, planted, seeds) ->
+            seeds.search(
+                Simulation.ofClusters(planted ? bug : BugSeams.SOUND, ProvokingFaults.of(bug))
+                    ::run));
   }
 
   @Test
@@ -65,34 +67,33 @@ class PlantedBugTest {
   @Test
   void provokingFaultsNameOnlyBugsThatExist() {
     Set<String> unknown = new TreeSet<>(ProvokingFaults.BY_NAME.keySet());
-    bugsInSeams().forEach(bug -> unknown.remove(BugSearch.name(bug)));
-    List.of(ShellBug.values()).forEach(bug -> unknown.remove(BugSearch.name(bug)));
+    bugsInSeams().forEach(bug -> unknown.remove(ProvokingFaults.name(bug)));
+    List.of(ShellBug.values()).forEach(bug -> unknown.remove(ProvokingFaults.name(bug)));
     assertEquals(Set.of(), unknown);
   }
 
   private static <T> void assertDetected(List<T> planted, Runs<T> runs)
       throws InterruptedException {
-    Found[] found = new Found[planted.size()];
-    ParallelRuns.each(
-        planted.size(), i -> () -> found[(int) i] = search(planted.get((int) i), runs));
-    List<T> missed = new ArrayList<>();
-    StringBuilder table = new StringBuilder();
-    for (int i = 0; i < found.length; i++) {
-      table.append(line(planted.get(i), found[i]));
-      if (found[i].runs() == 0) {
-        missed.add(planted.get(i));
-      }
-    }
-    System.out.printf("%-40s  runs  violation%n%s", "planted bug", table);
-    assertEquals(List.of(), missed, "not detected within " + RUNS + " runs");
+    Set<T> missed = ConcurrentHashMap.newKeySet();
+    Simulation.inParallel(
+        new Seeds(0, planted.size()),
+        i -> {
+          T bug = planted.get((int) i);
+          Found found = search(bug, runs);
+          System.out.println(found.line(bug));
+          if (found.runs() == 0) {
+            missed.add(bug);
+          }
+        });
+    assertEquals(Set.of(), missed, "not detected within " + RUNS + " runs");
   }
 
   private static <T> Found search(T bug, Runs<T> runs) {
     long first = kind(bug).firstSeed() + FIRST;
-    Found found = runs.search(bug, true, first, Math.toIntExact(RUNS));
+    Found found = runs.search(bug, true, new Seeds(first, RUNS));
     // No other test shows that a narrow mix causes no violation by itself.
     if (found.runs() > 0 && !ProvokingFaults.of(bug).equals(FaultMix.ALL)) {
-      Found without = runs.search(bug, false, first + found.runs() - 1, 1);
+      Found without = runs.search(bug, false, new Seeds(first + found.runs() - 1, 1));
       assertEquals(0, without.runs(), () -> "also without the bug " + bug + ": " + without.how());
     }
     return found;
@@ -110,41 +111,24 @@ class PlantedBugTest {
 
   @Test
   void withoutABugTheSameSeedsHaveNoViolation() throws InterruptedException {
-    ParallelRuns.each(RUNS_WITHOUT_BUG, i -> () -> SimulationRunner.seed(FIRST + i));
-  }
-
-  private static String line(Object bug, Found found) {
-    String how = found.how().lines().findFirst().orElse("");
-    return "%-40s %5d  %s%n"
-        .formatted(
-            BugSearch.name(bug), found.runs(), how.substring(0, Math.min(how.length(), MAX_SHOWN)));
+    Simulation.ofClusters(BugSeams.SOUND, FaultMix.ALL)
+        .check(new Seeds(FIRST, RUNS_WITHOUT_BUG), 0, Map.of());
   }
 
   @Test
   void aViolationNamesItsSeedAndTheCommandToRepeatIt() {
+    Simulation simulation = Simulation.ofClusters(ServerBug.LOG_NOT_SYNCED, FaultMix.ALL);
     // In some runs the bug shows before a leader has applied anything.
-    long seed =
-        LongStream.range(FIRST, FIRST + RUNS_WITHOUT_BUG)
-            .filter(
-                each ->
-                    violation(each).contains(" LEADER leader=")
-                        && violation(each).contains(" apply="))
-            .findFirst()
-            .orElseThrow();
-    String message = violation(seed);
+    long seed = FIRST;
+    String message = "";
+    while (!message.contains(" LEADER leader=") || !message.contains(" apply=")) {
+      assertTrue(++seed <= FIRST + RUNS_WITHOUT_BUG, message);
+      message = new Seeds(seed, 1).search(simulation::explained).how();
+    }
     for (String part :
-        List.of("seed " + seed + ": ", SimulationRunner.replay(seed), "the end of the trace:")) {
+        List.of("seed " + seed + ": ", simulation.replay(seed), "the end of the trace:")) {
       assertTrue(message.contains(part), message);
     }
     assertTrue(message.endsWith(message.lines().findFirst().orElse("").split(": ", 2)[1]), message);
-  }
-
-  private static String violation(long seed) {
-    try {
-      SimulationRunner.seed(seed, ServerBug.LOG_NOT_SYNCED);
-      return "";
-    } catch (Violation e) {
-      return String.valueOf(e.getMessage());
-    }
   }
 }

@@ -2,6 +2,7 @@ package io.discovery.simulator;
 
 import io.discovery.simulator.FaultSchedule.Fault;
 import io.discovery.simulator.ScriptedFaults.Script;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -56,6 +57,10 @@ final class ProvokingFaults {
   private ProvokingFaults() {}
 
   static FaultMix of(Object bug) {
-    return ENABLED ? BY_NAME.getOrDefault(BugSearch.name(bug), FaultMix.ALL) : FaultMix.ALL;
+    return ENABLED ? BY_NAME.getOrDefault(name(bug), FaultMix.ALL) : FaultMix.ALL;
+  }
+
+  static String name(Object bug) {
+    return bug.toString().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 }

@@ -13,7 +13,6 @@ import io.discovery.raft.persistent.RestoredState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Bugs that systems of this kind have had in the environment of the core: in the log, the disk or
@@ -21,47 +20,17 @@ import java.util.Set;
  */
 enum ServerBug implements BugSeams {
   /** Records are written without a sync. */
-  LOG_NOT_SYNCED {
-    @Override
-    public Disk disk(Disk disk) {
-      return new LossyDisk(disk, "log-", Set.of(LossyDisk.Effect.SYNC));
-    }
-  },
+  LOG_NOT_SYNCED,
   /** Term and vote are written without a sync. */
-  HARD_STATE_NOT_SYNCED {
-    @Override
-    public Disk disk(Disk disk) {
-      return new LossyDisk(disk, "hardstate", Set.of(LossyDisk.Effect.SYNC));
-    }
-  },
+  HARD_STATE_NOT_SYNCED,
   /** A file is created or renamed without a sync of the directory. */
-  NAMES_NOT_SYNCED {
-    @Override
-    public Disk disk(Disk disk) {
-      return new LossyDisk(disk, "", Set.of(LossyDisk.Effect.SYNC_OF_NAMES));
-    }
-  },
+  NAMES_NOT_SYNCED,
   /** A snapshot gets its final name before its content is durable. */
-  SNAPSHOT_NOT_SYNCED {
-    @Override
-    public Disk disk(Disk disk) {
-      return new LossyDisk(disk, "snapshot-", Set.of(LossyDisk.Effect.SYNC));
-    }
-  },
+  SNAPSHOT_NOT_SYNCED,
   /** The failure of a sync is ignored. */
-  FAILED_SYNC_IGNORED {
-    @Override
-    public Disk disk(Disk disk) {
-      return new LossyDisk(disk, "", Set.of(LossyDisk.Effect.FAILURE_OF_SYNC));
-    }
-  },
+  FAILED_SYNC_IGNORED,
   /** Records that a full disk refused stay in the log. */
-  REFUSED_WRITE_NOT_CUT {
-    @Override
-    public Disk disk(Disk disk) {
-      return new LossyDisk(disk, "log-", Set.of(LossyDisk.Effect.TRUNCATION));
-    }
-  },
+  REFUSED_WRITE_NOT_CUT,
   /** Restored data keeps the indexes of the saved state. */
   RESTORED_WITH_ITS_OLD_INDEXES {
     @Override
@@ -73,23 +42,7 @@ enum ServerBug implements BugSeams {
         return applied;
       }
       Snapshot next =
-          new Snapshot(
-              applied.next().index(),
-              applied.next().clusterTime(),
-              applied.next().featureLevel(),
-              applied.next().termStart(),
-              pending.partial().registry(),
-              pending.partial().kv(),
-              applied.next().sessions(),
-              applied.next().lockDelays(),
-              applied.next().autopilot(),
-              applied.next().gossipKeys(),
-              applied.next().acl(),
-              applied.next().queries(),
-              applied.next().expected(),
-              applied.next().parts(),
-              applied.next().upgraded(),
-              null);
+          applied.next().with(pending.partial().registry()).with(pending.partial().kv());
       return new ApplyResult(next, applied.result(), applied.changed());
     }
   },
@@ -101,27 +54,9 @@ enum ServerBug implements BugSeams {
       if (!(command instanceof Command.RestorePart) || pending == null) {
         return applied;
       }
+      KvStore part = pending.partial().kv();
       Snapshot next =
-          new Snapshot(
-              applied.next().index(),
-              applied.next().clusterTime(),
-              applied.next().featureLevel(),
-              applied.next().termStart(),
-              applied.next().registry(),
-              new KvStore(
-                  pending.partial().kv().entries(),
-                  pending.partial().kv().held(),
-                  applied.next().index()),
-              applied.next().sessions(),
-              applied.next().lockDelays(),
-              applied.next().autopilot(),
-              applied.next().gossipKeys(),
-              applied.next().acl(),
-              applied.next().queries(),
-              applied.next().expected(),
-              applied.next().parts(),
-              applied.next().upgraded(),
-              pending);
+          applied.next().with(new KvStore(part.entries(), part.held(), applied.next().index()));
       return new ApplyResult(next, applied.result(), applied.changed());
     }
   },
@@ -148,13 +83,7 @@ enum ServerBug implements BugSeams {
       byte[] half = last.payload().clone();
       Arrays.fill(half, half.length / 2, half.length, (byte) 0);
       entries.add(new Entry(last.kind(), last.term(), last.index(), half));
-      return new RestoredState(
-          found.hardState(),
-          found.snapshotIndex(),
-          found.snapshotTerm(),
-          found.snapshotBytes(),
-          found.configuration(),
-          entries);
+      return with(found, found.hardState(), entries);
     }
   },
   /** After a start with a torn tail, one more entry is removed. */
@@ -163,13 +92,7 @@ enum ServerBug implements BugSeams {
     public RestoredState restored(RestoredState found, boolean tornTail) {
       List<Entry> entries = found.entries();
       boolean cut = tornTail && !entries.isEmpty();
-      return new RestoredState(
-          found.hardState(),
-          found.snapshotIndex(),
-          found.snapshotTerm(),
-          found.snapshotBytes(),
-          found.configuration(),
-          cut ? entries.subList(0, entries.size() - 1) : entries);
+      return with(found, found.hardState(), cut ? entries.subList(0, entries.size() - 1) : entries);
     }
   },
   /** A start derives term and vote from the log instead of reading them. */
@@ -178,7 +101,7 @@ enum ServerBug implements BugSeams {
     public RestoredState restored(RestoredState found, boolean tornTail) {
       boolean bare = found.entries().isEmpty();
       long term = bare ? found.snapshotTerm() : found.entries().getLast().term();
-      return with(found, new HardState(term, null, found.hardState().tailCut()));
+      return with(found, new HardState(term, null, found.hardState().tailCut()), found.entries());
     }
   },
   /** The tail of a log is cut, but this is not recorded. */
@@ -186,7 +109,7 @@ enum ServerBug implements BugSeams {
     @Override
     public RestoredState restored(RestoredState found, boolean tornTail) {
       HardState known = found.hardState();
-      return with(found, new HardState(known.term(), known.votedFor(), false));
+      return with(found, new HardState(known.term(), known.votedFor(), false), found.entries());
     }
   },
   /** Entries of a deposed leader are accepted, and replace committed ones. */
@@ -217,13 +140,26 @@ enum ServerBug implements BugSeams {
     }
   };
 
-  private static RestoredState with(RestoredState found, HardState hardState) {
+  @Override
+  public Disk disk(Disk disk) {
+    return switch (this) {
+      case LOG_NOT_SYNCED -> new LossyDisk(disk, "log-", LossyDisk.Effect.SYNC);
+      case HARD_STATE_NOT_SYNCED -> new LossyDisk(disk, "hardstate", LossyDisk.Effect.SYNC);
+      case NAMES_NOT_SYNCED -> new LossyDisk(disk, "", LossyDisk.Effect.SYNC_OF_NAMES);
+      case SNAPSHOT_NOT_SYNCED -> new LossyDisk(disk, "snapshot-", LossyDisk.Effect.SYNC);
+      case FAILED_SYNC_IGNORED -> new LossyDisk(disk, "", LossyDisk.Effect.FAILURE_OF_SYNC);
+      case REFUSED_WRITE_NOT_CUT -> new LossyDisk(disk, "log-", LossyDisk.Effect.TRUNCATION);
+      default -> disk;
+    };
+  }
+
+  private static RestoredState with(RestoredState found, HardState hardState, List<Entry> entries) {
     return new RestoredState(
         hardState,
         found.snapshotIndex(),
         found.snapshotTerm(),
         found.snapshotBytes(),
         found.configuration(),
-        found.entries());
+        entries);
   }
 }

@@ -3,67 +3,51 @@ package io.discovery.gossip.simulation;
 import io.discovery.gossip.message.StreamMessage.Condition;
 import io.discovery.gossip.swim.SwimRules;
 import io.discovery.gossip.swim.Timing;
-import java.util.List;
 
-/**
- * A planted bug for each rule of the protocol.
- *
- * @param rules the rules that all members use then
- */
-record BrokenRule(String name, SwimRules rules) {
-  static final List<BrokenRule> ALL =
-      List.of(
-          new BrokenRule(
-              "accepts outdated claims",
-              new SwimRules() {
-                @Override
-                protected boolean isNewer(long known, long claimed) {
-                  return true;
-                }
-              }),
-          new BrokenRule(
-              "accuses despite a refutation",
-              new SwimRules() {
-                @Override
-                protected boolean counts(long known, long accused) {
-                  return true;
-                }
-              }),
-          new BrokenRule(
-              "refutes without a higher incarnation",
-              new SwimRules() {
-                @Override
-                protected long refutation(long own, long accused) {
-                  return own;
-                }
-              }),
-          new BrokenRule(
-              "leaves no time to refute",
-              new SwimRules() {
-                @Override
-                protected long suspicionNanos(Timing timing, int members) {
-                  return timing.probeIntervalNanos() / 10;
-                }
-              }),
-          new BrokenRule(
-              "reports a leave as a failure",
-              new SwimRules() {
-                @Override
-                public boolean hasLeft(boolean published, boolean announced) {
-                  return false;
-                }
-              }),
-          new BrokenRule(
-              "adds removed members again",
-              new SwimRules() {
-                @Override
-                protected boolean isAccepted(Condition condition) {
-                  return true;
-                }
-              }));
+/** A planted bug for each rule of the protocol. */
+enum BrokenRule {
+  ACCEPTS_OUTDATED_CLAIMS,
+  ACCUSES_DESPITE_A_REFUTATION,
+  REFUTES_WITHOUT_A_HIGHER_INCARNATION,
+  LEAVES_NO_TIME_TO_REFUTE,
+  REPORTS_A_LEAVE_AS_A_FAILURE,
+  ADDS_REMOVED_MEMBERS_AGAIN;
 
-  @Override
-  public String toString() {
-    return name;
+  /** The rules that all members use then. */
+  SwimRules rules() {
+    BrokenRule bug = this;
+    return new SwimRules() {
+      @Override
+      protected boolean isNewer(long known, long claimed) {
+        return bug == ACCEPTS_OUTDATED_CLAIMS || super.isNewer(known, claimed);
+      }
+
+      @Override
+      protected boolean counts(long known, long accused) {
+        return bug == ACCUSES_DESPITE_A_REFUTATION || super.counts(known, accused);
+      }
+
+      @Override
+      protected long refutation(long own, long accused) {
+        return bug == REFUTES_WITHOUT_A_HIGHER_INCARNATION ? own : super.refutation(own, accused);
+      }
+
+      @Override
+      protected long suspicionNanos(Timing timing, int members) {
+        return bug == LEAVES_NO_TIME_TO_REFUTE
+            ? timing.probeIntervalNanos() / 10
+            : super.suspicionNanos(timing, members);
+      }
+
+      @Override
+      public boolean hasLeft(boolean published, boolean announced) {
+        return bug != REPORTS_A_LEAVE_AS_A_FAILURE && super.hasLeft(published, announced);
+      }
+
+      @Override
+      protected boolean isAccepted(Condition condition) {
+        return bug == ADDS_REMOVED_MEMBERS_AGAIN || super.isAccepted(condition);
+      }
+    };
   }
 }

@@ -87,8 +87,7 @@ final class GossipNumbers implements World.Observer {
       failedAt = pool.world.now();
       pool.world.kill(victim);
       if (connectionLost) {
-        pool.world.collectMetrics(
-            pool.machines.getFirst(), new Input.ConnectionLost(victim.name()));
+        pool.world.deliver(pool.machines.getFirst(), new Input.ConnectionLost(victim.name()));
       }
       pool.world.runUntil(failedAt + WATCHED_NANOS);
       Collections.sort(detected);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.fixtures.Seeds;
 import io.discovery.gossip.Input;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.Output;
@@ -30,14 +31,7 @@ class HostilePoolTest {
 
   @Test
   void membersAgreeAfterAnAttack() {
-    for (long seed = FIRST; seed < FIRST + ATTACKS; seed++) {
-      try {
-        new Attack(seed).run();
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError(
-            "seed " + seed + " (again: -Dgossip.attacks=1 -Dgossip.first=" + seed + "): " + e, e);
-      }
-    }
+    new Seeds(FIRST, ATTACKS).each(seed -> new Attack(seed).run());
   }
 
   private static final class Attack implements World.Observer {
@@ -79,7 +73,7 @@ class HostilePoolTest {
           world.kill(victim);
           world.start(victim);
         }
-        world.collectMetrics(
+        world.deliver(
             victim,
             world.random.nextInt(5) == 0
                 ? new Input.StreamRequest(0, attackerHost.endpoint, attacker.streamMessage())
@@ -90,7 +84,7 @@ class HostilePoolTest {
       // them again. A false address keeps its name until it has failed.
       world.runUntil(world.now() + DETECTION_NANOS);
       Input rejoin = new Input.Join(1, List.of(members.getFirst().endpoint), false);
-      members.subList(1, members.size()).forEach(each -> world.collectMetrics(each, rejoin));
+      members.subList(1, members.size()).forEach(each -> world.deliver(each, rejoin));
       world.runUntil(world.now() + RECOVERY_NANOS);
       check();
     }
@@ -103,7 +97,7 @@ class HostilePoolTest {
           assertEquals(other.endpoint, seen(one, other).endpoint());
         }
       }
-      world.collectMetrics(members.getFirst(), new Input.Fire("deploy", new byte[0], false));
+      world.deliver(members.getFirst(), new Input.Fire("deploy", new byte[0], false));
       world.runUntil(world.now() + BROADCAST_NANOS);
       assertEquals(members.size(), receivers.size(), "all members report an event");
 
@@ -145,7 +139,7 @@ class HostilePoolTest {
             answer.add(new Message.Ack(ping.sequence(), new byte[] {1}));
           }
         }
-        world.collectMetrics(from, new Input.Received(attackerHost.endpoint, answer));
+        world.deliver(from, new Input.Received(attackerHost.endpoint, answer));
       }
     }
   }

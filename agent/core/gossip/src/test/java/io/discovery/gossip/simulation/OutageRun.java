@@ -3,6 +3,7 @@ package io.discovery.gossip.simulation;
 import io.discovery.catalog.Snapshot;
 import io.discovery.gossip.GossipSnapshot;
 import io.discovery.gossip.Input;
+import io.discovery.world.Violation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -96,8 +97,7 @@ final class OutageRun {
     catalog = new LeaderCatalog(world, leader, catalog.state(), bug);
     Input join = new Input.Join(1, List.of(leader.endpoint), true);
     for (Machine each : machines.subList(1, machines.size())) {
-      world.at(
-          world.now() + world.random.nextLong(45 * SECOND), () -> world.collectMetrics(each, join));
+      world.at(world.now() + world.random.nextLong(45 * SECOND), () -> world.deliver(each, join));
     }
   }
 

@@ -9,6 +9,7 @@ import io.discovery.gossip.message.Limits;
 import io.discovery.gossip.message.Message;
 import io.discovery.gossip.wire.MessageSize;
 import io.discovery.gossip.wire.Overhead;
+import io.discovery.world.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

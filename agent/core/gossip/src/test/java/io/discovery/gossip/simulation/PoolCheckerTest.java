@@ -16,6 +16,7 @@ import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Message;
 import io.discovery.gossip.swim.SwimRules;
 import io.discovery.gossip.swim.Timing;
+import io.discovery.world.Violation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

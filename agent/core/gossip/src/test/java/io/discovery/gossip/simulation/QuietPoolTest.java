@@ -38,7 +38,7 @@ class QuietPoolTest {
     for (int minute = 1; minute <= MINUTES; minute++) {
       Machine one = pool.machines.get(world.random.nextInt(MEMBERS));
       Machine other = pool.machines.get(world.random.nextInt(MEMBERS));
-      world.collectMetrics(one, new Input.ConnectionLost(other.name()));
+      world.deliver(one, new Input.ConnectionLost(other.name()));
       world.runUntil(minute * 60L * World.SECOND);
       if (minute % 60 == 0) {
         System.out.printf(

@@ -38,15 +38,15 @@ class RestartedMemberTest {
     world.kill(killed);
     servers
         .subList(1, SERVERS)
-        .forEach(each -> world.collectMetrics(each, new Input.ConnectionLost(killed.name())));
+        .forEach(each -> world.deliver(each, new Input.ConnectionLost(killed.name())));
     world.runUntil(world.now() + 5 * World.SECOND);
     world.start(killed);
-    world.collectMetrics(killed, new Input.Join(1, List.of(servers.getLast().endpoint), false));
+    world.deliver(killed, new Input.Join(1, List.of(servers.getLast().endpoint), false));
     // The servers are short of CPU while the clients reconnect, and some connections break.
     for (int second = 0; second < 90; second++) {
       for (Machine server : servers) {
         Machine client = pool.machines.get(world.random.nextInt(SERVERS, MEMBERS));
-        world.collectMetrics(server, new Input.ConnectionLost(client.name()));
+        world.deliver(server, new Input.ConnectionLost(client.name()));
         world.pause(server, World.SECOND / 2);
       }
       world.runUntil(world.now() + World.SECOND);

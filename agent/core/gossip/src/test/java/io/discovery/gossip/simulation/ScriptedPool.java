@@ -101,7 +101,7 @@ public final class ScriptedPool implements World.Observer {
 
   /** Passes an input to a member. */
   public void deliver(String key, Input input) {
-    world.collectMetrics(machine(key), input);
+    world.deliver(machine(key), input);
   }
 
   /** Advances the time. */

@@ -96,7 +96,7 @@ final class SimulationRun implements World.Observer {
     kill(victim);
     world.runUntil(world.now() + DETECTION_NANOS);
     checker.note(operator.name() + " removes " + victim.name());
-    world.collectMetrics(operator, new Input.ForceLeave(victim.name(), true));
+    world.deliver(operator, new Input.ForceLeave(victim.name(), true));
     world.runUntil(world.now() + RETURN_NANOS);
     world.start(victim);
     join(victim);
@@ -168,7 +168,7 @@ final class SimulationRun implements World.Observer {
             .filter(each -> each != machine && each.isRunning())
             .map(each -> each.endpoint)
             .toList();
-    world.collectMetrics(machine, new Input.Join(0, others, false));
+    world.deliver(machine, new Input.Join(0, others, false));
   }
 
   private void injectFault() {
@@ -203,12 +203,11 @@ final class SimulationRun implements World.Observer {
         Machine other = pool.get(random.nextInt(pool.size()));
         checker.note(victim.name() + " loses its connection to " + other.name());
         checker.probed(other);
-        world.collectMetrics(victim, new Input.ConnectionLost(other.name()));
+        world.deliver(victim, new Input.ConnectionLost(other.name()));
       }
       case 10 -> rebuild(victim);
       case 11 ->
-          world.collectMetrics(
-              victim, new Input.Retag(Map.of(Member.ID, id(victim), "x", "" + events++)));
+          world.deliver(victim, new Input.Retag(Map.of(Member.ID, id(victim), "x", "" + events++)));
       case 12 -> prune(victim);
       default -> throw new IllegalStateException("no such fault");
     }
@@ -244,12 +243,12 @@ final class SimulationRun implements World.Observer {
     if (machine.isRunning()) {
       checker.note("leave " + machine.name());
       machine.leaving = true;
-      world.collectMetrics(machine, new Input.Leave());
+      world.deliver(machine, new Input.Leave());
     }
   }
 
   private void fire(Machine machine) {
-    world.collectMetrics(machine, new Input.Fire("event-" + events++, new byte[0], false));
+    world.deliver(machine, new Input.Fire("event-" + events++, new byte[0], false));
   }
 
   /** An operator removes a stopped member. */
@@ -258,7 +257,7 @@ final class SimulationRun implements World.Observer {
     if (!machine.isRunning() && operator.isRunning() && isOwner(machine)) {
       checker.note(operator.name() + " removes " + machine.name());
       checker.removedByOperator(machine);
-      world.collectMetrics(operator, new Input.ForceLeave(machine.name(), true));
+      world.deliver(operator, new Input.ForceLeave(machine.name(), true));
     }
   }
 
@@ -284,7 +283,7 @@ final class SimulationRun implements World.Observer {
     List<Machine> groups = checker.groups();
     if (groups.size() > 1) {
       List<Endpoint> others = groups.stream().skip(1).map(each -> each.endpoint).toList();
-      world.collectMetrics(groups.getFirst(), new Input.Join(1, others, false));
+      world.deliver(groups.getFirst(), new Input.Join(1, others, false));
     }
   }
 }

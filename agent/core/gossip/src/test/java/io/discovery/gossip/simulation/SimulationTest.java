@@ -1,38 +1,24 @@
 package io.discovery.gossip.simulation;
 
+import io.discovery.fixtures.Seeds;
 import io.discovery.gossip.swim.SwimRules;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs many small pools with random faults, each from its own seed. */
-@Tag("seeds")
 class SimulationTest {
-  /**
-   * {@code -Dgossip.runs=100000} makes more runs, {@code -Dgossip.first} starts at another seed.
-   */
-  private static final long RUNS = Long.getLong("gossip.runs", 60);
-
-  private static final long FIRST = Long.getLong("gossip.first", 0);
-
   @Test
+  @Tag("seeds")
   void memberListsAreCorrectAfterAllFaults() {
-    for (long seed = FIRST; seed < FIRST + RUNS; seed++) {
-      run(seed);
-    }
+    Seeds.of("gossip", 60).each(seed -> SimulationRun.execute(seed, SwimRules.OF_SWIM));
   }
 
-  private static void run(long seed) {
-    try {
-      SimulationRun.execute(seed, SwimRules.OF_SWIM);
-    } catch (Violation e) {
-      throw new AssertionError(
-          "seed "
-              + seed
-              + " (again: -Dgossip.runs=1 -Dgossip.first="
-              + seed
-              + "): "
-              + e.getMessage(),
-          e);
-    }
+  @Tag("extended")
+  @ParameterizedTest
+  @EnumSource
+  void everyPlantedBugIsDetected(BrokenRule bug) {
+    var _ = new Seeds(0, 200).detect(bug, seed -> SimulationRun.execute(seed, bug.rules()));
   }
 }

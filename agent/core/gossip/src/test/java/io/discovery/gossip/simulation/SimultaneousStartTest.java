@@ -61,7 +61,7 @@ class SimultaneousStartTest {
             world.random.nextLong(WITHIN_NANOS),
             () -> {
               world.start(machine);
-              world.collectMetrics(machine, new Input.Join(7, List.of(first.endpoint), false));
+              world.deliver(machine, new Input.Join(7, List.of(first.endpoint), false));
             });
       }
       world.runUntil(SIMULATED_NANOS);

@@ -5,10 +5,6 @@ import io.discovery.gossip.Output;
 import io.discovery.gossip.Settings;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.message.StreamMessage;
-import io.discovery.gossip.simulation.SimulatedEvent.Action;
-import io.discovery.gossip.simulation.SimulatedEvent.Arrival;
-import io.discovery.gossip.simulation.SimulatedEvent.Request;
-import io.discovery.gossip.simulation.SimulatedEvent.SimulatedStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -36,7 +32,7 @@ final class World {
   final SplittableRandom random;
   final Network network;
   final Observer observer;
-  private final Timeline timeline = new Timeline();
+  private final io.discovery.world.World timeline = new io.discovery.world.World(0, false);
   private final InetAddress address;
 
   /** Number of steps and packets so far. */
@@ -91,7 +87,7 @@ final class World {
   }
 
   void at(long time, Runnable what) {
-    timeline.schedule(time, new Action(what));
+    timeline.after(Math.max(0, time - now()), what);
   }
 
   void start(Machine machine) {
@@ -129,24 +125,12 @@ final class World {
     }
   }
 
-  void collectMetrics(Machine machine, Input input) {
-    timeline.schedule(now(), new Arrival(machine, machine.run, input));
+  void deliver(Machine machine, Input input) {
+    arriveAt(now(), machine, machine.run, input);
   }
 
   void runUntil(long time) {
-    while (timeline.nextAt() <= time) {
-      Object event = timeline.next();
-      if (event instanceof Machine machine) {
-        wake(machine);
-      } else if (event instanceof Arrival arrival) {
-        arrive(arrival);
-      } else if (event instanceof Request request) {
-        request(request);
-      } else if (event instanceof Action action) {
-        action.action().run();
-      }
-    }
-    timeline.moveTo(time);
+    timeline.runUntil(time);
   }
 
   private void wake(Machine machine) {
@@ -164,51 +148,51 @@ final class World {
     }
   }
 
-  private void arrive(Arrival arrival) {
-    Machine to = arrival.to();
-    if (!to.isRunning() || to.run != arrival.run()) {
+  /** The input is dropped if the process was restarted since. */
+  private void arriveAt(long time, Machine to, int run, Input input) {
+    at(time, () -> arrive(to, run, input));
+  }
+
+  private void arrive(Machine to, int run, Input input) {
+    if (!to.isRunning() || to.run != run) {
       return;
     }
     if (now() < to.pausedUntil) {
-      to.wait(arrival.input());
+      to.wait(input);
     } else {
-      step(to, arrival.input());
+      step(to, input);
     }
   }
 
-  private void request(Request request) {
-    Machine to = request.to();
-    SimulatedStream stream = request.stream();
+  /** A message arrives on a new stream. */
+  private void request(SimulatedStream stream, Machine to, StreamMessage message) {
     if (!to.isRunning()) {
-      StreamMessage answer = observer.fakeAnswer(to);
-      end(
-          stream,
-          answer == null
-              ? new Input.Unanswered(stream.call, "connection refused")
-              : new Input.Answered(stream.call, answer));
+      answer(stream, observer.fakeAnswer(to), "connection refused");
     } else if (now() < to.pausedUntil) {
-      at(to.pausedUntil, () -> request(request));
+      at(to.pausedUntil, () -> request(stream, to, message));
     } else {
-      Output output = step(to, new Input.StreamRequest(0, request.from(), request.message()));
+      Output output = step(to, new Input.StreamRequest(0, stream.caller.endpoint, message));
       StreamMessage answer =
           output.answers().isEmpty() ? null : output.answers().getFirst().message();
-      observer.sentOnStream(request.message());
+      observer.sentOnStream(message);
       if (answer != null) {
         observer.sentOnStream(answer);
       }
-      end(
-          stream,
-          answer == null
-              ? new Input.Unanswered(stream.call, "closed")
-              : new Input.Answered(stream.call, answer));
+      answer(stream, answer, "closed");
     }
   }
 
-  private void end(SimulatedStream stream, Input how) {
+  private void answer(SimulatedStream stream, @Nullable StreamMessage answer, String whyNone) {
     if (!stream.ended) {
       stream.ended = true;
-      long at = now() + network.streamDelay(stream.caller, stream.caller);
-      timeline.schedule(at, new Arrival(stream.caller, stream.run, how));
+      long call = stream.call;
+      Input input =
+          answer == null ? new Input.Unanswered(call, whyNone) : new Input.Answered(call, answer);
+      arriveAt(
+          now() + network.streamDelay(stream.caller, stream.caller),
+          stream.caller,
+          stream.run,
+          input);
     }
   }
 
@@ -236,7 +220,7 @@ final class World {
   private void schedule(Machine machine) {
     if (machine.wakeAt < machine.scheduledAt) {
       machine.scheduledAt = Math.max(machine.wakeAt, now());
-      timeline.schedule(machine.scheduledAt, machine);
+      at(machine.scheduledAt, () -> wake(machine));
     }
   }
 
@@ -247,9 +231,9 @@ final class World {
     long delay = network.delay(from, to);
     if (delay >= 0 && to.isRunning()) {
       Input input = new Input.Received(from.endpoint, packet.messages());
-      timeline.schedule(now() + delay, new Arrival(to, to.run, input));
+      arriveAt(now() + delay, to, to.run, input);
       if (network.isDuplicated()) {
-        timeline.schedule(now() + 3 * delay, new Arrival(to, to.run, input));
+        arriveAt(now() + 3 * delay, to, to.run, input);
       }
     }
   }
@@ -262,10 +246,10 @@ final class World {
     SimulatedStream stream = new SimulatedStream(from, call.id());
     if (network.isConnected(from, to)) {
       long at = now() + 2 * network.streamDelay(from, to);
-      timeline.schedule(at, new Request(stream, to, from.endpoint, call.message()));
+      at(at, () -> request(stream, to, call.message()));
     }
-    long until = from.toWorld(call.until());
-    at(Math.max(until, now()), () -> end(stream, new Input.Unanswered(call.id(), "timeout")));
+
+    at(from.toWorld(call.until()), () -> answer(stream, null, "timeout"));
   }
 
   Machine find(Endpoint endpoint) {
@@ -286,6 +270,20 @@ final class World {
     StreamMessage allMembers = new StreamMessage.PushPull(true, all, null);
     for (Machine machine : pool) {
       step(machine, new Input.StreamRequest(0, pool.getFirst().endpoint, allMembers));
+    }
+  }
+
+  /** A stream, which is answered at most once. */
+  private static final class SimulatedStream {
+    final Machine caller;
+    final int run;
+    final long call;
+    boolean ended;
+
+    SimulatedStream(Machine caller, long call) {
+      this.caller = caller;
+      this.run = caller.run;
+      this.call = call;
     }
   }
 }

@@ -7,8 +7,8 @@
  * <p>{@link io.discovery.gossip.simulation.World} runs the members' real code. {@code Machine} is
  * the host of one member, {@code Network} decides which packets arrive and when, and {@code
  * PoolChecker} compares the member lists with the actual state. {@code SimulationRun} is one pool
- * with random faults, {@code SimulationTest} runs many of them, and {@code BrokenRuleTest} shows
- * that planted bugs are detected.
+ * with random faults, {@code SimulationTest} runs many of them, and shows that planted bugs are
+ * detected.
  */
 @NullMarked
 package io.discovery.gossip.simulation;

@@ -1,13 +1,13 @@
 package io.discovery.raft.bootstrap;
 
 import io.discovery.raft.persistent.Member;
+import io.discovery.world.World;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -42,18 +42,13 @@ final class TranscriptPeers {
     }
   }
 
-  private record Event(long at, long order, Runnable what) {}
-
-  private final PriorityQueue<Event> events =
-      new PriorityQueue<>(
-          (a, b) -> a.at != b.at ? Long.compare(a.at, b.at) : Long.compare(a.order, b.order));
+  private final World world = new World(0, false);
   private final Map<String, Peer> peers = new TreeMap<>();
   private final Map<String, String> names = new LinkedHashMap<>();
   private final Set<String> cut = new HashSet<>();
   private final List<String> lines;
   private List<String> addresses = List.of();
-  private long now;
-  private long order;
+
   private long ids;
   private int clusters;
 
@@ -142,20 +137,8 @@ final class TranscriptPeers {
     step(peer, new Input.TimePassed());
   }
 
-  private void at(long when, Runnable what) {
-    events.add(new Event(when, order++, what));
-  }
-
   private void run(long nanos) {
-    long end = now + nanos;
-    Event next = events.peek();
-    while (next != null && next.at() <= end) {
-      events.remove();
-      now = next.at();
-      next.what().run();
-      next = events.peek();
-    }
-    now = end;
+    world.runUntil(world.now() + nanos);
   }
 
   private @Nullable Output step(Peer peer, Input input) {
@@ -163,12 +146,12 @@ final class TranscriptPeers {
     if (core == null) {
       return null;
     }
-    Output output = core.step(now, input);
+    Output output = core.step(world.now(), input);
     peer.join = output.join();
     output.queries().forEach(ask -> ask(peer, core, ask));
     BootstrapState state = output.persist();
     if (state != null) {
-      at(now + peer.writeNanos, () -> store(peer, core, state));
+      world.after(peer.writeNanos, () -> store(peer, core, state));
     }
     FormedCluster formed = output.formed();
     if (formed != null) {
@@ -189,8 +172,8 @@ final class TranscriptPeers {
   private void wake(Peer peer, long when) {
     long scheduledIn = ++peer.steps;
     if (when != Output.NEVER) {
-      at(
-          when,
+      world.after(
+          Math.max(0, when - world.now()),
           () -> {
             if (peer.steps == scheduledIn) {
               step(peer, new Input.TimePassed());
@@ -201,8 +184,8 @@ final class TranscriptPeers {
 
   private void ask(Peer from, Bootstrap caller, PeerQuery ask) {
     Peer to = peers.get(ask.address().substring(0, 1));
-    at(
-        now + LATENCY_NANOS,
+    world.after(
+        LATENCY_NANOS,
         () -> {
           if (to == null || to.core == null) {
             answer(from, caller, new Input.Unreachable(ask.address(), "connection refused"));
@@ -218,8 +201,8 @@ final class TranscriptPeers {
   }
 
   private void answer(Peer to, Bootstrap caller, Input input) {
-    at(
-        now + LATENCY_NANOS,
+    world.after(
+        LATENCY_NANOS,
         () -> {
           if (to.core == caller) {
             step(to, input);
@@ -293,7 +276,8 @@ final class TranscriptPeers {
     for (Map.Entry<String, String> each : names.entrySet()) {
       text = text.replace(each.getKey(), each.getValue());
     }
-    lines.add(String.format(Locale.ROOT, "%9.3f %s %s", now / (double) SECOND, peer.name, text));
+    lines.add(
+        String.format(Locale.ROOT, "%9.3f %s %s", world.now() / (double) SECOND, peer.name, text));
   }
 
   private void name(@Nullable UUID cluster) {

@@ -2,7 +2,7 @@ package io.discovery.simulator.agents;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.simulator.world.World;
+import io.discovery.world.World;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.discovery.simulator.agents;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.simulator.Violation;
+import io.discovery.world.Violation;
 import java.util.HashSet;
 import java.util.Set;
 

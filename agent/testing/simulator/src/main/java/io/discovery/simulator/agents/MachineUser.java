@@ -5,8 +5,8 @@ import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.ServiceDefinition;
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.world.RandomSource;
+import io.discovery.world.World;
 import java.time.Duration;
 import java.util.List;
 

@@ -6,7 +6,8 @@ import io.discovery.raft.bootstrap.FormedCluster;
 import io.discovery.raft.bootstrap.PeerStatus;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Member;
-import io.discovery.simulator.Violation;
+import io.discovery.simulator.Coverage;
+import io.discovery.world.Violation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Records what every server has made durable, and checks everything that the servers do. */
 final class BootstrapChecker {
-  private final BootstrapCoverage coverage;
+  private final Coverage coverage;
   private final boolean single;
 
   /** The last durable state of each server id, including those of wiped machines. */
@@ -34,7 +35,7 @@ final class BootstrapChecker {
    *
    * @param single whether only one cluster may be formed
    */
-  BootstrapChecker(BootstrapCoverage coverage, boolean single) {
+  BootstrapChecker(Coverage coverage, boolean single) {
     this.coverage = coverage;
     this.single = single;
   }
@@ -59,7 +60,7 @@ final class BootstrapChecker {
         before.cluster() == null || before.cluster().equals(memory.cluster()),
         () -> "server %s belonged to cluster %s, now %s".formatted(id, before.cluster(), memory));
     if (old != null && !old.equals(now)) {
-      coverage.add(BootstrapCoverage.Counter.RELEASED_PLANS);
+      coverage.add(Coverage.Counter.RELEASED_PLANS);
       Violation.unless(
           isRefused(old),
           () -> "server %s released %s, which no server had refused".formatted(id, describe(old)));
@@ -76,7 +77,7 @@ final class BootstrapChecker {
                     () ->
                         "server %s has lost its refusal of a plan of %s".formatted(id, proposer)));
     if (memory.refused().size() > before.refused().size()) {
-      coverage.add(BootstrapCoverage.Counter.REFUSALS);
+      coverage.add(Coverage.Counter.REFUSALS);
     }
     durable.put(id, memory);
     UUID cluster = memory.cluster();
@@ -86,13 +87,13 @@ final class BootstrapChecker {
   }
 
   private void planAccepted(BootstrapState before, BootstrapPlan plan) {
-    coverage.add(BootstrapCoverage.Counter.ACCEPTED_PLANS);
+    coverage.add(Coverage.Counter.ACCEPTED_PLANS);
     UUID id = before.self();
     Violation.unless(
         !refuses(before, plan),
         () -> "server %s refused %s and then accepted it".formatted(id, describe(plan)));
     if (!accepted.containsKey(plan)) {
-      coverage.add(BootstrapCoverage.Counter.PLANS);
+      coverage.add(Coverage.Counter.PLANS);
     }
     accepted.computeIfAbsent(plan, _ -> new HashSet<>()).add(id);
   }
@@ -126,7 +127,7 @@ final class BootstrapChecker {
   void rebuilt(BootstrapState memory) {
     UUID cluster = memory.cluster();
     if (cluster != null) {
-      coverage.add(BootstrapCoverage.Counter.RECOVERED);
+      coverage.add(Coverage.Counter.RECOVERED);
       formed.put(cluster, Configuration.of(List.of(memory.self())));
       durable(memory);
     }
@@ -189,12 +190,12 @@ final class BootstrapChecker {
   /** It is durable that a server belongs to a cluster. */
   private void clusterDurable(UUID id, UUID cluster, @Nullable BootstrapPlan plan) {
     if (plan == null) {
-      coverage.add(BootstrapCoverage.Counter.JOINED);
+      coverage.add(Coverage.Counter.JOINED);
       Violation.unless(
           formed.containsKey(cluster),
           () -> "server %s joined %s, which was never formed".formatted(id, cluster));
     } else {
-      coverage.add(BootstrapCoverage.Counter.FORMED);
+      coverage.add(Coverage.Counter.FORMED);
       clusterFormed(id, cluster, plan.configuration());
     }
   }
@@ -210,7 +211,7 @@ final class BootstrapChecker {
     if (known != null) {
       return;
     }
-    coverage.add(BootstrapCoverage.Counter.CLUSTERS);
+    coverage.add(Coverage.Counter.CLUSTERS);
     Violation.unless(!single || formed.size() == 1, () -> "a second cluster was formed: " + formed);
     formed.forEach(
         (other, members) ->

@@ -2,10 +2,11 @@ package io.discovery.simulator.bootstrap;
 
 import io.discovery.raft.bootstrap.BootstrapPlan;
 import io.discovery.raft.bootstrap.BootstrapState;
-import io.discovery.simulator.world.Network;
-import io.discovery.simulator.world.NetworkConditions;
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.simulator.Coverage;
+import io.discovery.world.Network;
+import io.discovery.world.NetworkConditions;
+import io.discovery.world.RandomSource;
+import io.discovery.world.World;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,7 +24,7 @@ final class BootstrapCluster {
 
   private final World world;
   private final BootstrapBugSeams seams;
-  private final BootstrapCoverage coverage;
+  private final Coverage coverage;
   private final BootstrapChecker checker;
   private final Network<Packet> network;
   private final RandomSource random;
@@ -39,7 +40,7 @@ final class BootstrapCluster {
   BootstrapCluster(
       World world,
       BootstrapBugSeams seams,
-      BootstrapCoverage coverage,
+      Coverage coverage,
       BootstrapChecker checker,
       int expect) {
     this.world = world;
@@ -85,7 +86,7 @@ final class BootstrapCluster {
   /** Delivers an old query again. */
   void replay() {
     if (!old.isEmpty()) {
-      coverage.add(BootstrapCoverage.Counter.REPLAYS);
+      coverage.add(Coverage.Counter.REPLAYS);
       Sent one = random.of(List.copyOf(old));
       network.send(one.from(), one.to(), one.packet());
     }
@@ -107,7 +108,7 @@ final class BootstrapCluster {
     return seams;
   }
 
-  BootstrapCoverage coverage() {
+  Coverage coverage() {
     return coverage;
   }
 

@@ -1,10 +1,11 @@
 package io.discovery.simulator.bootstrap;
 
 import io.discovery.raft.bootstrap.BootstrapState;
-import io.discovery.simulator.world.Network;
-import io.discovery.simulator.world.NetworkConditions;
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.simulator.Coverage;
+import io.discovery.world.Network;
+import io.discovery.world.NetworkConditions;
+import io.discovery.world.RandomSource;
+import io.discovery.world.World;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -127,7 +128,7 @@ final class BootstrapFaults {
   }
 
   private void cut(Runnable what) {
-    testbed.coverage().add(BootstrapCoverage.Counter.CUTS);
+    testbed.coverage().add(Coverage.Counter.CUTS);
     what.run();
   }
 
@@ -138,7 +139,7 @@ final class BootstrapFaults {
 
   /** Connects only machines that are in the same group; groups may overlap. */
   void groups(int size) {
-    testbed.coverage().add(BootstrapCoverage.Counter.CUTS);
+    testbed.coverage().add(Coverage.Counter.CUTS);
     network.heal();
     List<Integer> slots = testbed.machines().stream().map(PeerMachine::slot).toList();
     Set<Long> together = new HashSet<>();
@@ -173,7 +174,7 @@ final class BootstrapFaults {
       return;
     }
     if (accepted) {
-      testbed.coverage().add(BootstrapCoverage.Counter.WIPES_OF_ACCEPTED_PLANS);
+      testbed.coverage().add(Coverage.Counter.WIPES_OF_ACCEPTED_PLANS);
     }
     machine.wipe();
   }

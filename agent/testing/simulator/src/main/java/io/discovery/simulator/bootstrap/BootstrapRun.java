@@ -2,9 +2,10 @@ package io.discovery.simulator.bootstrap;
 
 import io.discovery.raft.bootstrap.BootstrapPlan;
 import io.discovery.raft.bootstrap.BootstrapState;
-import io.discovery.simulator.Violation;
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.simulator.Coverage;
+import io.discovery.world.RandomSource;
+import io.discovery.world.Violation;
+import io.discovery.world.World;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ final class BootstrapRun {
   private static final int ONE_IN_IS_RECOVERED = 3;
 
   private final World world;
-  private final BootstrapCoverage coverage = new BootstrapCoverage();
+  private final Coverage coverage = new Coverage();
   private final BootstrapChecker checker;
   private final BootstrapCluster testbed;
   private final BootstrapFaults faults;
@@ -49,8 +50,8 @@ final class BootstrapRun {
   /** A machine whose address all others have. */
   private final int known;
 
-  BootstrapRun(long seed, BootstrapBugSeams seams, boolean traced) {
-    world = new World(seed, traced);
+  BootstrapRun(World world, BootstrapBugSeams seams) {
+    this.world = world;
     random = world.random();
     int[] size = SIZES[random.below(SIZES.length)];
     BootstrapFaults.Wipes wipes = wipes();
@@ -97,8 +98,8 @@ final class BootstrapRun {
    *
    * @throws Violation if an invariant was violated
    */
-  BootstrapCoverage run() {
-    coverage.add(BootstrapCoverage.Counter.RUNS);
+  Coverage run() {
+    coverage.add(Coverage.Counter.RUNS);
     for (PeerMachine each : testbed.machines()) {
       world.after(random.between(0, lastStart), each::start);
     }
@@ -115,16 +116,16 @@ final class BootstrapRun {
     testbed.machines().forEach(each -> each.end(true));
     testbed.endFaults();
     converge();
-    if (coverage.of(BootstrapCoverage.Counter.RELEASED_PLANS) == 0 && checker.clusters() == 1) {
-      coverage.add(BootstrapCoverage.Counter.WITHOUT_REFUSAL);
+    if (coverage.of(Coverage.Counter.RELEASED_PLANS) == 0 && checker.clusters() == 1) {
+      coverage.add(Coverage.Counter.WITHOUT_REFUSAL);
     }
     if (checker.clusters() == 1 && random.oneIn(ONE_IN_IS_RECOVERED) && missing().isEmpty()) {
       ClusterRebuild rebuilding = new ClusterRebuild(testbed, testbed.machines().get(known));
       rebuilding.execute();
       converge(rebuilding::missing);
     }
-    coverage.add(BootstrapCoverage.Counter.EVENTS, world.happened());
-    coverage.add(BootstrapCoverage.Counter.MILLIS, world.now() / 1_000_000);
+    coverage.add(Coverage.Counter.EVENTS, world.happened());
+    coverage.add(Coverage.Counter.MILLIS, world.now() / 1_000_000);
     return coverage;
   }
 
@@ -198,16 +199,12 @@ final class BootstrapRun {
     if (promise == null || memory.cluster() != null || !testbed.hasWipedMember(promise)) {
       return false;
     }
-    coverage.add(BootstrapCoverage.Counter.BLOCKED);
+    coverage.add(Coverage.Counter.BLOCKED);
     Violation.unless(
         describeState(machine).contains("was created again"),
         () ->
             "m%d does not report what blocks it: %s"
                 .formatted(machine.slot(), describeState(machine)));
     return true;
-  }
-
-  List<String> trace() {
-    return world.trace();
   }
 }

@@ -1,9 +1,9 @@
 package io.discovery.simulator.bootstrap;
 
 import io.discovery.raft.bootstrap.BootstrapState;
-import io.discovery.simulator.Violation;
-import io.discovery.simulator.world.RandomSource;
-import io.discovery.simulator.world.World;
+import io.discovery.world.RandomSource;
+import io.discovery.world.Violation;
+import io.discovery.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -5,10 +5,11 @@ import io.discovery.raft.bootstrap.BootstrapState;
 import io.discovery.raft.bootstrap.Settings;
 import io.discovery.raft.log.BootstrapFile;
 import io.discovery.runtime.StorageFull;
-import io.discovery.simulator.Violation;
+import io.discovery.simulator.Coverage;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
+import io.discovery.world.Violation;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -83,7 +84,7 @@ final class PeerMachine {
 
   void start() {
     if (process == null) {
-      testbed.coverage().add(BootstrapCoverage.Counter.STARTS);
+      testbed.coverage().add(Coverage.Counter.STARTS);
       during(this::begin);
     }
   }
@@ -147,7 +148,7 @@ final class PeerMachine {
     try {
       work.run();
     } catch (Crash crash) {
-      testbed.coverage().add(BootstrapCoverage.Counter.CRASHES_IN_AN_EFFECT);
+      testbed.coverage().add(Coverage.Counter.CRASHES_IN_AN_EFFECT);
       end(random.nextBoolean());
     } catch (IOException e) {
       testbed.world().log(() -> "m%d stops: %s".formatted(slot, e.getMessage()));
@@ -161,10 +162,10 @@ final class PeerMachine {
   void end(boolean power) {
     process = null;
     if (power) {
-      testbed.coverage().add(BootstrapCoverage.Counter.POWER_LOSSES);
+      testbed.coverage().add(Coverage.Counter.POWER_LOSSES);
       var _ = disk.losePower();
     } else {
-      testbed.coverage().add(BootstrapCoverage.Counter.KILLS);
+      testbed.coverage().add(Coverage.Counter.KILLS);
       disk.killed();
     }
     testbed.world().log(() -> "end m%d%s".formatted(slot, power ? " power" : ""));
@@ -188,7 +189,7 @@ final class PeerMachine {
   /** Deletes the machine's data. It returns as another server. */
   void wipe() {
     testbed.world().log(() -> "wipe m" + slot);
-    testbed.coverage().add(BootstrapCoverage.Counter.WIPES);
+    testbed.coverage().add(Coverage.Counter.WIPES);
     process = null;
     if (id != null) {
       testbed.wiped(id);

@@ -14,7 +14,8 @@ import io.discovery.raft.log.LogSizes;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.runtime.StorageFull;
-import io.discovery.simulator.world.World;
+import io.discovery.simulator.Coverage;
+import io.discovery.world.World;
 import java.io.IOException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -172,7 +173,7 @@ final class PeerProcess {
       machine.stored(memory);
       world.log(() -> "m%d has stored %s".formatted(machine.slot(), testbed.describe(memory)));
     } catch (StorageFull e) {
-      testbed.coverage().add(BootstrapCoverage.Counter.REFUSED_BY_FULL_DISK);
+      testbed.coverage().add(Coverage.Counter.REFUSED_BY_FULL_DISK);
       answer = new Input.NotPersisted(String.valueOf(e.getMessage()));
     }
     if (testbed.seams().waits()) {

@@ -1,6 +1,6 @@
 package io.discovery.simulator.disk;
 
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

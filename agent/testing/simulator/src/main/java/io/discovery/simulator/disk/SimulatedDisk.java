@@ -2,7 +2,7 @@ package io.discovery.simulator.disk;
 
 import io.discovery.raft.log.Disk;
 import io.discovery.runtime.StorageFull;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

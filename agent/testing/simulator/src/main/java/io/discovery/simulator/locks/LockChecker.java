@@ -8,7 +8,7 @@ import io.discovery.catalog.sessions.Session;
 import io.discovery.catalog.values.Versioned;
 import io.discovery.history.LockExclusivity;
 import io.discovery.history.LockTenure;
-import io.discovery.simulator.Violation;
+import io.discovery.world.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,88 +1,61 @@
 package io.discovery.simulator.bootstrap;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static java.util.Map.entry;
 
-import io.discovery.simulator.ParallelRuns;
-import java.util.EnumMap;
-import java.util.List;
+import io.discovery.fixtures.Seeds;
+import io.discovery.simulator.Coverage.Counter;
+import io.discovery.simulator.Simulation;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Simulates machines that form a cluster. {@code -Dsimulator.runs=N} sets the number of runs,
- * {@code -Dsimulator.first=N} the first seed, {@code -Dsimulator.threads=N} the number of threads.
- * {@code -Dsimulator.seed=N} prints the whole trace of one seed.
- */
+/** A {@link Simulation} of machines that form a cluster. */
 class BootstrapSimulationTest {
-  private static final long RUNS = ParallelRuns.runs(3_000);
-  private static final long FIRST = Long.getLong("simulator.first", 1);
+  private static final Map<Counter, Integer> AT_LEAST =
+      Map.ofEntries(
+          entry(Counter.KILLS, 100),
+          entry(Counter.POWER_LOSSES, 500),
+          entry(Counter.CRASHES_IN_AN_EFFECT, 60),
+          entry(Counter.WIPES, 10),
+          entry(Counter.WIPES_OF_ACCEPTED_PLANS, 1),
+          entry(Counter.CUTS, 250),
+          entry(Counter.REPLAYS, 50),
+          entry(Counter.REFUSED_BY_FULL_DISK, 9),
+          entry(Counter.ACCEPTED_PLANS, 200),
+          entry(Counter.RELEASED_PLANS, 10),
+          entry(Counter.REFUSALS, 15),
+          entry(Counter.PLANS, 105),
+          entry(Counter.FORMED, 200),
+          entry(Counter.JOINED, 50),
+          entry(Counter.RECOVERED, 20),
+          entry(Counter.BLOCKED, 2));
 
-  /** Fewer runs are not enough to check how often something happens. */
-  private static final int MIN_TO_COUNT = 500;
+  /** The runs in which each bug must be detected. */
+  private static final Seeds SEARCH = new Seeds(1_000_000, 300);
 
-  /** The lowest counts in a thousand runs; a simulation without these events proves nothing. */
-  private static final Map<BootstrapCoverage.Counter, Integer> AT_LEAST = atLeast();
-
-  private static Map<BootstrapCoverage.Counter, Integer> atLeast() {
-    Map<BootstrapCoverage.Counter, Integer> counts = new EnumMap<>(BootstrapCoverage.Counter.class);
-    counts.put(BootstrapCoverage.Counter.KILLS, 1_000);
-    counts.put(BootstrapCoverage.Counter.POWER_LOSSES, 5_000);
-    counts.put(BootstrapCoverage.Counter.CRASHES_IN_AN_EFFECT, 600);
-    counts.put(BootstrapCoverage.Counter.WIPES, 100);
-    counts.put(BootstrapCoverage.Counter.WIPES_OF_ACCEPTED_PLANS, 10);
-    counts.put(BootstrapCoverage.Counter.CUTS, 2_500);
-    counts.put(BootstrapCoverage.Counter.REPLAYS, 500);
-    counts.put(BootstrapCoverage.Counter.REFUSED_BY_FULL_DISK, 90);
-    counts.put(BootstrapCoverage.Counter.ACCEPTED_PLANS, 2_000);
-    counts.put(BootstrapCoverage.Counter.RELEASED_PLANS, 100);
-    counts.put(BootstrapCoverage.Counter.REFUSALS, 150);
-    counts.put(BootstrapCoverage.Counter.PLANS, 1_050);
-    counts.put(BootstrapCoverage.Counter.FORMED, 2_000);
-    counts.put(BootstrapCoverage.Counter.JOINED, 500);
-    counts.put(BootstrapCoverage.Counter.RECOVERED, 200);
-    counts.put(BootstrapCoverage.Counter.BLOCKED, 20);
-    return counts;
+  private static Simulation with(BootstrapBugSeams seams) {
+    return new Simulation(
+        "BootstrapSimulationTest", (_, world) -> new BootstrapRun(world, seams).run());
   }
 
   @Test
   @Tag("seeds")
   void serversFormOneClusterDespiteFaults() throws InterruptedException {
-    long begun = System.nanoTime();
-    BootstrapCoverage coverage = simulate();
-    System.out.printf("%d runs in %.0f s%n%s", RUNS, (System.nanoTime() - begun) / 1e9, coverage);
-    if (RUNS >= MIN_TO_COUNT) {
-      AT_LEAST.forEach(
-          (what, count) ->
-              assertTrue(
-                  coverage.of(what) * 1000 >= count * RUNS,
-                  what + ": " + coverage.of(what) + " in " + RUNS + " runs"));
-    }
-  }
-
-  private static BootstrapCoverage simulate() throws InterruptedException {
-    BootstrapCoverage coverage = new BootstrapCoverage();
-    ParallelRuns.each(
-        RUNS,
-        n ->
-            () -> {
-              BootstrapCoverage run = BootstrapRunner.seed(FIRST + n);
-              synchronized (coverage) {
-                coverage.add(run);
-              }
-            });
-    return coverage;
+    Seeds seeds = new Seeds(Simulation.FIRST, Simulation.runs(3_000));
+    with(BootstrapBugSeams.SOUND).check(seeds, 500, AT_LEAST);
   }
 
   @Test
   void aSeedAlwaysGivesTheSameRun() {
-    long seed = Long.getLong("simulator.seed", FIRST);
-    List<String> once = BootstrapRunner.trace(seed);
-    if (System.getProperty("simulator.seed") != null) {
-      once.forEach(System.out::println);
-    }
-    assertEquals(once, BootstrapRunner.trace(seed));
-    assertEquals("no violation", once.getLast());
+    var _ = with(BootstrapBugSeams.SOUND).repeated(Simulation.FIRST);
+  }
+
+  @Tag("extended")
+  @ParameterizedTest
+  @EnumSource
+  void everyPlantedBugIsDetected(BootstrapBug bug) {
+    var _ = SEARCH.detect(bug, with(bug)::run);
   }
 }

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.raft.log.Disk;
 import io.discovery.runtime.StorageFull;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -11,7 +11,7 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.history.LockTenure;
-import io.discovery.simulator.Violation;
+import io.discovery.world.Violation;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

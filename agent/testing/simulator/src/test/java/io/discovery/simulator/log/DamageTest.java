@@ -12,7 +12,7 @@ import io.discovery.raft.log.ServerIdentity;
 import io.discovery.raft.log.SnapshotPart;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

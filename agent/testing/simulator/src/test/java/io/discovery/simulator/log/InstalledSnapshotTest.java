@@ -14,7 +14,7 @@ import io.discovery.raft.persistent.RestoredState;
 import io.discovery.runtime.StorageFull;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

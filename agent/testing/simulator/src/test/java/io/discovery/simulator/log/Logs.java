@@ -15,7 +15,7 @@ import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.Persist;
 import io.discovery.raft.persistent.RestoredState;
 import io.discovery.simulator.disk.SimulatedDisk;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -11,7 +11,7 @@ import io.discovery.command.Response;
 import io.discovery.config.AgentOptions;
 import io.discovery.history.promises.Facts;
 import io.discovery.server.replica.ReplicatedCatalog;
-import io.discovery.simulator.Violation;
+import io.discovery.world.Violation;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,7 +2,7 @@ package io.discovery.simulator.site;
 
 import io.discovery.federation.source.Freshness;
 import io.discovery.federation.source.Source;
-import io.discovery.simulator.Violation;
+import io.discovery.world.Violation;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

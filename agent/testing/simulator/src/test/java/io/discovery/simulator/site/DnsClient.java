@@ -8,7 +8,7 @@ import io.discovery.dns.DnsResponder;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
 import io.discovery.federation.source.Freshness;
-import io.discovery.simulator.Violation;
+import io.discovery.world.Violation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

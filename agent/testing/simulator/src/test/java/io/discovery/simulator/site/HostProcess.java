@@ -2,8 +2,8 @@ package io.discovery.simulator.site;
 
 import io.discovery.simulator.LocalClock;
 import io.discovery.simulator.ProcessScheduler;
-import io.discovery.simulator.Violation;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
+import io.discovery.world.Violation;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.time.Duration;

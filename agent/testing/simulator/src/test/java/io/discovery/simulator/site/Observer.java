@@ -9,7 +9,7 @@ import io.discovery.history.promises.Limits;
 import io.discovery.history.promises.Promises;
 import io.discovery.notify.part.AlertMessage;
 import io.discovery.os.HostPort;
-import io.discovery.simulator.Violation;
+import io.discovery.world.Violation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.BitSet;

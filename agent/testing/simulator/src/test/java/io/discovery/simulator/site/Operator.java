@@ -2,8 +2,8 @@ package io.discovery.simulator.site;
 
 import io.discovery.command.Response;
 import io.discovery.history.promises.Facts;
-import io.discovery.simulator.Violation;
-import io.discovery.simulator.world.RandomSource;
+import io.discovery.world.RandomSource;
+import io.discovery.world.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.discovery.os.HeapTrimmer;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
-import io.discovery.simulator.Violation;
+import io.discovery.world.Violation;
 import io.vertx.core.Future;
 import java.io.InputStream;
 import java.lang.System.Logger;

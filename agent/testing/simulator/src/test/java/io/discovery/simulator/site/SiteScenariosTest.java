@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.registry.Registry;
 import io.discovery.history.promises.Facts;
-import io.discovery.simulator.world.World;
+import io.discovery.world.World;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.simulator.EditedClasses;
-import io.discovery.simulator.ParallelRuns;
-import io.discovery.simulator.Violation;
-import io.discovery.simulator.world.World;
+import io.discovery.simulator.Simulation;
+import io.discovery.world.Violation;
+import io.discovery.world.World;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(OnSimulatedHosts.class)
 @SuppressWarnings("NullAway.Init") // the extension creates another instance
 class SiteSimulationTest {
-  private static final long RUNS = ParallelRuns.runs(20);
+  private static final long RUNS = Simulation.runs(20);
   private static final long FIRST = Long.getLong("simulator.first", 1);
 
   /** A planted bug must be found within so many runs. */

@@ -1,7 +1,7 @@
 package io.discovery.simulator.site;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.simulator.Violation;
+import io.discovery.world.Violation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
