@@ -1,5 +1,6 @@
 package io.discovery.agent;
 
+import static io.discovery.fixtures.Texts.assertLacks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -254,7 +255,7 @@ class BadDeclarationsTest {
     for (String failure : List.of("exception", "overflow")) {
       String problem = readers.write(FILE, file.replace("%s", failure)).getFirst().toString();
       assertTrue(problem.startsWith(FILE + ":1:1: " + ReadGuard.REASON), problem);
-      assertFalse(problem.contains("secret"), problem);
+      assertLacks(problem, "secret");
       assertEquals(List.of(), readers.write("/conf/b.json", file.replace("%s", "b" + failure)));
       assertEquals(List.of("good", "b" + failure), readers.followed.inEffect().get(key).all());
       assertTrue(readers.keepsPolicies());

@@ -1,7 +1,7 @@
 package io.discovery.agent;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricFamily;
@@ -82,16 +82,14 @@ class MetricsTest {
               .filter(name -> !OF_TURNS_AND_ABSENCES.contains(name))
               .collect(Collectors.toSet());
       assertEquals(expected, reported);
-      assertTrue(text.contains("discovery_raft_leading 1\n"), text);
-      assertTrue(text.contains("discovery_check_status{check=\"disk\",service=\"web\"} 0\n"), text);
-      assertTrue(
-          text.contains(
-              "discovery_check_value{check=\"disk\",label=\"/ var\",service=\"web\",unit=\"MB\"}"
-                  + " 382\n"),
-          text);
+      assertContains(
+          text,
+          "discovery_raft_leading 1\n",
+          "discovery_check_status{check=\"disk\",service=\"web\"} 0\n",
+          "discovery_check_value{check=\"disk\",label=\"/ var\",service=\"web\",unit=\"MB\"}"
+              + " 382\n");
       String json = agent.get("/v1/agent/metrics");
-      assertTrue(
-          json.contains("{\"Name\":\"discovery_raft_leading\",\"Value\":1.0,\"Labels\":{}}"), json);
+      assertContains(json, "{\"Name\":\"discovery_raft_leading\",\"Value\":1.0,\"Labels\":{}}");
     }
   }
 }

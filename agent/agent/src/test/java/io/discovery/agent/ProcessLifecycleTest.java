@@ -1,5 +1,6 @@
 package io.discovery.agent;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -102,7 +103,7 @@ class ProcessLifecycleTest {
       String ready = messages.readLine();
       assertTrue(ready.startsWith("READY=1|STATUS=server, "), ready);
       // The status already contains the definitions of the start.
-      assertTrue(ready.contains("1 service, 1 check (1 critical)"), ready);
+      assertContains(ready, "1 service, 1 check (1 critical)");
       String whole = "server, leader; 1 service, 1 check (1 critical)";
       String refused = "STATUS=" + whole + ", 1 definition file quarantined";
       // A new file is refused only after a moment; a slow start takes longer than that.

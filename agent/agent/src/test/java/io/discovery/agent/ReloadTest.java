@@ -1,5 +1,6 @@
 package io.discovery.agent;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,9 +57,7 @@ class ReloadTest {
           {"log_level": "debug", "datacenter": "other", "watches": [
             {"type": "services", "args": ["/bin/true"]}]}
           """);
-      String messages = agent.put(RELOAD);
-      assertTrue(
-          messages.contains("\ndatacenter: the change takes effect after a restart"), messages);
+      assertContains(agent.put(RELOAD), "\ndatacenter: the change takes effect after a restart");
       agent.awaitLog("[DEBUG] watches: watch handled watch=services /v1/catalog/services");
       Files.writeString(file, "{\"log_level\": \"loud\"}");
       assertTrue(

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,7 +13,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class AclEndpointsTest {
   private static final String SECRET = "33333333-3333-4333-8333-333333333333";
   private static final String TOKEN = "token/" + ACCESSOR;
 
-  private final RunningApi api = AclApi.start();
+  @AutoClose private final RunningApi api = AclApi.start();
 
   @BeforeEach
   void aTokenMayReadAcls() {
@@ -34,11 +35,6 @@ class AclEndpointsTest {
             "token",
             "{'AccessorID': '%s', 'SecretID': '%s', 'Policies': [{'Name': 'reader'}]}"
                 .formatted(ACCESSOR, SECRET)));
-  }
-
-  @AfterEach
-  void close() {
-    api.close();
   }
 
   private HttpResponse<String> send(String token, String method, String path, String body) {
@@ -57,7 +53,7 @@ class AclEndpointsTest {
   private static void expect(int status, String text, HttpResponse<String> response) {
     String body = response.body();
     assertEquals(status, response.statusCode(), body);
-    assertTrue(body.contains(text), body);
+    assertContains(body, text);
     for (String secret : List.of(ADMIN, SECRET)) {
       assertEquals(secret.equals(text), body.contains(secret), body);
     }

@@ -1,8 +1,8 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
@@ -14,7 +14,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,12 +24,7 @@ class AclTemplatesTest {
   private static final String ADMIN = AclApi.ADMIN;
   private static final String READ_ONLY = "policy/00000000-0000-0000-0000-000000000002";
 
-  private final RunningApi api = AclApi.start();
-
-  @AfterEach
-  void close() {
-    api.close();
-  }
+  @AutoClose private final RunningApi api = AclApi.start();
 
   private HttpResponse<String> send(String token, String method, String path, String body) {
     String target = path.startsWith("/") ? path : "/v1/acl/" + path;
@@ -42,7 +37,7 @@ class AclTemplatesTest {
 
   private static String expect(int status, String text, HttpResponse<String> response) {
     assertEquals(status, response.statusCode(), response.body());
-    assertTrue(response.body().contains(text.replace('\'', '"')), response.body());
+    assertContains(response.body(), text.replace('\'', '"'));
     return response.body();
   }
 
@@ -168,10 +163,10 @@ class AclTemplatesTest {
     String path = "token/" + token.accessorId();
     String json = manage("GET", path + "?expanded", "");
     assertFalse(json.contains(token.secretId()));
-    assertTrue(json.contains("\"NamespaceDefaultPolicyIDs\":null"), json);
-    assertTrue(
-        json.contains("\"AgentACLDefaultPolicy\":\"deny\",\"AgentACLDownPolicy\":\"extend-cache\""),
-        json);
+    assertContains(
+        json,
+        "\"NamespaceDefaultPolicyIDs\":null",
+        "\"AgentACLDefaultPolicy\":\"deny\",\"AgentACLDownPolicy\":\"extend-cache\"");
     TokenJson expanded = as(TokenJson.class, json);
     assertEquals(RunningApi.NODE, expanded.resolvedByAgent());
     assertEquals(

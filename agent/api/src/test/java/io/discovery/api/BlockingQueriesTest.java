@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,12 +27,7 @@ import org.junit.jupiter.api.Timeout;
 class BlockingQueriesTest {
   private static final int NEVER_SECONDS = 60;
 
-  private final RunningApi api = new RunningApi();
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final RunningApi api = new RunningApi();
 
   private static long index(HttpResponse<String> response) {
     return Long.parseLong(response.headers().firstValue("X-Consul-Index").orElseThrow());
@@ -85,7 +81,7 @@ class BlockingQueriesTest {
     store("a", "2");
     HttpResponse<String> second = blocked.get(50, TimeUnit.SECONDS);
     assertEquals(200, second.statusCode());
-    assertTrue(second.body().contains("\"Mg==\""), second.body());
+    assertContains(second.body(), "\"Mg==\"");
     assertTrue(index(second) > index(first));
     assertEquals(index(api.get("/v1/kv/a")), index(second));
   }
@@ -177,7 +173,7 @@ class BlockingQueriesTest {
     CompletableFuture<HttpResponse<String>> blocked = waiting("/v1/kv/a", 1);
     awaitBlocked(1);
     HttpApi same = api.api();
-    same.close().toCompletionStage().toCompletableFuture().get(50, TimeUnit.SECONDS);
+    same.close().await(50, TimeUnit.SECONDS);
     api.catalog.awaitNoWatch();
     assertThrows(ExecutionException.class, () -> blocked.get(50, TimeUnit.SECONDS));
   }

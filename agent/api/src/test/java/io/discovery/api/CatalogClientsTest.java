@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,8 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,17 +44,7 @@ class CatalogClientsTest {
        "CreateIndex":0,"ModifyIndex":0}\
       """;
 
-  private static RunningApi api;
-
-  @BeforeAll
-  static void start() {
-    api = new RunningApi();
-  }
-
-  @AfterAll
-  static void stop() {
-    api.close();
-  }
+  @AutoClose private static final RunningApi api = new RunningApi();
 
   @BeforeEach
   void removeTheNode() {
@@ -199,7 +189,7 @@ class CatalogClientsTest {
         {"KV":{"LockIndex":0,"Key":"k","Flags":7,"Value":"aGk="}},\
         {"KV":{"LockIndex":0,"Key":"none","Flags":0,"Value":null,"CreateIndex":0,"ModifyIndex":0}}]\
         """;
-    assertTrue(results.contains(expected), results);
+    assertContains(results, expected);
   }
 
   @Test
@@ -219,8 +209,7 @@ class CatalogClientsTest {
         api.put(
             "/v1/txn", "[{\"KV\":{\"Verb\":\"set\",\"Key\":\"not\"}},{\"KV\":{\"Verb\":\"get\"}}]");
     assertEquals(409, refused.statusCode());
-    assertTrue(
-        refused.body().contains("\"OpIndex\":1,\"What\":\"Must provide key"), refused.body());
+    assertContains(refused.body(), "\"OpIndex\":1,\"What\":\"Must provide key");
     assertEquals(404, api.get("/v1/kv/not").statusCode());
   }
 
@@ -240,9 +229,8 @@ class CatalogClientsTest {
          "Checks":null,"NodeChecks":null,"ServiceChecks":[{"ID":"c","Namespace":"default"}]}\
         """);
     String session = api.get("/v1/session/node/ext").body();
-    assertTrue(
-        session.contains("\"LockDelay\":0,\"Behavior\":\"release\",\"TTL\":\"\",\"NodeChecks\":[]"),
-        session);
+    assertContains(
+        session, "\"LockDelay\":0,\"Behavior\":\"release\",\"TTL\":\"\",\"NodeChecks\":[]");
   }
 
   @Test
@@ -263,9 +251,7 @@ class CatalogClientsTest {
   void theRemedyForInvalidJsonFitsARequest(String route) {
     for (String cutOff : List.of("{\"Node\": \"a", "{\"Node\": \"a\",", "{\"Node\":")) {
       String error = api.put("/v1/" + route, cutOff).body();
-      assertTrue(
-          error.contains("the text ends in the middle of") && error.contains("send the whole body"),
-          error);
+      assertContains(error, "the text ends in the middle of", "send the whole body");
     }
     for (String invalid : List.of(" ", "{\"a\": \0}", "name = web", "{ # why\n}")) {
       HttpResponse<String> refused = api.put("/v1/" + route, invalid);
@@ -284,7 +270,7 @@ class CatalogClientsTest {
     try (Socket socket = api.connect()) {
       socket.getOutputStream().write((head + body).getBytes(StandardCharsets.ISO_8859_1));
       String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertTrue(answer.contains(" 200 "), answer);
+      assertContains(answer, " 200 ");
     }
     assertEquals(List.of("90 \uFFFDC"), stored("health", "Output"));
   }
@@ -321,7 +307,7 @@ class CatalogClientsTest {
               assertEquals(status, answer.statusCode(), answer.body());
               String shown =
                   (status == 200 ? api.get("/v1/health/service/" + name) : answer).body();
-              assertTrue(shown.contains(expected), shown);
+              assertContains(shown, expected);
             });
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,7 +8,7 @@ import io.discovery.backend.CommandFailure;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An invalid request is answered with 4xx and a remedy. */
 @Timeout(120)
 class ErrorsTest {
-  private static RunningApi api;
+  @AutoClose private static RunningApi api;
 
   @BeforeAll
   static void start() {
@@ -27,11 +28,6 @@ class ErrorsTest {
     api.put(
         "/v1/agent/check/register",
         "{\"Name\":\"tcp\",\"TCP\":\"localhost:1\",\"Interval\":\"9s\"}");
-  }
-
-  @AfterAll
-  static void stop() {
-    api.close();
   }
 
   @Test
@@ -105,7 +101,7 @@ class ErrorsTest {
   void requestsAreRefused(String method, String target, int status, String sentence) {
     HttpResponse<String> response = api.send(method, target, "");
     assertEquals(status, response.statusCode(), response::body);
-    assertTrue(response.body().contains(sentence == null ? "" : sentence), response::body);
+    assertContains(response.body(), sentence == null ? "" : sentence);
   }
 
   @ParameterizedTest
@@ -142,7 +138,7 @@ class ErrorsTest {
   void bodiesAreRefused(String path, String body, String sentence) {
     HttpResponse<String> response = api.put("/v1/" + path, body == null ? "" : body);
     assertEquals(400, response.statusCode(), response::body);
-    assertTrue(response.body().contains(sentence), response::body);
+    assertContains(response.body(), sentence);
   }
 
   @Test
@@ -180,7 +176,7 @@ class ErrorsTest {
     String answer =
         api.exchange("GET /v1/kv/50%zz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
     assertTrue(answer.startsWith("HTTP/1.1 400 "), answer);
-    assertTrue(answer.contains("write a literal % as %25"), answer);
+    assertContains(answer, "write a literal % as %25");
   }
 
   @Test
@@ -189,7 +185,7 @@ class ErrorsTest {
     HttpResponse<String> response =
         api.put("/v1/catalog/register", "{\"Node\":\"" + name + "\",\"Address\":\"1.1.1.1\"}");
     assertEquals(400, response.statusCode());
-    assertTrue(response.body().contains("longer than 255"), response::body);
+    assertContains(response.body(), "longer than 255");
   }
 
   @ParameterizedTest
@@ -205,7 +201,7 @@ class ErrorsTest {
       failing.catalog.failWith(kind);
       HttpResponse<String> response = failing.put("/v1/kv/a", "1");
       assertEquals(status, response.statusCode());
-      assertTrue(response.body().contains(sentence), response::body);
+      assertContains(response.body(), sentence);
     }
   }
 

@@ -1,27 +1,17 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.model.ExternalDefinition;
 import java.net.http.HttpResponse;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The {@code Definition} of checks that an external monitor runs. */
 class ExternalDefinitionTest {
-  private static RunningApi api;
-
-  @BeforeAll
-  static void start() {
-    api = new RunningApi();
-  }
-
-  @AfterAll
-  static void stop() {
-    api.close();
-  }
+  @AutoClose private static final RunningApi api = new RunningApi();
 
   private static HttpResponse<String> register(String node, String definition) {
     return api.put(
@@ -61,8 +51,7 @@ class ExternalDefinitionTest {
     assertTrue(checks("secret").contains("u:s3cr3t@"), checks("secret"));
     String instances =
         api.get("/v1/health/service/printer").body().replace("\\u003chidden\\u003e", "X");
-    assertTrue(
-        instances.contains("{\"HTTP\":\"http://X@192.0.2.9/health?X\",\"Body\":\"X\"}"), instances);
+    assertContains(instances, "{\"HTTP\":\"http://X@192.0.2.9/health?X\",\"Body\":\"X\"}");
     HttpResponse<String> refused = register("secret", "{\"Body\": \"<hidden>\"}");
     assertEquals(400, refused.statusCode(), refused.body());
   }
@@ -97,10 +86,10 @@ class ExternalDefinitionTest {
   @Test
   void anInvalidOrOversizedDefinitionIsRefused() {
     String invalid = register("bad", "{\"Interval\": \"soon\"}").body();
-    assertTrue(invalid.contains("Definition.Interval: invalid duration"), invalid);
+    assertContains(invalid, "Definition.Interval: invalid duration");
     String large =
         register("bad", "{\"Body\": \"" + "x".repeat(ExternalDefinition.MAX_BYTES) + "\"}").body();
-    assertTrue(large.contains("write at most 65536"), large);
+    assertContains(large, "write at most 65536");
     assertEquals("[]", checks("bad").strip());
   }
 }

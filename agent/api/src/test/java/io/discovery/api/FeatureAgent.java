@@ -16,6 +16,7 @@ import io.discovery.config.keys.CoreKeys;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.config.schema.FollowedFiles;
+import io.discovery.fixtures.Await;
 import io.discovery.local.LocalAgent;
 import io.discovery.local.LocalLoop;
 import io.discovery.local.RegistrationStore;
@@ -39,8 +40,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -113,9 +112,9 @@ public final class FeatureAgent implements AutoCloseable {
             });
     opened = opening.join();
     files = new FollowedFiles(schema);
-    join(local().start());
+    Await.result(local().start());
     local().catalogReady();
-    join(local().definitionsInEffect(new TreeMap<>(), /* incomplete= */ false));
+    Await.result(local().definitionsInEffect(new TreeMap<>(), /* incomplete= */ false));
     feature().use(files.inEffect());
     prepare.accept(this);
     feature().start(new Feature.Serving(api.api(), api.api().loop(), api.api()::reads, _ -> {}));
@@ -178,11 +177,6 @@ public final class FeatureAgent implements AutoCloseable {
         of.lookups());
   }
 
-  /** Waits for a result of another thread. */
-  public static void join(CompletionStage<?> stage) {
-    var _ = stage.toCompletableFuture().orTimeout(50, TimeUnit.SECONDS).join();
-  }
-
   public AgentParts parts() {
     return opened.host().parts();
   }
@@ -220,7 +214,7 @@ public final class FeatureAgent implements AutoCloseable {
     if (!(parsed instanceof ParseResult.Accepted<ServiceDefinition> accepted)) {
       throw new AssertionError(parsed);
     }
-    join(local().register(accepted.value(), true));
+    Await.result(local().register(accepted.value(), true));
   }
 
   /** Sends a write that must succeed; with ACLs, as their manager. Returns the answer. */
@@ -267,7 +261,7 @@ public final class FeatureAgent implements AutoCloseable {
   @Override
   public void close() {
     feature().close();
-    join(local().stop());
+    Await.result(local().stop());
     api.close();
   }
 }

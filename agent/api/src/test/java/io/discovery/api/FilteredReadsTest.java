@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +24,7 @@ class FilteredReadsTest {
   private static final String TOKEN = "X-Consul-Token";
   private static final String ADMIN = "11111111-1111-4111-8111-111111111111";
 
+  @AutoClose
   private final RunningApi api =
       new RunningApi(
           new AccessConfig(
@@ -51,11 +52,6 @@ class FilteredReadsTest {
            {'HTTP': 'http://a/', 'Interval': '10s', 'Header': {'Authorization': ['s3cr3t']}}}}
         """);
     put("agent/service/register", "{'Name': 'local', 'Check': {'TTL': '1h'}}");
-  }
-
-  @AfterEach
-  void stop() {
-    api.close();
   }
 
   private void register(String node, String stage, String service) {

@@ -1,5 +1,7 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -66,8 +68,8 @@ class GossipEndpointsTest {
                 + "\"NodeFilter\":\"n1\",\"ServiceFilter\":\"\",\"TagFilter\":\"\",\"Version\":1,\"LTime\":0}"),
         fired);
     HttpResponse<String> answered = waiting.get(50, TimeUnit.SECONDS);
-    assertTrue(answered.body().contains("\"Name\":\"deploy\""), answered.body());
-    assertFalse(answered.body().contains("\"LTime\":0"), answered.body());
+    assertContains(answered.body(), "\"Name\":\"deploy\"");
+    assertLacks(answered.body(), "\"LTime\":0");
     assertNotEquals("1", index(answered));
     assertEquals("[]", api.get("/v1/event/list?name=other").body());
   }
@@ -104,7 +106,7 @@ class GossipEndpointsTest {
   void anInvalidRequestIsRefusedWithTheReason(String target, int status, String says) {
     HttpResponse<String> answer = api.put(target, "");
     assertEquals(status, answer.statusCode(), answer.body());
-    assertTrue(answer.body().contains(says), answer.body());
+    assertContains(answer.body(), says);
   }
 
   /** Such filters would exhaust the stack or the memory of every agent. */
@@ -115,7 +117,7 @@ class GossipEndpointsTest {
       HttpResponse<String> answer =
           api.sendAsync("PUT", "/v1/event/fire/a?node=" + filter, "").get(50, TimeUnit.SECONDS);
       assertEquals(400, answer.statusCode(), answer.body());
-      assertTrue(answer.body().contains("Invalid node filter: "), answer.body());
+      assertContains(answer.body(), "Invalid node filter: ");
     }
   }
 
@@ -179,7 +181,7 @@ class GossipEndpointsTest {
   void anEventThatIsTooLargeIsRefusedWithARemedy() {
     HttpResponse<String> answer = api.put("/v1/event/fire/a", "x".repeat(512));
     assertEquals(413, answer.statusCode());
-    assertTrue(answer.body().contains("KV store"), answer.body());
+    assertContains(answer.body(), "KV store");
   }
 
   @Test
@@ -187,7 +189,7 @@ class GossipEndpointsTest {
     assertTrue(api.get(KEYRING).body().contains("\"" + KEY + "\":1"));
     HttpResponse<String> early = api.put(KEYRING, body(OTHER_KEY));
     assertEquals(500, early.statusCode());
-    assertTrue(early.body().contains("these members do not have this key"), early.body());
+    assertContains(early.body(), "these members do not have this key");
     assertEquals(200, api.send("POST", KEYRING, body(OTHER_KEY)).statusCode());
     assertEquals(200, api.put(KEYRING, body(OTHER_KEY)).statusCode());
     assertEquals(200, api.send("DELETE", KEYRING, body(KEY)).statusCode());
@@ -198,7 +200,7 @@ class GossipEndpointsTest {
         api.get(KEYRING).body());
     HttpResponse<String> last = api.send("DELETE", KEYRING, body(OTHER_KEY));
     assertEquals(500, last.statusCode());
-    assertTrue(last.body().contains("home (LAN) error: 1/1 nodes reported failure"), last.body());
+    assertContains(last.body(), "home (LAN) error: 1/1 nodes reported failure");
   }
 
   @Test
@@ -248,7 +250,7 @@ class GossipEndpointsTest {
   void anInvalidCoordinateIsRefused(String vector) {
     HttpResponse<String> answer = api.put("/v1/coordinate/update", coordinate("router", vector));
     assertEquals(400, answer.statusCode());
-    assertTrue(answer.body().contains("Coord.Vec"), answer.body());
+    assertContains(answer.body(), "Coord.Vec");
   }
 
   @Test
@@ -256,7 +258,7 @@ class GossipEndpointsTest {
     try (RunningApi other = new RunningApi()) {
       HttpResponse<String> answer = other.put("/v1/agent/join/10.0.0.1", "");
       assertEquals(500, answer.statusCode());
-      assertTrue(answer.body().contains("takes no part in gossip"), answer.body());
+      assertContains(answer.body(), "takes no part in gossip");
     }
   }
 }

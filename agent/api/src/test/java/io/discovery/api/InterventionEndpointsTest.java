@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.http.HttpResponse;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,12 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Decisions of operators about services, and their effect on queries for healthy instances. */
 @Timeout(120)
 class InterventionEndpointsTest {
-  private final RunningApi api = new RunningApi();
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final RunningApi api = new RunningApi();
 
   private static String times(String body) {
     return body.replaceAll("\"\\d{4}-[^\"]*Z\"", "TIME");

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,12 +16,7 @@ import org.junit.jupiter.api.Timeout;
 class LaterEndpointsTest {
   private static final String USAGE = "/v1/operator/usage";
 
-  private final RunningApi api = new RunningApi();
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final RunningApi api = new RunningApi();
 
   @Test
   void theVersionIsThatOfTheAgentAndOfItsMember() {

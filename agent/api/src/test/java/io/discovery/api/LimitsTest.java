@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,12 +47,7 @@ class LimitsTest {
   private static final int RETRY_MILLIS = 1_000;
   private static final int ATTEMPTS = 50;
 
-  private final RunningApi api = new RunningApi();
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final RunningApi api = new RunningApi();
 
   private static void write(Socket socket, String text) throws IOException {
     OutputStream out = socket.getOutputStream();
@@ -193,7 +189,7 @@ class LimitsTest {
         }
         HttpResponse<String> refused = few.get("/v1/status/leader");
         assertEquals(429, refused.statusCode());
-        assertTrue(refused.body().contains("limits.http_max_conns_per_client"), refused::body);
+        assertContains(refused.body(), "limits.http_max_conns_per_client");
         few.catalog.submit(new Command.KvPut("a", new byte[0], 0, OptionalLong.empty()));
         assertEquals('H', waiting.getFirst().getInputStream().read());
         assertEquals(200, few.get("/v1/status/leader").statusCode());
@@ -294,7 +290,7 @@ class LimitsTest {
     String answer =
         api.exchange("PUT /v1/kv/a HTTP/1.1\r\nHost: x\r\nContent-Length: 600000\r\n\r\n");
     assertTrue(answer.startsWith("HTTP/1.1 413 "), answer);
-    assertTrue(answer.contains("600000 bytes) too large, max size: 524288 bytes"), answer);
+    assertContains(answer, "600000 bytes) too large, max size: 524288 bytes");
   }
 
   @Test

@@ -1,11 +1,11 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.http.HttpResponse;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,17 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 class OperatorEndpointsTest {
-  private static RunningApi api;
-
-  @BeforeAll
-  static void start() {
-    api = new RunningApi();
-  }
-
-  @AfterAll
-  static void stop() {
-    api.close();
-  }
+  @AutoClose private static final RunningApi api = new RunningApi();
 
   @Test
   void theListOfServersShowsTheLeaderAndTheVoters() {
@@ -33,10 +23,9 @@ class OperatorEndpointsTest {
             "{\"Servers\":[{\"ID\":\"id-1\",\"Node\":\"server1\",\"Address\":\"10.0.0.1:8300\","
                 + "\"Leader\":true,\"ProtocolVersion\":\"3\",\"Voter\":true},"),
         body);
-    assertTrue(
-        body.contains(
-            "\"Address\":\"10.0.0.3:8300\",\"Leader\":false,\"ProtocolVersion\":\"3\",\"Voter\":false}],\"Index\":"),
-        body);
+    assertContains(
+        body,
+        "\"Address\":\"10.0.0.3:8300\",\"Leader\":false,\"ProtocolVersion\":\"3\",\"Voter\":false}],\"Index\":");
   }
 
   @ParameterizedTest
@@ -67,6 +56,6 @@ class OperatorEndpointsTest {
   void requestsOfOperatorsAreAnswered(String method, String target, int status, String words) {
     HttpResponse<String> answer = api.send(method, target, "");
     assertEquals(status, answer.statusCode(), answer.body());
-    assertTrue(answer.body().contains(words == null ? "" : words), answer.body());
+    assertContains(answer.body(), words == null ? "" : words);
   }
 }

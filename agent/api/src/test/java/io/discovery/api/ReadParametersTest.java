@@ -6,19 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.backend.CommandFailure;
 import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The parameters of reads that old and new clients of Consul send. */
 class ReadParametersTest {
-  private final RunningApi api = new RunningApi();
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final RunningApi api = new RunningApi();
 
   private String consistency(String query) {
     HttpResponse<String> answer = api.get("/v1/catalog/nodes?" + query);

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,20 +32,15 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 class ResponseWriterTest {
-  private final RunningApi api = new RunningApi();
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final RunningApi api = new RunningApi();
 
   private static String header(HttpResponse<String> response, String name) {
     return response.headers().firstValue(name).orElse("");
@@ -95,7 +91,7 @@ class ResponseWriterTest {
     assertEquals("true", api.put("/v1/catalog/register", body).body());
     HttpResponse<String> response = api.get("/v1/health/node/x");
     assertEquals(200, response.statusCode());
-    assertTrue(response.body().contains("\\u2028"), response.body());
+    assertContains(response.body(), "\\u2028");
   }
 
   @Test
@@ -104,8 +100,7 @@ class ResponseWriterTest {
         "{\"Node\":\"x\",\"Address\":\"1.1.1.1\",\"Check\":{\"Name\":\"c\",\"Output\":\"x%s\"}}"
             .formatted("😀".repeat(3000));
     assertEquals("true", api.put("/v1/catalog/register", body).body());
-    String kept = api.get("/v1/health/node/x").body();
-    assertTrue(kept.contains("\\uDE00 ... (12001 bytes)\""), kept);
+    assertContains(api.get("/v1/health/node/x").body(), "\\uDE00 ... (12001 bytes)\"");
   }
 
   @Test
@@ -216,7 +211,7 @@ class ResponseWriterTest {
                 + "\"EnableDebug\":false,\"NodeName\":\"n1.example.lan\"},\"Coord\":null,"
                 + "\"Member\":{\"Name\":\"n1.example.lan\""),
         body);
-    assertTrue(body.contains("\"Stats\":{\"agent\":{\"checks\":\"0\",\"services\":\"0\"}"), body);
+    assertContains(body, "\"Stats\":{\"agent\":{\"checks\":\"0\",\"services\":\"0\"}");
     assertTrue(body.endsWith("\"Meta\":{\"rack\":\"r9\"}}"), body);
   }
 
@@ -227,7 +222,7 @@ class ResponseWriterTest {
         Reloaded.refusing(List.of("web.json:3:5: port: is not between 0 and 65535"));
     HttpResponse<String> response = api.put("/v1/agent/reload", "");
     assertEquals(500, response.statusCode());
-    assertTrue(response.body().contains("web.json:3:5"), response.body());
+    assertContains(response.body(), "web.json:3:5");
   }
 
   @Test
@@ -241,7 +236,7 @@ class ResponseWriterTest {
     HttpResponse<String> response = api.get(at);
     assertEquals(200, response.statusCode());
     assertEquals("passing", header(response, "X-Consul-Reason"));
-    assertTrue(response.body().contains("\"Output\":\"fine\""), response.body());
+    assertContains(response.body(), "\"Output\":\"fine\"");
     assertEquals(200, api.put("/v1/agent/service/deregister/web", "").statusCode());
     assertEquals(404, api.get(at).statusCode());
   }
@@ -250,7 +245,7 @@ class ResponseWriterTest {
   void theContentHashChangesWithTheContent() {
     api.put("/v1/agent/service/register", "{\"Name\":\"web\",\"Port\":80}");
     HttpResponse<String> first = api.get("/v1/agent/service/web");
-    assertTrue(first.body().contains(header(first, "X-Consul-Contenthash")), first.body());
+    assertContains(first.body(), header(first, "X-Consul-Contenthash"));
     api.put("/v1/agent/service/register", "{\"Name\":\"web\",\"Port\":81}");
     HttpResponse<String> second = api.get("/v1/agent/service/web");
     assertFalse(
@@ -285,8 +280,7 @@ class ResponseWriterTest {
   void theWanListNamesServersWithTheirDatacenter() {
     String name = "\"Name\":\"" + RunningApi.NODE;
     assertTrue(api.get("/v1/agent/members?wan=1").body().contains(name + ".home\""));
-    String lan = api.get("/v1/agent/members?segment=_all").body();
-    assertTrue(lan.contains(name + "\"") && lan.contains("\"Status\":1"), lan);
+    assertContains(api.get("/v1/agent/members?segment=_all").body(), name + "\"", "\"Status\":1");
   }
 
   @Test
@@ -356,9 +350,7 @@ class ResponseWriterTest {
                     .toCompletableFuture()
                     .orTimeout(50, TimeUnit.SECONDS)
                     .join());
-    String message = String.valueOf(failure.getCause());
-    assertTrue(message.contains("127.0.0.1:" + api.port()), message);
-    assertTrue(message.contains("-http-port"), message);
+    assertContains(String.valueOf(failure.getCause()), "127.0.0.1:" + api.port(), "-http-port");
   }
 
   @Test

@@ -30,6 +30,7 @@ import io.discovery.catalog.values.KnownDatacenter;
 import io.discovery.config.keys.HttpConfig;
 import io.discovery.document.FileFormat;
 import io.discovery.federation.Reachability;
+import io.discovery.fixtures.Await;
 import io.discovery.local.why.ServiceExplainer;
 import io.discovery.localstate.explanation.ExplanationInput;
 import io.discovery.runtime.Scheduler;
@@ -195,14 +196,8 @@ public final class RunningApi implements AutoCloseable {
     answering = create(null);
     api = forwarding ? create(answering) : answering;
     catalog.submit(ownNode());
-    port =
-        api.start(List.of(SocketAddress.inetSocketAddress(0, "127.0.0.1")), null)
-            .toCompletionStage()
-            .toCompletableFuture()
-            .orTimeout(50, TimeUnit.SECONDS)
-            .join()
-            .get(0)
-            .port();
+    List<SocketAddress> any = List.of(SocketAddress.inetSocketAddress(0, "127.0.0.1"));
+    port = Await.result(api.start(any, null).toCompletionStage()).getFirst().port();
   }
 
   private static AccessControl accessControl(AccessConfig config, MemoryCatalog catalog) {
@@ -298,9 +293,9 @@ public final class RunningApi implements AutoCloseable {
 
   @Override
   public void close() {
-    api.close().toCompletionStage().toCompletableFuture().orTimeout(50, TimeUnit.SECONDS).join();
+    Await.result(api.close().toCompletionStage());
     client.close();
-    vertx.close().toCompletionStage().toCompletableFuture().orTimeout(50, TimeUnit.SECONDS).join();
+    Await.result(vertx.close().toCompletionStage());
   }
 
   public HttpResponse<String> get(String target) {

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,12 +23,7 @@ class SessionEndpointsTest {
   private static final Pattern CREATED =
       Pattern.compile("\\{\"ID\":\"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\"}");
 
-  private final RunningApi api = new RunningApi();
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final RunningApi api = new RunningApi();
 
   private String create(String body) {
     HttpResponse<String> response = api.put("/v1/session/create", body);
@@ -165,7 +161,7 @@ class SessionEndpointsTest {
   void bodiesAreRefused(String body, int status, String sentence) {
     HttpResponse<String> response = api.put("/v1/session/create", body);
     assertEquals(status, response.statusCode(), response::body);
-    assertTrue(response.body().contains(sentence), response::body);
+    assertContains(response.body(), sentence);
   }
 
   @Test
@@ -190,7 +186,7 @@ class SessionEndpointsTest {
   void requestsAreRefused(String method, String target, int status, String sentence) {
     HttpResponse<String> response = api.send(method, "/v1/session/" + target, "");
     assertEquals(status, response.statusCode(), response::body);
-    assertTrue(response.body().contains(sentence), response::body);
+    assertContains(response.body(), sentence);
   }
 
   @Test
@@ -280,7 +276,7 @@ class SessionEndpointsTest {
   void locksAreRefused(String query, int status, String sentence) {
     HttpResponse<String> response = api.put("/v1/kv/lock?" + query, "x");
     assertEquals(status, response.statusCode(), response::body);
-    assertTrue(response.body().contains(sentence), response::body);
+    assertContains(response.body(), sentence);
     assertEquals(404, api.get("/v1/kv/lock").statusCode());
   }
 

@@ -1,11 +1,10 @@
 package io.discovery.api;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.http.HttpResponse;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,17 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TenancyTest {
   private static final String READ = "/v1/health/service/consul";
 
-  private static RunningApi api;
-
-  @BeforeAll
-  static void start() {
-    api = new RunningApi();
-  }
-
-  @AfterAll
-  static void stop() {
-    api.close();
-  }
+  @AutoClose private static final RunningApi api = new RunningApi();
 
   @ParameterizedTest
   @CsvSource(
@@ -72,6 +61,6 @@ class TenancyTest {
 
   private static void assertRefused(String why, HttpResponse<String> answer) {
     assertEquals(400, answer.statusCode(), answer::body);
-    assertTrue(answer.body().contains(why), answer::body);
+    assertContains(answer.body(), why);
   }
 }

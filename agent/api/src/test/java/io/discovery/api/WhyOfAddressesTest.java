@@ -9,7 +9,7 @@ import io.discovery.api.model.ExplanationJson;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,12 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code why} for healthy instances whose address or name is of no use in DNS. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WhyOfAddressesTest {
-  private final RunningApi api = new RunningApi();
-
-  @AfterAll
-  void close() {
-    api.close();
-  }
+  @AutoClose private final RunningApi api = new RunningApi();
 
   private ExplanationJson why(String node, String service, String address, String more) {
     String body =

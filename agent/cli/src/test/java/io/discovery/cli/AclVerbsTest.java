@@ -1,7 +1,8 @@
 package io.discovery.cli;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -56,7 +57,7 @@ class AclVerbsTest extends FakeAgent {
     Files.delete(file);
     assertEquals(1, run("acl token list", "-token-file=" + file));
     assertEquals(List.of("from-file", "given"), tokens);
-    assertFalse(output.toString().contains("from-file"), output.toString());
+    assertLacks(output.toString(), "from-file");
   }
 
   @Test
@@ -81,7 +82,7 @@ class AclVerbsTest extends FakeAgent {
   void aServerThatIgnoresExpandedIsReported() {
     response = "{\"AccessorID\": \"a\"}";
     assertEquals(1, run("acl token read -expanded -id=anonymous"));
-    assertTrue(output.toString().contains("upgrade all servers"), output.toString());
+    assertContains(output.toString(), "upgrade all servers");
   }
 
   @Test
@@ -89,7 +90,7 @@ class AclVerbsTest extends FakeAgent {
     status = 401;
     response = "ACL support disabled";
     assertEquals(1, run("acl bootstrap"));
-    assertTrue(output.toString().contains(response), output.toString());
+    assertContains(output.toString(), response);
   }
 
   @Test
@@ -98,6 +99,6 @@ class AclVerbsTest extends FakeAgent {
     response = "Permission denied";
     assertEquals(1, run("restart -unit=discovery-test-absent"));
     assertEquals(List.of("local"), tokens);
-    assertTrue(output.toString().contains(response), output.toString());
+    assertContains(output.toString(), response);
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -47,8 +48,10 @@ class ConsulOptionsTest {
     String refusal =
         assertThrows(ConfigException.class, () -> ConfigReader.read(AgentSchema.ALL, options))
             .toString();
-    assertTrue(refusal.contains("-hcl:1:1: service: is read from files only"), refusal);
-    assertTrue(refusal.contains("-hcl:1:7: the bracket is never closed"), refusal);
+    assertContains(
+        refusal,
+        "-hcl:1:1: service: is read from files only",
+        "-hcl:1:7: the bracket is never closed");
   }
 
   @Test
@@ -87,8 +90,7 @@ class ConsulOptionsTest {
     assertEquals("corp", config.get(DnsKeys.ALT_DOMAIN));
     assertEquals(2, config.get(DnsKeys.RECURSORS).size());
     assertEquals("/run/consul.pid", config.get(NodeKeys.PID_FILE));
-    String notices = config.notices().toString();
-    assertTrue(notices.contains("segment"), notices);
+    assertContains(config.notices().toString(), "segment");
     assertTrue(config.get(ListenerKeys.UI));
   }
 
@@ -96,8 +98,7 @@ class ConsulOptionsTest {
   void invalidValuesAreReportedWithTheirKey() {
     ConfigException refused =
         assertThrows(ConfigException.class, () -> read("-retry-interval", "soon"));
-    String why = String.valueOf(refused.getMessage());
-    assertTrue(why.contains("command line") && why.contains("retry_interval"), why);
+    assertContains(String.valueOf(refused.getMessage()), "command line", "retry_interval");
     assertThrows(ParameterException.class, () -> read("-retry-max=often"));
     assertThrows(ParameterException.class, () -> read("-ui=maybe"));
   }

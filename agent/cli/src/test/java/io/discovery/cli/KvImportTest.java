@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
@@ -66,9 +66,9 @@ class KvImportTest extends FakeAgent {
           1,
           Verbs.run(printed, printed, "kv", "import", "-http-addr=" + address(), "@" + file),
           text);
-      assertTrue(out.toString().contains(" in " + file), out::toString);
+      assertContains(out.toString(), " in " + file);
     }
-    assertTrue(out.toString().contains("after 1 of 2 keys"), out::toString);
+    assertContains(out.toString(), "after 1 of 2 keys");
     assertEquals(List.of("a=0"), stored);
   }
 

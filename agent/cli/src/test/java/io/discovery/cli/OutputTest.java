@@ -1,8 +1,8 @@
 package io.discovery.cli;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
@@ -69,7 +69,7 @@ class OutputTest extends FakeAgent {
     String coloured = printed(Terminal.COLOUR, verb);
     assertEquals(plain, printed(Terminal.MONOCHROME, verb));
     assertEquals(plain, coloured.replaceAll("\033\\[\\d+m", ""));
-    assertTrue(coloured.contains("\033[31m" + status + "\033[0m"), coloured);
+    assertContains(coloured, "\033[31m" + status + "\033[0m");
     assertEquals(coloured.indexOf("\033[31m"), coloured.lastIndexOf("\033[31m"), coloured);
     assertEquals(-1, printed(Terminal.COLOUR, verb.formatted("-format=json %s")).indexOf('\033'));
   }
@@ -131,7 +131,6 @@ class OutputTest extends FakeAgent {
     String output = verb.startsWith("monitor") ? "\u001b[2J \u009b2J" : "\\u001b[2J \u009b2J";
     answer = template.replace("OUTPUT", output + " gr\u00fcn");
     int _ = run(out, verb);
-    String printed = out.toString(StandardCharsets.UTF_8);
-    assertTrue(printed.contains("\\u001b[2J \\u009b2J gr\u00fcn"), printed);
+    assertContains(out.toString(StandardCharsets.UTF_8), "\\u001b[2J \\u009b2J gr\u00fcn");
   }
 }

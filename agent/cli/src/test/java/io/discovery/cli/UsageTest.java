@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,14 +22,14 @@ class UsageTest {
   void everyCommandHasHelpAndIsListedInTheUsage() {
     assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "--help"));
     for (String verb : new String[] {"agent", "catalog", "kv", "members", "validate", "version"}) {
-      assertTrue(out.toString().contains("  " + verb), out.toString());
+      assertContains(out.toString(), "  " + verb);
       PrintWriter help = new PrintWriter(out, true);
       assertEquals(0, Verbs.run(help, new PrintWriter(err, true), verb, "-help"), verb);
       assertTrue(out.toString().contains("Usage: discovery " + verb), verb);
     }
     PrintWriter help = new PrintWriter(out, true);
     assertEquals(0, Verbs.run(help, new PrintWriter(err, true), "kv", "get", "--help"));
-    assertTrue(out.toString().contains("Usage: discovery kv get"), out.toString());
+    assertContains(out.toString(), "Usage: discovery kv get");
   }
 
   @ParameterizedTest
@@ -61,7 +62,7 @@ class UsageTest {
   void theHelpHasEveryVerbInOneGroup() {
     assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "-h"));
     String help = out.toString();
-    assertTrue(help.contains("\nFind a fault:\n  status "), help);
+    assertContains(help, "\nFind a fault:\n  status ");
     assertFalse(help.contains("Other commands:"), "add the new verb to HelpGroups:\n" + help);
     for (String verb : Verbs.parser().getSubcommands().keySet()) {
       assertEquals(
@@ -75,7 +76,7 @@ class UsageTest {
     assertTrue(out.toString().startsWith("Usage: discovery [OPTIONS]"), out.toString());
     PrintWriter help = new PrintWriter(out, true);
     assertEquals(0, Verbs.run(help, new PrintWriter(err, true), "help", "kv", "get"));
-    assertTrue(out.toString().contains("Usage: discovery kv get"), out.toString());
+    assertContains(out.toString(), "Usage: discovery kv get");
   }
 
   @Test
@@ -129,6 +130,6 @@ class UsageTest {
   @Test
   void anUnknownCommandIsRefusedWithTheUsage() {
     assertEquals(2, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "membres"));
-    assertTrue(err.toString().contains("members"), err.toString());
+    assertContains(err.toString(), "members");
   }
 }

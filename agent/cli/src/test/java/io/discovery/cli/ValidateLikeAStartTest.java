@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -62,9 +63,9 @@ class ValidateLikeAStartTest {
   void aFindingIsPrinted(String keys, int status, int strict, String text) throws IOException {
     String file = write("a.hcl", keys);
     assertEquals(status, run("validate", file), printed::toString);
-    assertTrue(printed.toString().contains(text), printed::toString);
+    assertContains(printed.toString(), text);
     assertEquals(strict, run("validate", "-strict", directory.toString()), printed::toString);
-    assertTrue(printed.toString().contains(text), printed::toString);
+    assertContains(printed.toString(), text);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -103,8 +104,7 @@ class ValidateTest {
                 err.getBuffer().setLength(0);
                 Path file = file("web.json20261122-4711-1x2y3z", each.text());
                 assertEquals(each.status(), validate("--as-" + each.as(), file.toString()));
-                String printed = (each.status() == 0 ? out : err).toString();
-                assertTrue(printed.contains(each.expected()), printed);
+                assertContains((each.status() == 0 ? out : err).toString(), each.expected());
                 assertEquals(each.status() == 0, err.toString().isEmpty(), err.toString());
               }));
     }
@@ -136,7 +136,7 @@ class ValidateTest {
       assertEquals(directory + "/none:1:1: does not exist; check the name\n", err.toString());
       err.getBuffer().setLength(0);
       assertEquals(1, validate(as, directory.toString()));
-      assertTrue(err.toString().contains("is a directory, not a file"), err.toString());
+      assertContains(err.toString(), "is a directory, not a file");
     }
     assertEquals(2, validate("--as-definition", "--as-configuration", directory.toString()));
   }
@@ -148,7 +148,7 @@ class ValidateTest {
       err.getBuffer().setLength(0);
       Path file = file("c", "{\"%s\": {\"mistake\": 1}}".formatted(key));
       assertEquals(1, validate("--as-configuration", file.toString()), key);
-      assertTrue(err.toString().contains(key + ".mistake"), err.toString());
+      assertContains(err.toString(), key + ".mistake");
     }
   }
 
@@ -215,7 +215,7 @@ class ValidateTest {
   void valuesThatCannotBeSecretArePrinted() throws Exception {
     Path file = file("d", "{\"service\": {\"name\": \"w\", \"port\": \"http\"}}");
     assertEquals(1, validate("--as-definition", file.toString()));
-    assertTrue(err.toString().contains("(\"http\")"), err.toString());
+    assertContains(err.toString(), "(\"http\")");
   }
 
   @ParameterizedTest
@@ -241,7 +241,7 @@ class ValidateTest {
 
     Path _ = file("d", mistake);
     assertEquals(1, validate(option, directory.toString()));
-    assertTrue(err.toString().contains("is not a log level"), err::toString);
+    assertContains(err.toString(), "is not a log level");
   }
 
   @Test

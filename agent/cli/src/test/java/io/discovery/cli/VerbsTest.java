@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -327,8 +328,7 @@ class VerbsTest extends FakeAgent {
   void anUnreachableAgentIsReportedWithItsAddressAndARemedy() {
     server.stop(0);
     assertEquals(1, run("info"));
-    assertTrue(err.toString().contains("does not answer"), err.toString());
-    assertTrue(err.toString().contains("-http-addr"), err.toString());
+    assertContains(err.toString(), "does not answer", "-http-addr");
   }
 
   @Test
@@ -402,7 +402,7 @@ class VerbsTest extends FakeAgent {
       PrintWriter errors = new PrintWriter(err, true);
       assertEquals(
           1, Verbs.run(new PrintWriter(out, true), errors, "info", "-http-addr=https://" + there));
-      assertTrue(err.toString().contains(there + " does not use TLS"), err.toString());
+      assertContains(err.toString(), there + " does not use TLS");
     }
   }
 

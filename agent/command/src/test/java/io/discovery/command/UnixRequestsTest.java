@@ -1,5 +1,6 @@
 package io.discovery.command;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The client on an address {@code unix://}. */
 class UnixRequestsTest {
   @TempDir Path directory;
+
+  @AutoClose
   private final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
 
   UnixRequestsTest() throws IOException {}
@@ -33,11 +36,6 @@ class UnixRequestsTest {
   @BeforeEach
   void listen() throws IOException {
     server.bind(UnixDomainSocketAddress.of(directory.resolve("api")));
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    server.close();
   }
 
   private ApiClient client(String socket) {
@@ -112,6 +110,6 @@ class UnixRequestsTest {
   @Test
   void aMissingSocketIsNamed() {
     String message = failure(() -> client("absent").get("/"));
-    assertTrue(message.contains("absent does not answer: No such file or directory."), message);
+    assertContains(message, "absent does not answer: No such file or directory.");
   }
 }

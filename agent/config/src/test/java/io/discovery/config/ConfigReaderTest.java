@@ -1,5 +1,7 @@
 package io.discovery.config;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -70,7 +72,7 @@ class ConfigReaderTest {
   void aNamedFileThatIsTooLargeIsRefusedInsteadOfSkipped() {
     options.dev = true;
     String refusal = refusal(" ".repeat(JsonDocument.MAX_BYTES));
-    assertTrue(refusal.contains("agent.json is larger than 1048576 bytes"), refusal);
+    assertContains(refusal, "agent.json is larger than 1048576 bytes");
   }
 
   @Test
@@ -183,8 +185,8 @@ class ConfigReaderTest {
   void anInvalidGossipKeyIsRefusedAndNotShown() throws IOException, ConfigException {
     String secret = "c2VjcmV0";
     String message = refusal(", \"encrypt\": \"" + secret + "\"");
-    assertTrue(message.contains("it must have 16, 24 or 32"), message);
-    assertFalse(message.contains(secret), message);
+    assertContains(message, "it must have 16, 24 or 32");
+    assertLacks(message, secret);
   }
 
   @Test
@@ -260,11 +262,10 @@ class ConfigReaderTest {
       })
   void aKeyThatEnablesMissingProtectionIsRefused(String key) {
     String message = refusal(", " + key);
-    assertTrue(message.contains("agent.json:1:"), message);
-    assertTrue(
-        message.contains(
-            "enables protection in Consul, but discovery does not support this setting"),
-        message);
+    assertContains(
+        message,
+        "agent.json:1:",
+        "enables protection in Consul, but discovery does not support this setting");
   }
 
   @ParameterizedTest
@@ -294,8 +295,7 @@ class ConfigReaderTest {
         "\"data_dir\": \"e\" | the key is repeated"
       })
   void anInvalidValueIsRefusedWithItsKey(String key, String expected) {
-    String message = refusal(", " + key);
-    assertTrue(message.contains(expected), message);
+    assertContains(refusal(", " + key), expected);
   }
 
   @Test
@@ -317,8 +317,8 @@ class ConfigReaderTest {
         String.valueOf(
             assertThrows(ConfigException.class, () -> ConfigReader.read(SCHEMA, options))
                 .getMessage());
-    assertTrue(message.contains("bootstrap_expect is 3, but this agent is not a server"), message);
-    assertTrue(message.contains("\"server\": true"), message);
+    assertContains(
+        message, "bootstrap_expect is 3, but this agent is not a server", "\"server\": true");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.config;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -90,7 +91,7 @@ class ProtectionKeysTest {
   void whatHasNoEffectCausesANoticeAndStopsNoAgent(String keys, String notice) throws Exception {
     List<Problem> notices = read(keys).notices();
     assertEquals(1, notices.size(), notices::toString);
-    assertTrue(notices.toString().contains(notice), notices::toString);
+    assertContains(notices.toString(), notice);
   }
 
   @Test

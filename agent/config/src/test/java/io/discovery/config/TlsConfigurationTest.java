@@ -1,5 +1,7 @@
 package io.discovery.config;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -146,15 +148,15 @@ class TlsConfigurationTest {
   void anInvalidSettingIsRefusedWithItsRemedy(String keys, String expected) {
     String message =
         String.valueOf(assertThrows(ConfigException.class, () -> read(", " + keys)).getMessage());
-    assertTrue(message.contains(expected), message);
+    assertContains(message, expected);
   }
 
   @Test
   void aKeyInPlaceOfItsPathIsRefusedAndNotPrinted() {
     String keys = ", \"cert_file\": \"/cert\", \"key_file\": \"-----BEGIN PRIVATE KEY-----s3cr3t\"";
     String why = String.valueOf(assertThrows(ConfigException.class, () -> read(keys)).getMessage());
-    assertTrue(why.contains("key_file") && why.contains("is not a path"), why);
-    assertFalse(why.contains("s3cr3t"), why);
+    assertContains(why, "key_file", "is not a path");
+    assertLacks(why, "s3cr3t");
   }
 
   @Test
@@ -170,7 +172,7 @@ class TlsConfigurationTest {
     String keys = CERTIFICATES + ", \"verify_incoming\": true, \"retry_join\": [\"10.0.0.2\"]";
     String message =
         String.valueOf(assertThrows(ConfigException.class, () -> read(keys)).getMessage());
-    assertTrue(message.contains("write \"verify_outgoing\": true"), message);
+    assertContains(message, "write \"verify_outgoing\": true");
   }
 
   @Test
@@ -178,6 +180,6 @@ class TlsConfigurationTest {
     String keys = CERTIFICATES + ", \"server_certnames\": [\"a\"]";
     String message =
         String.valueOf(assertThrows(ConfigException.class, () -> read(keys)).getMessage());
-    assertTrue(message.contains("\"verify_server_hostname\": true"), message);
+    assertContains(message, "\"verify_server_hostname\": true");
   }
 }

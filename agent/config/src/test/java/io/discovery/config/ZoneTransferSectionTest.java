@@ -1,5 +1,7 @@
 package io.discovery.config;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -87,7 +89,7 @@ class ZoneTransferSectionTest {
   void anInvalidSectionIsRefusedWithoutShowingTheSecret(String section, String part) {
     String message =
         String.valueOf(assertThrows(ConfigException.class, () -> read(section)).getMessage());
-    assertTrue(message.contains(part), message);
-    assertFalse(message.contains(SECRET), message);
+    assertContains(message, part);
+    assertLacks(message, SECRET);
   }
 }

@@ -1,5 +1,7 @@
 package io.discovery.dist;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -182,9 +184,9 @@ class DebianPackageTest {
     Path deb = buildForRuntime("GLIBC_2.2.5 GLIBC_2.17 GLIBC_2.4");
     assertEquals("libc6 (>= 2.28)", field(deb, "Depends"));
     String hosts = Command.run(HOSTS.toString(), deb.toString()).text();
-    assertTrue(hosts.contains("Linux 4.18, glibc 2.28\n"), hosts);
-    assertTrue(hosts.contains("runs on:  RHEL 8, RHEL 9, RHEL 10, Debian 11, "), hosts);
-    assertFalse(hosts.contains("not on:"), hosts);
+    assertContains(
+        hosts, "Linux 4.18, glibc 2.28\n", "runs on:  RHEL 8, RHEL 9, RHEL 10, Debian 11, ");
+    assertLacks(hosts, "not on:");
   }
 
   @Test
@@ -192,10 +194,11 @@ class DebianPackageTest {
     Path deb = buildForRuntime("GLIBC_2.38 GLIBC_2.4");
     assertEquals("libc6 (>= 2.38)", field(deb, "Depends"));
     String hosts = Command.run(HOSTS.toString(), deb.toString()).text();
-    assertTrue(hosts.contains("runs on:  RHEL 10, Debian 13, Ubuntu 24.04 "), hosts);
-    assertTrue(
-        hosts.contains("not on:   RHEL 8, RHEL 9, Debian 11, Debian 12, Ubuntu 22.04, "), hosts);
-    assertTrue(hosts.contains("JAVA25_HOME"), hosts);
+    assertContains(
+        hosts,
+        "runs on:  RHEL 10, Debian 13, Ubuntu 24.04 ",
+        "not on:   RHEL 8, RHEL 9, Debian 11, Debian 12, Ubuntu 22.04, ",
+        "JAVA25_HOME");
   }
 
   @Test
@@ -228,7 +231,7 @@ class DebianPackageTest {
     Command refused =
         Command.run(BUILD.toString(), dir.resolve("none").toString(), "1", dir.toString());
     assertEquals(1, refused.status());
-    assertTrue(refused.out().contains("run ./run --build"), refused.out());
+    assertContains(refused.out(), "run ./run --build");
   }
 
   private Path build(String version) throws IOException, InterruptedException {

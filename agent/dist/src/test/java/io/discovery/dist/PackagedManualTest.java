@@ -1,5 +1,6 @@
 package io.discovery.dist;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -94,7 +95,7 @@ class PackagedManualTest {
   @Test
   void aLinkToAFileThatIsNotShippedBecomesItsName() throws IOException {
     String index = Files.readString(manual.resolve("docs/README.md"));
-    assertTrue(index.contains(" architecture (ARCHITECTURE.md of the project)"), index);
+    assertContains(index, " architecture (ARCHITECTURE.md of the project)");
   }
 
   @Test

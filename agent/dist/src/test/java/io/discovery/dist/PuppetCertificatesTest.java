@@ -1,5 +1,6 @@
 package io.discovery.dist;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -192,8 +193,7 @@ class PuppetCertificatesTest {
     createOutput();
     pair("a.test");
     Files.setPosixFilePermissions(out, PosixFilePermissions.fromString("rwxrwx---"));
-    String output = runScript();
-    assertTrue(output.contains("users other than root can write to it"), output);
+    assertContains(runScript(), "users other than root can write to it");
     assertFalse(Files.exists(out.resolve("key.pem")));
   }
 }

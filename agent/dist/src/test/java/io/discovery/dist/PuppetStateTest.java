@@ -1,5 +1,6 @@
 package io.discovery.dist;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -339,7 +340,7 @@ class PuppetStateTest {
     summary(debian, 1, Instant.EPOCH);
     Command refused = Command.run(environment, List.of(SCRIPT.toString()));
     assertEquals(1, refused.status());
-    assertTrue(refused.out().contains("users other than root can write to it"), refused.out());
+    assertContains(refused.out(), "users other than root can write to it");
     assertEquals(List.of(), names(target));
   }
 
@@ -348,7 +349,7 @@ class PuppetStateTest {
     Files.setPosixFilePermissions(out.getParent(), PosixFilePermissions.fromString("rwxrwxrwx"));
     Command refused = Command.run(environment, List.of(SCRIPT.toString()));
     assertEquals(1, refused.status());
-    assertTrue(refused.out().contains("run chown root and chmod 0755 on it"), refused.out());
+    assertContains(refused.out(), "run chown root and chmod 0755 on it");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.dist;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -47,7 +48,7 @@ class RuntimeUpdatesTest {
     Command release =
         Command.run("../../packaging/release", out.toString(), "apt", "1", distribution("25.0.4"));
     assertEquals(1, release.status());
-    assertTrue(release.out().contains("add --allow-old-jdk"), release.out());
+    assertContains(release.out(), "add --allow-old-jdk");
     assertFalse(Files.exists(out));
   }
 
@@ -70,6 +71,6 @@ class RuntimeUpdatesTest {
   void thePinMustBeTheNewestRelease(String edit, int status, String message) throws Exception {
     Command check = Command.run("bash", "-c", CHECK_PIN, home.toString(), edit);
     assertEquals(status, check.status(), check.out());
-    assertTrue(check.out().contains(message), check.out());
+    assertContains(check.out(), message);
   }
 }

@@ -1,27 +1,47 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.document.secret.Headers;
+import io.discovery.document.secret.Secret;
+import io.discovery.document.url.HttpUrl;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.os.OutgoingProxy;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Runs checks of any kind, one at a time. */
 final class CheckRunFixture {
   final Vertx vertx = Vertx.vertx();
-  private final CheckRunners runners =
+  final CheckRunners runners =
       new CheckRunners(vertx, Path.of("/nonexistent"), "discovery", "127.0.0.1");
 
+  static CheckDefinition definition(CheckKind kind, Duration timeout) {
+    return new CheckDefinition(
+        "c", "c", "", "", CheckStatus.CRITICAL, kind, Duration.ofSeconds(10), timeout);
+  }
+
+  static CheckKind.Http get(HttpUrl url, CheckKind.Tls tls) {
+    return new CheckKind.Http(url, "GET", Headers.NONE, Secret.EMPTY, true, List.of(), "", tls);
+  }
+
+  /** Starts a plain HTTP server, and returns its port. */
+  int serve(Handler<HttpServerRequest> handler) throws Exception {
+    HttpServer server = vertx.createHttpServer().requestHandler(handler);
+    return server.listen(0, "127.0.0.1").await(60, TimeUnit.SECONDS).actualPort();
+  }
+
   CompletableFuture<CheckResult> start(CheckKind kind, Duration timeout) {
-    CheckDefinition check =
-        new CheckDefinition(
-            "c", "c", "", "", CheckStatus.CRITICAL, kind, Duration.ofSeconds(10), timeout);
+
     CompletableFuture<CheckResult> result = new CompletableFuture<>();
-    CheckRun _ = runners.run(check, result::complete);
+    CheckRun _ = runners.run(definition(kind, timeout), result::complete);
     return result;
   }
 
@@ -42,6 +62,6 @@ final class CheckRunFixture {
 
   void close() throws Exception {
     runners.stop().get(60, TimeUnit.SECONDS);
-    vertx.close().toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    vertx.close().await(60, TimeUnit.SECONDS);
   }
 }

@@ -1,7 +1,7 @@
 package io.discovery.checks;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.document.secret.CommandLine;
@@ -90,6 +90,6 @@ class DockerChecksTest {
   @Test
   void aMissingEngineIsNamed(@TempDir Path directory) throws Exception {
     String output = run(directory.resolve("none"), "web").output();
-    assertTrue(output.contains("cannot reach the Docker engine at " + directory), output);
+    assertContains(output, "cannot reach the Docker engine at " + directory);
   }
 }

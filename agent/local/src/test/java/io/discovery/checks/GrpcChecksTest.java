@@ -1,5 +1,6 @@
 package io.discovery.checks;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,19 +18,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs gRPC checks against gRPC's own health service. */
 class GrpcChecksTest {
-  private final CheckRunFixture run = new CheckRunFixture();
+  @AutoClose private final CheckRunFixture run = new CheckRunFixture();
   private final HealthStatusManager health = new HealthStatusManager();
-
-  @AfterEach
-  void stop() throws Exception {
-    run.close();
-  }
 
   private Server serve(int port, ServerCredentials credentials) throws Exception {
     return Grpc.newServerBuilderForPort(port, credentials)
@@ -64,7 +60,7 @@ class GrpcChecksTest {
 
       CheckResult unknown = run.of(plain(port, "unknown"));
       assertEquals(CheckStatus.CRITICAL, unknown.status());
-      assertTrue(unknown.output().contains("rpc error: code 5"), unknown.output());
+      assertContains(unknown.output(), "rpc error: code 5");
     } finally {
       server.shutdownNow().awaitTermination();
     }

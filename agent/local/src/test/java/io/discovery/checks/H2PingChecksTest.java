@@ -17,7 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,12 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class H2PingChecksTest {
   private static final CheckKind.Tls UNVERIFIED = new CheckKind.Tls(true, "", Duration.ZERO);
 
-  private final CheckRunFixture run = new CheckRunFixture();
-
-  @AfterEach
-  void stop() throws Exception {
-    run.close();
-  }
+  @AutoClose private final CheckRunFixture run = new CheckRunFixture();
 
   private static CheckKind.H2Ping ping(int port, boolean useTls, CheckKind.Tls tls) {
     return new CheckKind.H2Ping("127.0.0.1", port, useTls, tls);

@@ -3,8 +3,6 @@ package io.discovery.checks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.document.secret.Headers;
-import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.os.OutgoingProxy;
@@ -86,7 +84,7 @@ class HttpChecksAndCurlTest {
   @AfterEach
   void stop() throws Exception {
     server.close();
-    vertx.close().toCompletionStage().toCompletableFuture().get(50, TimeUnit.SECONDS);
+    vertx.close().await(50, TimeUnit.SECONDS);
   }
 
   private void serve() {
@@ -185,17 +183,7 @@ class HttpChecksAndCurlTest {
   private String check(String url) throws Exception {
     HttpRequest request;
     try {
-      request =
-          HttpCheck.request(
-              new CheckKind.Http(
-                  HttpUrl.of(url),
-                  "GET",
-                  Headers.NONE,
-                  Secret.EMPTY,
-                  true,
-                  List.of(),
-                  "",
-                  CheckKind.Tls.DEFAULT));
+      request = HttpCheck.request(CheckRunFixture.get(HttpUrl.of(url), CheckKind.Tls.DEFAULT));
     } catch (URISyntaxException e) {
       return "refused";
     }

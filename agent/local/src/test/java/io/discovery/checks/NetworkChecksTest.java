@@ -1,7 +1,7 @@
 package io.discovery.checks;
 
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.registry.CheckStatus;
@@ -12,15 +12,12 @@ import io.discovery.freeports.Ports;
 import io.discovery.localstate.CheckOutput;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.NetServer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,29 +31,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class NetworkChecksTest {
-  private final Vertx vertx = Vertx.vertx();
-  private final CheckRunners runners =
-      new CheckRunners(vertx, Path.of("/nonexistent"), "discovery", "127.0.0.1");
-  private HttpServer server = vertx.createHttpServer();
+
+  private final CheckRunFixture run = new CheckRunFixture();
   private int port;
 
   @BeforeEach
   void start() throws Exception {
-    server =
-        vertx
-            .createHttpServer()
-            .requestHandler(NetworkChecksTest::answer)
-            .listen(0, "127.0.0.1")
-            .toCompletionStage()
-            .toCompletableFuture()
-            .get(50, TimeUnit.SECONDS);
-    port = server.actualPort();
+    port = run.serve(NetworkChecksTest::answer);
   }
 
   @AfterEach
   void stop() throws Exception {
-    runners.stop().get(50, TimeUnit.SECONDS);
-    vertx.close().toCompletionStage().toCompletableFuture().get(50, TimeUnit.SECONDS);
+    run.close();
   }
 
   private static void answer(HttpServerRequest request) {
@@ -88,23 +74,16 @@ class NetworkChecksTest {
         request.response().setChunked(true);
         writeEndlessly(request);
       }
-      default ->
-          request
-              .body()
-              .onSuccess(
-                  body ->
-                      request
-                          .response()
-                          .end(
-                              request.method()
-                                  + " "
-                                  + request.authority()
-                                  + " "
-                                  + request.getHeader("X-Role")
-                                  + " "
-                                  + request.getHeader("Authorization")
-                                  + " "
-                                  + body));
+      default -> {
+        String head =
+            "%s %s %s %s "
+                .formatted(
+                    request.method(),
+                    request.authority(),
+                    request.getHeader("X-Role"),
+                    request.getHeader("Authorization"));
+        request.body().onSuccess(body -> request.response().end(head + body));
+      }
     }
   }
 
@@ -115,43 +94,22 @@ class NetworkChecksTest {
         .onSuccess(_ -> writeEndlessly(request));
   }
 
-  private CheckResult run(CheckKind kind, Duration timeout) throws Exception {
-    CheckDefinition check =
-        new CheckDefinition(
-            "c", "c", "", "", CheckStatus.CRITICAL, kind, Duration.ofSeconds(10), timeout);
-    CompletableFuture<CheckResult> result = new CompletableFuture<>();
-    CheckRun _ = runners.run(check, result::complete);
-    return result.get(50, TimeUnit.SECONDS);
-  }
-
-  private CheckResult run(CheckKind kind) throws Exception {
-    return run(kind, Duration.ofSeconds(40));
-  }
-
   private String url(String path) {
     return "http://127.0.0.1:" + port + path;
   }
 
   private static CheckKind.Http get(String url) {
-    return new CheckKind.Http(
-        HttpUrl.create(url),
-        "GET",
-        Headers.NONE,
-        Secret.EMPTY,
-        true,
-        List.of(),
-        "",
-        CheckKind.Tls.DEFAULT);
+    return CheckRunFixture.get(HttpUrl.create(url), CheckKind.Tls.DEFAULT);
   }
 
   @Test
   void aTcpCheckPassesIfTheServerAcceptsTheConnection() throws Exception {
     assertEquals(
         new CheckResult(CheckStatus.PASSING, "TCP connect localhost:" + port + ": Success"),
-        run(new CheckKind.Tcp("localhost", port)));
+        run.of(new CheckKind.Tcp("localhost", port)));
     assertEquals(
         new CheckResult(CheckStatus.PASSING, "TCP connect 127.0.0.1:" + port + ": Success"),
-        run(new CheckKind.Tcp("127.0.0.1", port)));
+        run.of(new CheckKind.Tcp("127.0.0.1", port)));
   }
 
   @Test
@@ -159,13 +117,13 @@ class NetworkChecksTest {
     int closed = Ports.free();
     assertEquals(
         CheckResult.critical("dial tcp 127.0.0.1:" + closed + ": connect: connection refused"),
-        run(new CheckKind.Tcp("127.0.0.1", closed)));
+        run.of(new CheckKind.Tcp("127.0.0.1", closed)));
     assertEquals(
         CheckResult.critical("dial tcp [::1]:" + closed + ": connect: connection refused"),
-        run(new CheckKind.Tcp("::1", closed)));
+        run.of(new CheckKind.Tcp("::1", closed)));
     assertEquals(
         CheckResult.critical("dial tcp: lookup no-such-host.invalid: no such host"),
-        run(new CheckKind.Tcp("no-such-host.invalid", closed)));
+        run.of(new CheckKind.Tcp("no-such-host.invalid", closed)));
   }
 
   @Test
@@ -174,7 +132,8 @@ class NetworkChecksTest {
     List<InetAddress> addresses = List.of(InetAddress.getAllByName("localhost"));
     try (ServerSocket last = new ServerSocket(0, 1, addresses.getLast())) {
       assertEquals(
-          CheckStatus.PASSING, run(new CheckKind.Tcp("localhost", last.getLocalPort())).status());
+          CheckStatus.PASSING,
+          run.of(new CheckKind.Tcp("localhost", last.getLocalPort())).status());
     }
   }
 
@@ -194,7 +153,7 @@ class NetworkChecksTest {
             new CheckResult(
                 CheckStatus.PASSING, "HTTP GET " + url("/…") + ": 200 OK Output: fine"));
     for (Map.Entry<String, CheckResult> row : table.entrySet()) {
-      assertEquals(row.getValue(), run(get(url(row.getKey()))));
+      assertEquals(row.getValue(), run.of(get(url(row.getKey()))));
     }
   }
 
@@ -210,12 +169,12 @@ class NetworkChecksTest {
             expecting("/hop", false, List.of(302), ""), CheckStatus.PASSING,
             expecting("/hop", false, List.of(), ""), CheckStatus.CRITICAL);
     for (Map.Entry<CheckKind.Http, CheckStatus> row : table.entrySet()) {
-      assertEquals(row.getValue(), run(row.getKey()).status(), row.getKey().toString());
+      assertEquals(row.getValue(), run.of(row.getKey()).status(), row.getKey().toString());
     }
     assertEquals(
         CheckResult.critical(
             "The body does not contain \"well\"\nHTTP GET " + url("/…") + ": 200 OK Output: fine"),
-        run(expecting("/ok", true, List.of(), "well")));
+        run.of(expecting("/ok", true, List.of(), "well")));
   }
 
   private CheckKind.Http expecting(
@@ -237,17 +196,7 @@ class NetworkChecksTest {
     header.put("Host", List.of("other.example:81"));
     header.put("X-Role", List.of("web"));
     String url = "http://me:secret@localhost:" + port + "/echo";
-    CheckResult result =
-        run(
-            new CheckKind.Http(
-                HttpUrl.create(url),
-                "POST",
-                Headers.of(header),
-                Secret.of("hello"),
-                true,
-                List.of(),
-                "",
-                CheckKind.Tls.DEFAULT));
+    CheckResult result = run.of(request("POST", url, Headers.of(header), Secret.of("hello")));
     assertEquals(CheckStatus.PASSING, result.status());
     String sent = "POST other.example:81 web <hidden> hello";
     assertTrue(result.output().endsWith(sent), result.output());
@@ -257,24 +206,21 @@ class NetworkChecksTest {
   void theOutputHasNoSecretOfTheRequestEvenIfTheServerRepeatsIt() throws Exception {
     for (String path : List.of("/quote", "/away", "/round")) {
       String output =
-          run(new CheckKind.Http(
-                  HttpUrl.create(url(path + "?token=s3cr3t1").replace("//", "//me:s3cr3t2@")),
-                  "POST",
-                  Headers.of(Map.of("X-Key", List.of("s3cr3t3"))),
-                  Secret.of("{\"password\": \"s3cr3t4\"}"),
-                  true,
-                  List.of(),
-                  "",
-                  CheckKind.Tls.DEFAULT))
+          run.of(
+                  request(
+                      "POST",
+                      url(path + "?token=s3cr3t1").replace("//", "//me:s3cr3t2@"),
+                      Headers.of(Map.of("X-Key", List.of("s3cr3t3"))),
+                      Secret.of("{\"password\": \"s3cr3t4\"}")))
               .output();
       assertTrue(path.equals("/round") || output.contains(Secret.HIDDEN), output);
-      assertFalse(output.contains("s3cr3t") || output.contains("bWU6czNjcjN0Mg"), output);
+      assertLacks(output, "s3cr3t", "bWU6czNjcjN0Mg");
     }
   }
 
   @Test
   void aHostThatMayBeAPartOfThePasswordIsNotNamed() throws Exception {
-    String output = run(get("http://me:p@127.0.0.1:" + Ports.free() + "/word@db")).output();
+    String output = run.of(get("http://me:p@127.0.0.1:" + Ports.free() + "/word@db")).output();
     assertTrue(output.contains("connection refused") && !output.contains("127.0.0.1"), output);
   }
 
@@ -287,16 +233,7 @@ class NetworkChecksTest {
                 + url("/")
                 + "\": the request was not sent, because one of its headers contains a character"
                 + " that HTTP does not allow"),
-        run(
-            new CheckKind.Http(
-                HttpUrl.create(url("/")),
-                "GET",
-                header,
-                Secret.EMPTY,
-                true,
-                List.of(),
-                "",
-                CheckKind.Tls.DEFAULT)));
+        run.of(request("GET", url("/"), header, Secret.EMPTY)));
   }
 
   @Test
@@ -317,20 +254,18 @@ class NetworkChecksTest {
             url("/round"),
             "Get \"" + url("/…") + "\": stopped after 10 redirects");
     for (Map.Entry<String, String> row : table.entrySet()) {
-      assertEquals(CheckResult.critical(row.getValue()), run(get(row.getKey())));
+      assertEquals(CheckResult.critical(row.getValue()), run.of(get(row.getKey())));
     }
   }
 
   @Test
   void aResponseThatIsNotHttpIsReportedOnlyByTheResult() throws Exception {
     NetServer other =
-        vertx
+        run.vertx
             .createNetServer()
             .connectHandler(socket -> socket.handler(_ -> socket.write("nonsense\r\n\r\n")))
             .listen(0, "127.0.0.1")
-            .toCompletionStage()
-            .toCompletableFuture()
-            .get(50, TimeUnit.SECONDS);
+            .await(50, TimeUnit.SECONDS);
     List<String> logged = new CopyOnWriteArrayList<>();
     Logger library = Logger.getLogger("io.vertx.core.net.impl.ConnectionBase");
     library.setFilter(event -> logged.add(event.getMessage()));
@@ -338,7 +273,7 @@ class NetworkChecksTest {
       String url = "http://127.0.0.1:" + other.actualPort() + "/";
       assertEquals(
           CheckResult.critical("Get \"" + url + "\": invalid version format: NONSENSE"),
-          run(get(url)));
+          run.of(get(url)));
     } finally {
       library.setFilter(null);
     }
@@ -347,7 +282,7 @@ class NetworkChecksTest {
 
   @Test
   void aServerThatDoesNotRespondIsCriticalAfterTheTimeout() throws Exception {
-    CheckResult result = run(get(url("/silent")), Duration.ofMillis(300));
+    CheckResult result = run.of(get(url("/silent")), Duration.ofMillis(300));
     assertEquals(
         CheckResult.critical(
             "Get \""
@@ -359,28 +294,24 @@ class NetworkChecksTest {
 
   @Test
   void anEndlessBodyIsReadOnlyUpToTheLimit() throws Exception {
-    CheckResult result = run(get(url("/endless")));
+    CheckResult result = run.of(get(url("/endless")));
     assertEquals(CheckStatus.PASSING, result.status());
     assertTrue(result.output().getBytes(StandardCharsets.UTF_8).length <= CheckOutput.MAX_BYTES);
   }
 
   @Test
   void aCancelledRunReportsNoResult() throws Exception {
-    CheckDefinition check =
-        new CheckDefinition(
-            "c",
-            "c",
-            "",
-            "",
-            CheckStatus.CRITICAL,
-            get(url("/silent")),
-            Duration.ofSeconds(10),
-            Duration.ofMillis(200));
+    CheckDefinition check = CheckRunFixture.definition(get(url("/silent")), Duration.ofMillis(200));
     CompletableFuture<CheckResult> result = new CompletableFuture<>();
-    runners.run(check, result::complete).cancel();
+    run.runners.run(check, result::complete).cancel();
     // A run with a longer timeout that started later has ended, so the cancelled one would have,
     // too.
-    CheckResult _ = run(get(url("/silent")), Duration.ofMillis(300));
+    CheckResult _ = run.of(get(url("/silent")), Duration.ofMillis(300));
     assertTrue(!result.isDone(), "reported a result");
+  }
+
+  private static CheckKind.Http request(String method, String url, Headers headers, Secret body) {
+    return new CheckKind.Http(
+        HttpUrl.create(url), method, headers, body, true, List.of(), "", CheckKind.Tls.DEFAULT);
   }
 }

@@ -8,8 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** Reads the state of processes from {@code /proc}. */
 final class Processes {
@@ -32,16 +30,6 @@ final class Processes {
         .filter(stat -> stat.parent() == self && stat.state() == 'Z')
         .map(Stat::pid)
         .toList();
-  }
-
-  static void await(String what, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError("not within " + TIMEOUT + ": " + what);
-      }
-      LockSupport.parkNanos(2_000_000);
-    }
   }
 
   private static List<Stat> all() {

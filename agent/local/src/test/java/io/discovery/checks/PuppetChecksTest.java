@@ -1,8 +1,9 @@
 package io.discovery.checks;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.registry.CheckStatus;
@@ -96,7 +97,7 @@ class PuppetChecksTest {
     Files.writeString(lock, "{\"disabled_message\":\"repair the \\\"raid\\\", then enable\"}");
     CheckResult disabled = run("");
     assertEquals(CheckStatus.WARNING, disabled.status());
-    assertTrue(disabled.output().contains("(repair the \"raid\", then enable)"), disabled.output());
+    assertContains(disabled.output(), "(repair the \"raid\", then enable)");
     for (String text : new String[] {"", "not json", "[]", "{\"disabled_message\": 5}"}) {
       Files.writeString(lock, text);
       assertEquals(CheckStatus.WARNING, run("").status(), text);
@@ -111,7 +112,7 @@ class PuppetChecksTest {
     Path loop = Files.createSymbolicLink(other.resolve("loop"), Path.of("loop"));
     String output = run(loop.toString()).output();
     assertTrue(output.startsWith("the result of the last Puppet run is unknown"), output);
-    assertFalse(output.contains("disabled"), output);
+    assertLacks(output, "disabled");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.checks;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -118,7 +119,7 @@ class PuppetVerdictTest {
     CheckResult result =
         PuppetVerdict.evaluate(new PuppetVerdict.State("/d", found, null, false), HOUR, RUN);
     assertEquals(status, result.status(), result.output());
-    assertTrue(result.output().contains(part), result.output());
+    assertContains(result.output(), part);
   }
 
   @Test

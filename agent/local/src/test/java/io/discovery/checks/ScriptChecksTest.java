@@ -1,5 +1,6 @@
 package io.discovery.checks;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,6 +10,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.process.ProcessResult;
 import io.discovery.checks.process.ProcessRunner;
 import io.discovery.document.Durations;
+import io.discovery.fixtures.Await;
 import io.discovery.localstate.CheckOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +41,7 @@ class ScriptChecksTest {
   @AfterEach
   void stop() throws Exception {
     runner.stop().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    Processes.await("all zombies are collected", () -> Processes.zombies().isEmpty());
+    Await.until("all zombies are collected", () -> Processes.zombies().isEmpty());
   }
 
   private CompletableFuture<ProcessResult> start(Duration timeout, String... args) {
@@ -167,7 +169,7 @@ class ScriptChecksTest {
   void onlyTheLastFourKibibytesOfALongOutputAreKept() throws Exception {
     String output = output("seq 1 5000");
     assertTrue(output.startsWith("Captured "), output);
-    assertTrue(output.contains(" of 23893 bytes\n...\n"), output);
+    assertContains(output, " of 23893 bytes\n...\n");
     assertTrue(output.endsWith("4999\n5000\n"), output);
     assertTrue(output.getBytes(StandardCharsets.UTF_8).length <= CheckOutput.MAX_BYTES);
   }
@@ -209,7 +211,7 @@ class ScriptChecksTest {
     ProcessResult.TimedOut late =
         timedOut("echo $$; sh -c 'trap \"\" TERM HUP; while :; do sleep 1; done' & wait");
     long session = Long.parseLong(late.output().strip());
-    Processes.await("session is empty", () -> Processes.inSession(session).isEmpty());
+    Await.until("session is empty", () -> Processes.inSession(session).isEmpty());
     CheckResult result = ScriptRunner.evaluate(late);
     assertEquals(CheckStatus.CRITICAL, result.status());
     assertEquals(
@@ -222,7 +224,7 @@ class ScriptChecksTest {
     for (String script :
         List.of("timeout 1000 sleep 1000", "bash -c 'set -m; sleep 1000 & wait'")) {
       long session = Long.parseLong(timedOut("echo $$; " + script + "; true").output().strip());
-      Processes.await("session is empty", () -> Processes.inSession(session).isEmpty());
+      Await.until("session is empty", () -> Processes.inSession(session).isEmpty());
     }
   }
 
@@ -232,7 +234,7 @@ class ScriptChecksTest {
     String output = output("sh -c 'trap \"\" TERM HUP; sleep 1000' & echo $$");
     assertTrue(System.nanoTime() - before < TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS));
     long session = Long.parseLong(output.strip());
-    Processes.await("session is empty", () -> Processes.inSession(session).isEmpty());
+    Await.until("session is empty", () -> Processes.inSession(session).isEmpty());
   }
 
   @Test
@@ -244,7 +246,7 @@ class ScriptChecksTest {
         output("%s echo $$ >%s; until [ -e %s ]; do sleep 0.01; done".formatted(flood, pid, full));
     assertTrue(output.endsWith("y\n"), "the end of the output is kept");
     long session = Long.parseLong(Files.readString(pid).strip());
-    Processes.await("session is empty", () -> Processes.inSession(session).isEmpty());
+    Await.until("session is empty", () -> Processes.inSession(session).isEmpty());
   }
 
   @Test
@@ -262,7 +264,7 @@ class ScriptChecksTest {
     long session = Long.parseLong(Files.readString(pid).strip());
     assertFalse(Processes.inSession(session).isEmpty(), "not killed with the check");
     Files.createFile(end);
-    Processes.await("daemon is collected", () -> Processes.inSession(session).isEmpty());
+    Await.until("daemon is collected", () -> Processes.inSession(session).isEmpty());
   }
 
   @Test
@@ -271,7 +273,7 @@ class ScriptChecksTest {
     Runnable kill = runner.run(List.of("/bin/sh", "-c", longScript(pid)), LONG, _ -> {});
     long session = started(pid);
     kill.run();
-    Processes.await("session is empty", () -> Processes.inSession(session).isEmpty());
+    Await.until("session is empty", () -> Processes.inSession(session).isEmpty());
   }
 
   @Test
@@ -311,7 +313,7 @@ class ScriptChecksTest {
   }
 
   private static long started(Path pid) throws IOException {
-    Processes.await("script has started", () -> Files.exists(pid));
+    Await.until("script has started", () -> Files.exists(pid));
     return Long.parseLong(Files.readString(pid).strip());
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.checks;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +34,7 @@ class TlsChecksTest {
   private static final CheckKind.Tls EXPIRES_LATER =
       new CheckKind.Tls(true, "", Duration.ofDays(2));
 
-  private final CheckRunFixture run = new CheckRunFixture();
+  @AutoClose private final CheckRunFixture run = new CheckRunFixture();
   private final CompletableFuture<HttpServerRequest> held = new CompletableFuture<>();
   private int port;
 
@@ -53,15 +54,8 @@ class TlsChecksTest {
                             .setKeyPath(directory.resolve("localhost.key").toString())))
             .requestHandler(this::answer)
             .listen(0, "127.0.0.1")
-            .toCompletionStage()
-            .toCompletableFuture()
-            .get(50, TimeUnit.SECONDS);
+            .await(50, TimeUnit.SECONDS);
     port = server.actualPort();
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    run.close();
   }
 
   private void answer(HttpServerRequest request) {
@@ -88,8 +82,7 @@ class TlsChecksTest {
 
   private CheckKind.Http get(String path, CheckKind.Tls tls) {
     String url = "https://localhost:" + port + path;
-    return new CheckKind.Http(
-        HttpUrl.create(url), "GET", Headers.NONE, Secret.EMPTY, true, List.of(), "", tls);
+    return CheckRunFixture.get(HttpUrl.create(url), tls);
   }
 
   private HttpResult post(String url, String redirected) throws Exception {
@@ -111,15 +104,8 @@ class TlsChecksTest {
 
   @Test
   void aRedirectToHttpsKeepsHeadersOnTheSameHostAndNoneLeadsABodyBack() throws Exception {
-    HttpServer server =
-        run.vertx
-            .createHttpServer()
-            .requestHandler(this::answer)
-            .listen(0, "127.0.0.1")
-            .toCompletionStage()
-            .toCompletableFuture()
-            .get(50, TimeUnit.SECONDS);
-    String plain = "http://localhost:" + server.actualPort();
+
+    String plain = "http://localhost:" + run.serve(this::answer);
     assertEquals("k null", body(post(plain, "https://localhost:" + port)));
     assertEquals("null null", body(post(plain, "https://127.0.0.1:" + port)));
     HttpResult back = post("https://localhost:" + port, plain);
@@ -130,9 +116,7 @@ class TlsChecksTest {
   void anUnknownAuthorityIsCriticalUnlessTheVerificationIsSkipped() throws Exception {
     for (CheckResult unknown : List.of(tcp(CheckKind.Tls.DEFAULT), http(CheckKind.Tls.DEFAULT))) {
       assertEquals(CheckStatus.CRITICAL, unknown.status());
-      assertTrue(
-          unknown.output().contains("tls: unable to find valid certification path"),
-          unknown.output());
+      assertContains(unknown.output(), "tls: unable to find valid certification path");
     }
     assertEquals(
         new CheckResult(CheckStatus.PASSING, "TCP+TLS connect localhost:" + port + ": Success"),
@@ -170,25 +154,9 @@ class TlsChecksTest {
 
   @Test
   void aPortWithoutTlsIsCriticalForATlsCheck() throws Exception {
-    HttpServer plain =
-        run.vertx
-            .createHttpServer()
-            .requestHandler(request -> request.response().end())
-            .listen(0, "127.0.0.1")
-            .toCompletionStage()
-            .toCompletableFuture()
-            .get(50, TimeUnit.SECONDS);
-    int port = plain.actualPort();
+    int port = run.serve(request -> request.response().end());
     CheckKind.Http http =
-        new CheckKind.Http(
-            HttpUrl.create("http://localhost:" + port + "/"),
-            "GET",
-            Headers.NONE,
-            Secret.EMPTY,
-            true,
-            List.of(),
-            "",
-            EXPIRES_SOON);
+        CheckRunFixture.get(HttpUrl.create("http://localhost:" + port + "/"), EXPIRES_SOON);
     assertEquals(CheckStatus.PASSING, run.of(http).status());
     assertEquals(CheckStatus.PASSING, run.of(new CheckKind.Tcp("localhost", port)).status());
     assertEquals(

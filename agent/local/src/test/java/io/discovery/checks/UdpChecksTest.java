@@ -11,16 +11,11 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class UdpChecksTest {
-  private final CheckRunFixture run = new CheckRunFixture();
-
-  @AfterEach
-  void stop() throws Exception {
-    run.close();
-  }
+  @AutoClose private final CheckRunFixture run = new CheckRunFixture();
 
   private static DatagramSocket listen(int port) throws IOException {
     return new DatagramSocket(port, InetAddress.getLoopbackAddress());

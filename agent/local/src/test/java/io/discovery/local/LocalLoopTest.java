@@ -15,6 +15,7 @@ import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.values.Versioned;
 import io.discovery.checks.CheckRunners;
 import io.discovery.document.secret.CommandLine;
+import io.discovery.fixtures.Await;
 import io.discovery.local.puppet.PuppetRuns;
 import io.discovery.localstate.Settings;
 import io.discovery.localstate.checkpoint.Resumption;
@@ -70,8 +71,8 @@ class LocalLoopTest {
 
   @AfterEach
   void stop() throws Exception {
-    get(loop.stop());
-    get(vertx.close().toCompletionStage());
+    Await.result(loop.stop());
+    Await.result(vertx.close().toCompletionStage());
   }
 
   private static LocalLoop loop(Vertx vertx, CatalogInMemory catalog, Path data) {
@@ -85,10 +86,6 @@ class LocalLoopTest {
         new PuppetRuns(data.resolve("puppet"), data.resolve("proc")),
         new RegistrationStore(data, true),
         new Settings(node, Declaration.NONE, Duration.ZERO, Duration.ofMillis(100), 5));
-  }
-
-  private static <T> T get(CompletionStage<T> stage) throws Exception {
-    return stage.toCompletableFuture().get(50, TimeUnit.SECONDS);
   }
 
   /** Waits until the catalog's entry of the node meets the condition. */
@@ -203,11 +200,11 @@ class LocalLoopTest {
   @Test
   void theCatalogContainsARegistrationWhenItsCallCompletes() throws Exception {
     CheckDefinition ttl = check("api_ttl", "api", new CheckKind.Ttl(Duration.ofMinutes(1)));
-    get(loop.register(service("api", ttl), false));
+    Await.result(loop.register(service("api", ttl), false));
     assertTrue(hasService("api"));
-    get(loop.report("api_ttl", CheckStatus.PASSING, "well"));
+    Await.result(loop.report("api_ttl", CheckStatus.PASSING, "well"));
     until(node -> is(node, "api_ttl", CheckStatus.PASSING, "well"));
-    get(loop.deregisterService("api"));
+    Await.result(loop.deregisterService("api"));
     assertFalse(hasService("api"));
     assertEquals(List.of(), stored().services());
   }
@@ -215,9 +212,9 @@ class LocalLoopTest {
   @Test
   void aNewStatusIsInTheCheckpointWhenItsReportCompletes() throws Exception {
     CheckDefinition ttl = check("api_ttl", "api", new CheckKind.Ttl(Duration.ofMinutes(1)));
-    get(loop.register(service("api", ttl), false));
+    Await.result(loop.register(service("api", ttl), false));
     for (CheckStatus each : List.of(CheckStatus.PASSING, CheckStatus.CRITICAL)) {
-      get(loop.report("api_ttl", each, ""));
+      Await.result(loop.report("api_ttl", each, ""));
       Resumption crashed = new CheckpointFile(data, "").read(Resumption.FIRST_START, 0);
       assertEquals(
           each, Objects.requireNonNull(crashed.checkpoint().results().get("api_ttl")).status());
@@ -228,22 +225,22 @@ class LocalLoopTest {
   void aRegistrationIsStoredBeforeItsCallCompletesAndRemainsAfterARestart() throws Exception {
     CheckDefinition ttl = check("api_ttl", "api", new CheckKind.Ttl(Duration.ofMinutes(1)));
     CheckDefinition beside = check("beside", "api", new CheckKind.Tcp("::1", 1));
-    get(loop.register(service("api", ttl), false));
-    get(loop.register(beside));
+    Await.result(loop.register(service("api", ttl), false));
+    Await.result(loop.register(beside));
     assertEquals(List.of(service("api", ttl)), stored().services());
     assertEquals(List.of(beside), stored().checks());
     Intervention.Key drained = new Intervention.Key(Intervention.Kind.WEIGHT, "api");
-    get(loop.intervene(new Intervention(drained, 0, "", "al", 1, Intervention.NO_EXPIRY)));
-    get(loop.report("api_ttl", CheckStatus.PASSING, "well"));
+    Await.result(loop.intervene(new Intervention(drained, 0, "", "al", 1, Intervention.NO_EXPIRY)));
+    Await.result(loop.report("api_ttl", CheckStatus.PASSING, "well"));
     Path file = data.resolve("registrations.jsonl");
     Files.writeString(file, "broken\n", StandardOpenOption.APPEND);
-    get(loop.stop());
+    Await.result(loop.stop());
     loop = loop(vertx, catalog, data);
     loop.catalogReady();
     CompletionStage<?> begun = loop.start();
     loop.definitionsInEffect(Collections.emptySortedMap(), /* incomplete= */ false);
-    get(begun);
-    get(loop.register(service("other"), false));
+    Await.result(begun);
+    Await.result(loop.register(service("other"), false));
     assertTrue(hasService("api"));
     assertEquals(drained, loop.view().interventions().getFirst().key());
     assertEquals(CheckStatus.PASSING, statusHere("api_ttl"));
@@ -252,9 +249,9 @@ class LocalLoopTest {
 
   @Test
   void aRegistrationCompletesWithoutTheCatalogAndIsSentLater() throws Exception {
-    get(loop.register(service("first"), false));
+    Await.result(loop.register(service("first"), false));
     catalog.unreachable(true);
-    get(loop.register(service("second"), false));
+    Await.result(loop.register(service("second"), false));
     assertFalse(hasService("second"));
     assertTrue(loop.view().services().containsKey("second"));
     catalog.unreachable(false);
@@ -263,7 +260,7 @@ class LocalLoopTest {
 
   @Test
   void aChangeThatCannotBeStoredFailsWithTheRemedyAndIsStoredWithTheNextOne() throws Exception {
-    get(loop.register(service("old"), false));
+    Await.result(loop.register(service("old"), false));
     Path file = data.resolve("registrations.jsonl");
     Path aside = Files.move(file, data.resolve("aside"));
     Files.createDirectory(file);
@@ -272,12 +269,12 @@ class LocalLoopTest {
     assertTrue(hasService("api"));
     Files.delete(file);
     Files.move(aside, file);
-    get(loop.register(service("next"), false));
+    Await.result(loop.register(service("next"), false));
     assertEquals(List.of(service("api"), service("next")), stored().services());
   }
 
   private void assertNotPersisted(CompletionStage<Void> stage) {
-    ExecutionException e = assertThrows(ExecutionException.class, () -> get(stage));
+    ExecutionException e = assertThrows(ExecutionException.class, () -> Await.result(stage));
     LocalAgent.NotPersisted cause = assertInstanceOf(LocalAgent.NotPersisted.class, e.getCause());
     assertTrue(String.valueOf(cause.getMessage()).contains("repair " + data));
   }
@@ -285,7 +282,7 @@ class LocalLoopTest {
   @Test
   void deregisteringAnUnknownServiceIsRefused() {
     ExecutionException e =
-        assertThrows(ExecutionException.class, () -> get(loop.deregisterService("nope")));
+        assertThrows(ExecutionException.class, () -> Await.result(loop.deregisterService("nope")));
     LocalAgent.Refusal refusal = assertInstanceOf(LocalAgent.Refusal.class, e.getCause());
     assertTrue(refusal.unknown());
   }
@@ -296,9 +293,9 @@ class LocalLoopTest {
         new TreeMap<>(Map.of("web.json", new Declaration(List.of(service("web")), List.of()))),
         /* incomplete= */ false);
     until(node -> node.services().containsKey("web"));
-    get(loop.deregisterService("web"));
+    Await.result(loop.deregisterService("web"));
     assertFalse(loop.view().services().containsKey("web"));
-    Object _ = get(loop.reloaded());
+    Object _ = Await.result(loop.reloaded());
     assertTrue(loop.view().services().containsKey("web"));
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.local;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -154,8 +155,7 @@ class StoredRegistrationsReadBackTest {
         StandardOpenOption.APPEND);
     assertEquals(decided.subList(1, 2), store.read().interventions());
     String refused = store.read().unreadable().getFirst();
-    assertTrue(refused.contains("registrations.jsonl:4:"), refused);
-    assertTrue(refused.contains("until: is not a time"), refused);
+    assertContains(refused, "registrations.jsonl:4:", "until: is not a time");
   }
 
   @Test

@@ -46,9 +46,7 @@ class LongRepliesTest {
     int port =
         new RpcServer(vertx, () -> identity, ECHO, null, 100, Duration.ofSeconds(10))
             .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .toCompletionStage()
-            .toCompletableFuture()
-            .get(30, TimeUnit.SECONDS);
+            .await(30, TimeUnit.SECONDS);
     PeerConnections connections = new PeerConnections(() -> vertx, "", () -> identity, null);
     Random random = new Random(3);
     List<byte[]> sent = new ArrayList<>();
@@ -66,6 +64,6 @@ class LongRepliesTest {
       assertArrayEquals(sent.get(i), reply.body());
     }
     connections.close();
-    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    vertx.close().await(30, TimeUnit.SECONDS);
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.rpc;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,18 +13,14 @@ import io.discovery.tls.TestAuthority;
 import io.discovery.tls.Tls;
 import io.discovery.tls.TlsFiles;
 import io.discovery.tls.TlsSettings;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +28,6 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -40,72 +36,37 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests what a client can reach that uses the protocol correctly but has no valid certificate. */
-class ProtectedPortTest {
-  private static final UUID CLUSTER = new UUID(0, 1);
-  private static final PeerIdentity SERVER =
-      new PeerIdentity(new UUID(1, 1), CLUSTER, "dc1", "server");
+/**
+ * Tests what a client can reach that uses the protocol correctly and has the address of a member,
+ * but no valid certificate.
+ */
+class ProtectedPortTest extends PortFixture {
+
   private static final PeerIdentity IMPOSTOR =
       new PeerIdentity(new UUID(2, 2), CLUSTER, "dc1", "pretender");
 
   @TempDir private Path directory;
-  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-  private final BlockingQueue<String> reached = new LinkedBlockingQueue<>();
+
   private TestAuthority authority;
-  private CompletableFuture<Reply> answer =
-      CompletableFuture.completedFuture(Reply.of(Reply.Status.DONE, ""));
+
   private final BlockingQueue<String> refusals = new LinkedBlockingQueue<>();
   private int port;
-
-  private final RpcHandler handler =
-      new RpcHandler() {
-        @Override
-        public boolean admits(InetAddress address) {
-          // As if a member had the same address, which must not be sufficient.
-          return true;
-        }
-
-        @Override
-        public void refused(String address, String why) {
-          refusals.add(why);
-        }
-
-        @Override
-        public void received(Message message) {
-          reached.add(message.getClass().getSimpleName());
-        }
-
-        @Override
-        public CompletionStage<Reply> called(PeerIdentity from, Call call) {
-          reached.add(call.method() + " for " + from.principal());
-          return answer;
-        }
-      };
 
   @BeforeEach
   void protect() throws Exception {
     authority = new TestAuthority(directory);
-    port = listen(Tls.read("server", settings(authority.issue("server.test"))));
+    port = listen(server(Tls.read("server", settings(authority.issue("server.test")))));
   }
 
-  private int listen(@Nullable Tls tls) throws Exception {
-    return new RpcServer(vertx, () -> SERVER, handler, tls, 100, Duration.ofSeconds(10))
-        .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(30, TimeUnit.SECONDS);
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+  @Override
+  public void refused(String address, String why) {
+    refusals.add(why);
   }
 
   private static TlsSettings settings(TlsFiles files, String... names) {
@@ -186,7 +147,7 @@ class ProtectedPortTest {
 
   @Test
   void withoutTlsTheSameBytesAreAcceptedFromAKnownAddress() throws Exception {
-    int open = listen(null);
+    int open = listen(server(null));
     for (byte[] each : wellFormed()) {
       try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), open)) {
         socket.getOutputStream().write(each);
@@ -224,21 +185,22 @@ class ProtectedPortTest {
 
   @Test
   void aClientCertificateIsNotAcceptedFromAServer() throws Exception {
-    port = listen(Tls.read("server", settings(authority.issue("server.test"), "member.test")));
+    port =
+        listen(server(Tls.read("server", settings(authority.issue("server.test"), "member.test"))));
     assertThatAMemberIsServed();
     Tls web = Tls.read("web", settings(authority.issue("web.test")));
     PeerIdentity impostor = new PeerIdentity(new UUID(3, 3), CLUSTER, "dc1", "server.test");
     ExecutionException refusal =
         assertThrows(ExecutionException.class, () -> submit(impostor, web));
     String why = String.valueOf(refusal.getMessage());
-    assertTrue(why.contains("the certificate of web.test is not that of a server"), why);
+    assertContains(why, "the certificate of web.test is not that of a server");
     submit(new PeerIdentity(new UUID(4, 4), null, "dc1", "server.test", true), web);
     assertEquals("SUBMIT for web.test", reached.poll(30, TimeUnit.SECONDS));
   }
 
   @Test
   void consensusMessagesOfAClientAgentAreRefused() throws Exception {
-    int open = listen(null);
+    int open = listen(server(null));
     PeerIdentity client = new PeerIdentity(new UUID(4, 4), CLUSTER, "dc1", "web", true);
     Frame vote =
         Frame.newBuilder()
@@ -253,14 +215,14 @@ class ProtectedPortTest {
       socket.setSoTimeout(30_000);
       socket.getOutputStream().write(bytes.getBytes());
       String reply = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertTrue(reply.contains("a client agent cannot take part in Raft"), reply);
+      assertContains(reply, "a client agent cannot take part in Raft");
     }
     assertEquals(List.of(), List.copyOf(reached));
   }
 
   @Test
   void aCancelledCallIsCancelledOnTheServer() throws Exception {
-    int open = listen(null);
+    int open = listen(server(null));
     PeerConnections connections = new PeerConnections(() -> vertx, "", () -> IMPOSTOR, null);
     answer = new CompletableFuture<>();
     CompletableFuture<Reply> asked =
@@ -298,14 +260,14 @@ class ProtectedPortTest {
   void bothSidesKnowThatACertificateIsRefused(String expected, String words) throws Exception {
     Tls revoked = Tls.read("member", settings(authority.issue("member.test"), expected));
     authority.revokeLast();
-    int other = listen(Tls.read("server", settings(authority.issue("server.test"))));
+    int other = listen(server(Tls.read("server", settings(authority.issue("server.test")))));
     PeerConnections connections = new PeerConnections(() -> vertx, "", () -> IMPOSTOR, revoked);
     String address = "127.0.0.1:" + other;
     var call = connections.call(address, new Call(Call.Method.SUBMIT, "", 30_000, new byte[0]));
     assertThrows(ExecutionException.class, () -> call.toCompletableFuture().get());
     String refusal = String.valueOf(connections.refusal(address));
     connections.close();
-    assertTrue(refusal.contains(words), refusal);
+    assertContains(refusal, words);
     if (expected.equals("server.test")) {
       assertEquals(
           "the certificate of member.test is revoked", refusals.poll(30, TimeUnit.SECONDS));

@@ -1,82 +1,32 @@
 package io.discovery.rpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.discovery.raft.Message;
+import io.discovery.fixtures.Await;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Hello;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests calls of a server to a client agent over the connection that the agent has opened. */
-class ReverseCallTest {
-  private static final UUID CLUSTER = new UUID(0, 1);
-  private static final PeerIdentity SERVER =
-      new PeerIdentity(new UUID(1, 1), CLUSTER, "dc1", "server");
+class ReverseCallTest extends PortFixture {
+
   private static final PeerIdentity AGENT =
       new PeerIdentity(new UUID(2, 2), null, "dc1", "Web1", true);
   private static final Call IDENTIFY = new Call(Call.Method.FORWARD_HTTP, "", 30_000, new byte[0]);
 
-  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final PeerConnections connections =
       new PeerConnections(() -> vertx, "", () -> AGENT, null);
 
-  private final RpcHandler handler =
-      new RpcHandler() {
-        @Override
-        public boolean admits(InetAddress address) {
-          return true;
-        }
+  private final RpcServer server = server(null);
+  private final int port = listen(server);
 
-        @Override
-        public void received(Message message) {}
-
-        @Override
-        public CompletionStage<Reply> called(PeerIdentity from, Call call) {
-          return CompletableFuture.completedStage(Reply.of(Reply.Status.DONE, ""));
-        }
-      };
-
-  private final RpcServer server =
-      new RpcServer(vertx, () -> SERVER, handler, null, 100, Duration.ofSeconds(10));
-  private int port;
-
-  @BeforeEach
-  void listen() throws Exception {
-    port =
-        server
-            .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .toCompletionStage()
-            .toCompletableFuture()
-            .get(30, TimeUnit.SECONDS);
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
-  }
-
-  private static <T> T get(CompletionStage<T> stage) throws Exception {
-    return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
-  }
-
-  private CallFailure failure(CompletionStage<Reply> answer) {
-    ExecutionException thrown = assertThrows(ExecutionException.class, () -> get(answer));
-    return assertInstanceOf(CallFailure.class, thrown.getCause());
+  private static CallFailure failure(CompletionStage<Reply> answer) {
+    return Await.failure(CallFailure.class, answer);
   }
 
   @Test
@@ -85,8 +35,8 @@ class ReverseCallTest {
     connections.answerBy(
         call ->
             CompletableFuture.completedStage(Reply.of(Reply.Status.DONE, "for " + call.method())));
-    Object _ = get(connections.call("127.0.0.1:" + port, IDENTIFY));
-    assertEquals("for FORWARD_HTTP", get(server.call("web1", IDENTIFY)).text());
+    Object _ = Await.result(connections.call("127.0.0.1:" + port, IDENTIFY));
+    assertEquals("for FORWARD_HTTP", Await.result(server.call("web1", IDENTIFY)).text());
     assertEquals("it is not connected", failure(server.call("web2", IDENTIFY)).getMessage());
   }
 
@@ -98,9 +48,9 @@ class ReverseCallTest {
           asked.complete(call);
           return new CompletableFuture<>();
         });
-    Object _ = get(connections.call("127.0.0.1:" + port, IDENTIFY));
+    Object _ = Await.result(connections.call("127.0.0.1:" + port, IDENTIFY));
     CompletionStage<Reply> answer = server.call("web1", IDENTIFY);
-    Object _ = get(asked);
+    Object _ = Await.result(asked);
     connections.close();
     assertEquals("the connection to that agent has ended", failure(answer).getMessage());
   }

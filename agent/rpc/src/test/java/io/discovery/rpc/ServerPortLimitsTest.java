@@ -1,76 +1,42 @@
 package io.discovery.rpc;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.raft.Message;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Response;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests the limits of the server port with many connections of client agents. */
 @Timeout(120)
-class ServerPortLimitsTest {
-  private static final PeerIdentity SERVER =
-      new PeerIdentity(new UUID(1, 1), new UUID(0, 1), "dc1", "server");
+class ServerPortLimitsTest extends PortFixture {
 
   /** Maximum number of connections of one address. */
   private static final int MAX_CONNECTIONS = 64;
 
-  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final List<Socket> open = new ArrayList<>();
-  private int port;
-
-  private final RpcHandler handler =
-      new RpcHandler() {
-        @Override
-        public boolean admits(InetAddress address) {
-          return true;
-        }
-
-        @Override
-        public void received(Message message) {}
-
-        @Override
-        public CompletionStage<Reply> called(PeerIdentity from, Call call) {
-          return new CompletableFuture<>();
-        }
-      };
-
-  @BeforeEach
-  void listen() throws Exception {
-    port =
-        new RpcServer(vertx, () -> SERVER, handler, null, MAX_CONNECTIONS, Duration.ofSeconds(60))
-            .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .toCompletionStage()
-            .toCompletableFuture()
-            .get(30, TimeUnit.SECONDS);
-  }
+  private final int port =
+      listen(
+          new RpcServer(vertx, () -> SERVER, this, null, MAX_CONNECTIONS, Duration.ofSeconds(60)));
 
   @AfterEach
   void close() throws Exception {
     for (Socket each : open) {
       each.close();
     }
-    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
   }
 
   /** Sends a hello and returns the reply. */
@@ -98,12 +64,12 @@ class ServerPortLimitsTest {
       assertTrue(hello(connect()).hasHello());
     }
     String why = hello(connect()).getRefusal().getWhy();
-    assertTrue(why.contains("at most 64 from one address"), why);
-    assertTrue(why.contains("limits.rpc_max_conns_per_client"), why);
+    assertContains(why, "at most 64 from one address", "limits.rpc_max_conns_per_client");
   }
 
   @Test
   void theMemoryOfWaitingCallsIsLimited() throws IOException {
+    answer = new CompletableFuture<>();
     Socket socket = connect();
     assertTrue(hello(socket).hasHello());
     byte[] body = new byte[ConnectionPurpose.CALLS.maxFrameBytes / 2];

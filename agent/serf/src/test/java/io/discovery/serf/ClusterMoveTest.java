@@ -1,21 +1,22 @@
 package io.discovery.serf;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.fixtures.Await;
 import io.discovery.gossip.Member;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The agent m3 and two clusters with the same datacenter name, whose servers are m1 and m2. */
 class ClusterMoveTest {
-  private Pool pool;
+  @AutoClose private Pool pool;
   private Gossip first;
   private Gossip second;
 
@@ -24,11 +25,6 @@ class ClusterMoveTest {
     pool = new Pool(directory);
     first = pool.start(1, new Pool.Options().tags(Tags.server("home", "a", "1", 8300, 1, false)));
     second = pool.start(2, new Pool.Options().tags(Tags.server("home", "b", "1", 8300, 1, false)));
-  }
-
-  @AfterEach
-  void close() {
-    pool.close();
   }
 
   private Pool.Options joining(int number) {
@@ -40,17 +36,16 @@ class ClusterMoveTest {
   }
 
   private static Gossip seeing(Gossip member, String name) {
-    Pool.await(name + " is alive", () -> Pool.seenBy(member).get(name) == Member.Status.ALIVE);
+    Await.until(name + " is alive", () -> Pool.seenBy(member).get(name) == Member.Status.ALIVE);
     return member;
   }
 
   private void assertRefused(Gossip other) throws Exception {
-    String why = Pool.failure(other.join(pool.address(3)));
-    assertTrue(why.contains("has moved to another cluster"), why);
+    assertContains(Pool.failure(other.join(pool.address(3))), "has moved to another cluster");
   }
 
   private void assertMoved(Gossip from, Gossip to) throws Exception {
-    Pool.await(
+    Await.until(
         "the old cluster gives it up", () -> Pool.seenBy(from).get("m3") == Member.Status.FAILED);
     assertRefused(from);
     seeing(to, "m3");
@@ -60,7 +55,7 @@ class ClusterMoveTest {
 
   private void joinByCommand() throws Exception {
     Gossip client = pool.start(3);
-    Pool.get(client.join(pool.address(1)));
+    Await.result(client.join(pool.address(1)));
     seeing(client, "m1").close();
   }
 
@@ -70,7 +65,7 @@ class ClusterMoveTest {
     for (int start = 0; start < 2; start++) {
       Gossip client = seeing(pool.start(3, joining(2)), "m2");
       assertMoved(first, second);
-      assertEquals(1, Pool.get(second.join(pool.address(3))));
+      assertEquals(1, Await.result(second.join(pool.address(3))));
       client.close();
     }
     seeing(pool.start(3, joining(1)), "m1");
@@ -90,7 +85,7 @@ class ClusterMoveTest {
   void anotherAddressOfTheSameClusterIsNoMove() throws Exception {
     joinByCommand();
     seeing(pool.start(3, joining(1)), "m1");
-    assertEquals(1, Pool.get(pool.start(4).join(pool.address(3))));
+    assertEquals(1, Await.result(pool.start(4).join(pool.address(3))));
   }
 
   @Test
@@ -104,9 +99,9 @@ class ClusterMoveTest {
   @Test
   void aRunWithAWrongConfigurationKeepsTheStoredMembers() throws Exception {
     joinByCommand();
-    Pool.await("it has failed", () -> Pool.seenBy(first).get("m3") == Member.Status.FAILED);
+    Await.until("it has failed", () -> Pool.seenBy(first).get("m3") == Member.Status.FAILED);
     // So the cluster does not reconnect.
-    Pool.get(first.forceLeave("m3", true));
+    Await.result(first.forceLeave("m3", true));
     for (Pool.Options wrong :
         List.of(
             joining(9),
@@ -152,6 +147,6 @@ class ClusterMoveTest {
   void aClientBecomesAServerOfItsOwnCluster() throws Exception {
     joinByCommand();
     seeing(pool.start(3, asServer(joining(1))), "m1");
-    assertEquals(1, Pool.get(first.join(pool.address(3))));
+    assertEquals(1, Await.result(first.join(pool.address(3))));
   }
 }

@@ -3,6 +3,7 @@ package io.discovery.serf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.fixtures.Await;
 import io.discovery.gossip.Member.Status;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -32,7 +33,7 @@ class FloodTest {
     try (Pool pool = new Pool(directory)) {
       Gossip one = pool.start(1);
       Gossip two = pool.start(2);
-      assertEquals(1, Pool.get(one.join(pool.address(2))));
+      assertEquals(1, Await.result(one.join(pool.address(2))));
       List<Socket> silent = new ArrayList<>();
       try {
         for (int i = 0; i < STREAMS; i++) {
@@ -40,7 +41,7 @@ class FloodTest {
         }
         sendInvalidPackets(pool.socketAddress(1));
         // Streams with messages are accepted between silent ones.
-        assertEquals(1, Pool.get(two.join(pool.address(1))));
+        assertEquals(1, Await.result(two.join(pool.address(1))));
         assertTrue(silent.getFirst().getInputStream().read() < 0, "the oldest is closed");
       } finally {
         for (Socket each : silent) {
@@ -48,8 +49,8 @@ class FloodTest {
         }
       }
       Map<String, Status> both = Map.of("m1", Status.ALIVE, "m2", Status.ALIVE);
-      Pool.await("both are there", () -> Pool.seenBy(one).equals(both));
-      Pool.await("for both", () -> Pool.seenBy(two).equals(both));
+      Await.until("both are there", () -> Pool.seenBy(one).equals(both));
+      Await.until("for both", () -> Pool.seenBy(two).equals(both));
     }
   }
 

@@ -1,10 +1,12 @@
 package io.discovery.serf;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.fixtures.Await;
 import io.discovery.gossip.Member.Status;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.KeyRequest;
@@ -15,7 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,20 +28,15 @@ class GossipTest {
   private static final String OTHER_KEY = "ZmVkY2JhOTg3NjU0MzIxMA==";
 
   @TempDir private Path directory;
-  private Pool pool;
+  @AutoClose private Pool pool;
 
   @BeforeEach
   void open() {
     pool = new Pool(directory);
   }
 
-  @AfterEach
-  void close() {
-    pool.close();
-  }
-
   private static void awaitAlive(Gossip one, String... names) {
-    Pool.await(
+    Await.until(
         "all alive",
         () -> {
           Map<String, Status> seen = Pool.seenBy(one);
@@ -53,12 +50,12 @@ class GossipTest {
     Gossip two = pool.start(2);
     Gossip three = pool.start(3);
     assertEquals(Map.of("m1", Status.ALIVE), Pool.seenBy(one));
-    assertEquals(1, Pool.get(one.join(pool.address(2))));
-    assertEquals(1, Pool.get(one.join(pool.address(3))));
+    assertEquals(1, Await.result(one.join(pool.address(2))));
+    assertEquals(1, Await.result(one.join(pool.address(3))));
     for (Gossip each : List.of(one, two, three)) {
       awaitAlive(each, "m1", "m2", "m3");
     }
-    assertEquals(1, Pool.get(one.join(pool.address(1))), "its own address counts as an answer");
+    assertEquals(1, Await.result(one.join(pool.address(1))), "its own address counts as an answer");
   }
 
   @Test
@@ -66,18 +63,18 @@ class GossipTest {
     Gossip one = pool.start(1);
     Gossip two = pool.start(2);
     Gossip three = pool.start(3);
-    Pool.get(one.join(pool.address(2)));
-    Pool.get(one.join(pool.address(3)));
+    Await.result(one.join(pool.address(2)));
+    Await.result(one.join(pool.address(3)));
     awaitAlive(one, "m2", "m3");
     two.close();
-    Pool.get(three.leave(true));
+    Await.result(three.leave(true));
     three.close();
-    Pool.await("three has left", () -> Pool.seenBy(one).get("m3") == Status.LEFT);
-    Pool.await("two has failed", () -> Pool.seenBy(one).get("m2") == Status.FAILED);
-    Pool.get(one.forceLeave("m2", false));
-    Pool.await("two counts as left", () -> Pool.seenBy(one).get("m2") == Status.LEFT);
-    Pool.get(one.forceLeave("m2", true));
-    Pool.await("two is removed", () -> !Pool.seenBy(one).containsKey("m2"));
+    Await.until("three has left", () -> Pool.seenBy(one).get("m3") == Status.LEFT);
+    Await.until("two has failed", () -> Pool.seenBy(one).get("m2") == Status.FAILED);
+    Await.result(one.forceLeave("m2", false));
+    Await.until("two counts as left", () -> Pool.seenBy(one).get("m2") == Status.LEFT);
+    Await.result(one.forceLeave("m2", true));
+    Await.until("two is removed", () -> !Pool.seenBy(one).containsKey("m2"));
     assertEquals("agent: No node found with name 'm2'", Pool.failure(one.forceLeave("m2", true)));
   }
 
@@ -85,7 +82,7 @@ class GossipTest {
   void aRestartedMemberRejoinsWithoutAConfiguredAddress() throws Exception {
     Gossip one = pool.start(1);
     Gossip two = pool.start(2);
-    Pool.get(two.join(pool.address(1)));
+    Await.result(two.join(pool.address(1)));
     awaitAlive(two, "m1");
     two.close();
     awaitAlive(pool.start(2), "m1");
@@ -99,8 +96,8 @@ class GossipTest {
       for (boolean comesBack : new boolean[] {false, true}) {
         Pool.Options options = comesBack ? new Pool.Options().rejoins() : new Pool.Options();
         Gossip two = pool.start(2, options);
-        Pool.get(two.join(pool.address(1)));
-        Pool.get(two.leave(permanently));
+        Await.result(two.join(pool.address(1)));
+        Await.result(two.leave(permanently));
         two.close();
         Path kept = directory.resolve("m2").resolve("serf").resolve("members.json");
         boolean known = Files.readString(kept).contains(pool.address(1));
@@ -122,7 +119,7 @@ class GossipTest {
   @Test
   void retryJoinGivesUpAfterRetryMax() throws Exception {
     pool.start(1, new Pool.Options().retryJoin(pool.address(2)).retryMax(2));
-    Pool.await("it gives up", () -> !pool.fatal().isEmpty());
+    Await.until("it gives up", () -> !pool.fatal().isEmpty());
     assertTrue(pool.fatal().getFirst().contains("retry_max"), pool.fatal().toString());
     assertTrue(pool.fatal().getFirst().contains(pool.address(2)), pool.fatal().toString());
   }
@@ -131,21 +128,21 @@ class GossipTest {
   void anEventReachesAllMatchingMembers() throws Exception {
     Gossip one = pool.start(1);
     Gossip two = pool.start(2);
-    Pool.get(one.join(pool.address(2)));
+    Await.result(one.join(pool.address(2)));
     awaitAlive(one, "m2");
     awaitAlive(two, "m1");
     byte[] payload = "v42".getBytes(StandardCharsets.UTF_8);
-    Pool.get(one.fire(UserEvent.of("only-two", payload, "^m2$", "", "")));
+    Await.result(one.fire(UserEvent.of("only-two", payload, "^m2$", "", "")));
     UserEvent toAll = UserEvent.of("all", new byte[0], "", "", "");
-    Pool.get(two.fire(toAll));
-    Pool.await("two has both events", () -> two.events().recent().size() == 2);
+    Await.result(two.fire(toAll));
+    Await.until("two has both events", () -> two.events().recent().size() == 2);
     UserEvent toTwo =
         two.events().recent().stream()
             .filter(e -> e.name().equals("only-two"))
             .findAny()
             .orElseThrow();
     assertEquals("v42", new String(toTwo.payload(), StandardCharsets.UTF_8));
-    Pool.await("one has its event", () -> !one.events().recent().isEmpty());
+    Await.until("one has its event", () -> !one.events().recent().isEmpty());
     assertEquals(List.of(toAll.id()), one.events().recent().stream().map(UserEvent::id).toList());
   }
 
@@ -168,7 +165,7 @@ class GossipTest {
   void aKeyIsReplacedAtRuntimeOnlyIfAllMembersHaveIt() throws Exception {
     Gossip one = pool.start(1, new Pool.Options().key(KEY));
     Gossip two = pool.start(2, new Pool.Options().key(KEY));
-    Pool.get(one.join(pool.address(2)));
+    Await.result(one.join(pool.address(2)));
     awaitAlive(one, "m2");
     awaitAlive(two, "m1");
     Key next = new Key(OTHER_KEY);
@@ -177,10 +174,10 @@ class GossipTest {
             .startsWith(
                 "the primary gossip key was not changed, because these members do not have this"
                     + " key"));
-    assertEquals("", Pool.get(one.keys(new KeyRequest.Install(next), 0)).error());
-    assertEquals("", Pool.get(one.useKey(next, 0, false)).error());
-    assertEquals("", Pool.get(two.keys(new KeyRequest.Remove(new Key(KEY)), 0)).error());
-    KeyReport left = Pool.get(two.keys(new KeyRequest.List(), 0));
+    assertEquals("", Await.result(one.keys(new KeyRequest.Install(next), 0)).error());
+    assertEquals("", Await.result(one.useKey(next, 0, false)).error());
+    assertEquals("", Await.result(two.keys(new KeyRequest.Remove(new Key(KEY)), 0)).error());
+    KeyReport left = Await.result(two.keys(new KeyRequest.List(), 0));
     assertEquals(Map.of(OTHER_KEY, 2), left.keys());
     assertEquals(Map.of(OTHER_KEY, 2), left.primaries());
     two.close();
@@ -194,7 +191,7 @@ class GossipTest {
   void encryptionIsEnabledOneMemberAfterTheOther() throws Exception {
     Gossip one = pool.start(1);
     Gossip two = pool.start(2);
-    Pool.get(one.join(pool.address(2)));
+    Await.result(one.join(pool.address(2)));
     awaitAlive(two, "m1");
     two.close();
     two = pool.start(2, new Pool.Options().key(KEY).unverified());
@@ -218,24 +215,23 @@ class GossipTest {
     Gossip two = pool.start(2, new Pool.Options().key(KEY));
     Path file = directory.resolve("m1/serf/local.keyring");
     Path other = directory.resolve("m2/serf/local.keyring");
-    Pool.await("the first key is kept", () -> Files.exists(file) && Files.exists(other));
+    Await.until("the first key is kept", () -> Files.exists(file) && Files.exists(other));
     Files.writeString(file, "[\"nonsense\"]");
-    String why = Pool.get(one.readKeys()).getFirst();
-    assertTrue(why.contains(file + " cannot be used"), why);
+    assertContains(Await.result(one.readKeys()).getFirst(), file + " cannot be used");
     Files.writeString(file, "[\"%s\", \"%s\"]".formatted(OTHER_KEY, KEY));
-    assertEquals(List.of(), Pool.get(one.readKeys()));
-    KeyReport report = Pool.get(one.keys(new KeyRequest.List(), 0));
+    assertEquals(List.of(), Await.result(one.readKeys()));
+    KeyReport report = Await.result(one.keys(new KeyRequest.List(), 0));
     assertEquals(Map.of("m1", List.of(OTHER_KEY, KEY)), report.held());
-    assertThrows(Exception.class, () -> Pool.get(one.join(pool.address(2))));
+    assertThrows(Exception.class, () -> Await.result(one.join(pool.address(2))));
     Files.writeString(other, Files.readString(file));
-    assertEquals(List.of(), Pool.get(two.readKeys()));
+    assertEquals(List.of(), Await.result(two.readKeys()));
     // The gossip thread takes the keys a moment after they were read.
-    Pool.await("the two join with the new keys", () -> joins(one, 2));
+    Await.until("the two join with the new keys", () -> joins(one, 2));
   }
 
   private boolean joins(Gossip member, int other) {
     try {
-      return Pool.get(member.join(pool.address(other))) == 1;
+      return Await.result(member.join(pool.address(other))) == 1;
     } catch (Exception e) {
       return false;
     }

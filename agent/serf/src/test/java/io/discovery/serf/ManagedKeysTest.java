@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.GossipKeys;
+import io.discovery.fixtures.Await;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.Output;
 import io.discovery.gossip.keys.Key;
@@ -40,7 +41,7 @@ class ManagedKeysTest {
   }
 
   private static Set<String> listedKeys(Gossip member) {
-    return assertDoesNotThrow(() -> Pool.get(member.keys(new KeyRequest.List(), 0)))
+    return assertDoesNotThrow(() -> Await.result(member.keys(new KeyRequest.List(), 0)))
         .keys()
         .keySet();
   }
@@ -74,18 +75,18 @@ class ManagedKeysTest {
       Gossip two = pool.start(2, new Pool.Options().managedKeys());
       one.encryption().offer(keys);
       two.encryption().offer(keys);
-      assertEquals(1, Pool.get(two.join(pool.address(1))));
-      var _ = Pool.get(two.keys(new KeyRequest.Install(new Key(GossipEncryption.newKey())), 0));
+      assertEquals(1, Await.result(two.join(pool.address(1))));
+      var _ = Await.result(two.keys(new KeyRequest.Install(new Key(GossipEncryption.newKey())), 0));
       // A member that gets both requests in one packet lists the new key before it drops it.
-      Pool.await("only one key is listed", () -> listedKeys(two).size() == 1);
+      Await.until("only one key is listed", () -> listedKeys(two).size() == 1);
       assertFalse(listedKeys(two).contains(keys.primary()));
 
       GossipKeys next = rotated(keys);
       one.encryption().offer(next);
-      Pool.await("m2 fails", () -> Pool.seenBy(one).get("m2") == Member.Status.FAILED);
+      Await.until("m2 fails", () -> Pool.seenBy(one).get("m2") == Member.Status.FAILED);
       two.encryption().offer(next);
       two.encryption().offer(keys);
-      Pool.await("m2 returns", () -> Pool.seenBy(one).get("m2") == Member.Status.ALIVE);
+      Await.until("m2 returns", () -> Pool.seenBy(one).get("m2") == Member.Status.ALIVE);
       two.close();
       assertEquals(next, pool.start(2, new Pool.Options().managedKeys()).encryption().keys());
     }

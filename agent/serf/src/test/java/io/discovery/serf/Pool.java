@@ -1,5 +1,6 @@
 package io.discovery.serf;
 
+import io.discovery.fixtures.Await;
 import io.discovery.freeports.Ports;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.message.Endpoint;
@@ -12,14 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -201,29 +196,8 @@ public final class Pool implements AutoCloseable {
     return seen;
   }
 
-  static <T> T get(CompletionStage<T> stage) throws Exception {
-    return stage.toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-  }
-
-  /** Returns the message of the failure. */
-  static String failure(CompletionStage<?> stage) throws InterruptedException, TimeoutException {
-    try {
-      Object done = stage.toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-      throw new AssertionError("it did not fail: " + done);
-    } catch (ExecutionException e) {
-      return String.valueOf(Objects.requireNonNull(e.getCause()).getMessage());
-    }
-  }
-
-  /** Repeats a condition until it holds. */
-  static void await(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError("not in time: " + what);
-      }
-      LockSupport.parkNanos(5 * MILLI);
-    }
+  static String failure(CompletionStage<?> stage) {
+    return String.valueOf(Await.failure(Throwable.class, stage).getMessage());
   }
 
   @Override

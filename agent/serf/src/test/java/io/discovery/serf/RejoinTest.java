@@ -2,6 +2,7 @@ package io.discovery.serf;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.discovery.fixtures.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +24,8 @@ class RejoinTest {
   /** Fires an event for the nodes that match, and waits until it has arrived. */
   private static String fire(Gossip from, Gossip to, String nodes) throws Exception {
     UserEvent event = UserEvent.of("deploy", new byte[0], nodes, "", "");
-    Pool.get(from.fire(event));
-    Pool.await("the event arrives", () -> events(to).contains(event.id()));
+    Await.result(from.fire(event));
+    Await.until("the event arrives", () -> events(to).contains(event.id()));
     return event.id();
   }
 
@@ -35,7 +36,7 @@ class RejoinTest {
       Pool.Options joining = new Pool.Options().retryJoin(pool.address(1));
       Gossip server = pool.start(1, server("a"));
       Gossip other = pool.start(3);
-      Pool.get(other.join(pool.address(1)));
+      Await.result(other.join(pool.address(1)));
       for (String absence : List.of("new", "short", "long", "short")) {
         String missed = fire(server, other, "");
         // Each of these packets has the event, too, until its retransmissions are used up.
@@ -48,13 +49,13 @@ class RejoinTest {
               directory.resolve("m2/serf/members.json"), FileTime.fromMillis(0));
         }
         Gossip client = pool.start(2, joining);
-        Pool.await("it has joined", () -> Pool.seenBy(client).containsKey("m1"));
+        Await.until("it has joined", () -> Pool.seenBy(client).containsKey("m1"));
         String next = fire(server, client, "");
         assertEquals(
             absence.equals("short") ? List.of(missed, next) : List.of(next),
             events(client),
             absence);
-        Pool.get(client.leave(true));
+        Await.result(client.leave(true));
         client.close();
       }
     }
@@ -67,11 +68,11 @@ class RejoinTest {
       for (int number : List.of(3, 4)) {
         Gossip client =
             pool.start(number, new Pool.Options().retryJoin(pool.address(1), pool.address(2)));
-        Pool.await("it has joined", () -> Pool.seenBy(client).containsKey("m1"));
+        Await.until("it has joined", () -> Pool.seenBy(client).containsKey("m1"));
       }
       old.close();
       Gossip rebuilt = pool.start(2, server("new"));
-      Pool.await(
+      Await.until(
           "both are members", () -> Pool.seenBy(rebuilt).keySet().containsAll(List.of("m3", "m4")));
     }
   }

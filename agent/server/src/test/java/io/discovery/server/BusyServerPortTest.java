@@ -2,6 +2,7 @@ package io.discovery.server;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.fixtures.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,7 @@ class BusyServerPortTest {
             over.join();
           });
       try {
-        assertTrue(Fleet.get(busy));
+        assertTrue(Await.result(busy));
         replicate(fleet, "meanwhile");
       } finally {
         over.complete(true);

@@ -34,12 +34,15 @@ final class Client implements AutoCloseable {
   }
 
   Client(Fleet fleet, String node, Duration maxStale) {
-    this(fleet, node, maxStale, null);
+    this(fleet, node, node, maxStale, null);
   }
 
-  Client(Fleet fleet, String node, Duration maxStale, @Nullable Tls tls) {
+  /**
+   * @param claimed the name in its hello
+   */
+  Client(Fleet fleet, String claimed, String node, Duration maxStale, @Nullable Tls tls) {
     this.node = node;
-    PeerIdentity self = new PeerIdentity(UUID.randomUUID(), null, "dc1", node, true);
+    PeerIdentity self = new PeerIdentity(UUID.randomUUID(), null, "dc1", claimed, true);
     connections = new PeerConnections(() -> fleet.vertx, "", () -> self, tls);
     catalog =
         new RemoteCatalog(

@@ -1,8 +1,8 @@
 package io.discovery.server;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,8 +20,10 @@ import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.fixtures.Await;
 import io.discovery.tls.TestAuthority;
 import io.discovery.tls.Tls;
 import java.nio.charset.StandardCharsets;
@@ -57,18 +59,12 @@ class ClientAgentTest {
 
   @TempDir Path root;
 
-  private static void startAll(Fleet fleet) throws Exception {
-    for (int i = 0; i < 3; i++) {
-      fleet.start(i);
-    }
-  }
-
   @Test
   void anAgentReceivesTheServicesOfAnotherAndTheirChanges() throws Exception {
     try (Fleet fleet = new Fleet(root, 3, 3);
         Client one = new Client(fleet, "one");
         Client other = new Client(fleet, "other")) {
-      startAll(fleet);
+      fleet.startAll();
       one.register(80);
       assertNull(other.web(), "the topic was not requested yet");
       Object _ = Fleet.retry(() -> other.catalog.fetch(List.of(WEB)));
@@ -76,18 +72,9 @@ class ClientAgentTest {
       fleet.await("the other agent has the service", () -> List.of(80).equals(other.web()));
       one.register(81);
       fleet.await("the other agent has the new port", () -> List.of(81).equals(other.web()));
+      NodeEntry own = one.catalog.published().snapshot().registry().node("one").orElseThrow();
       assertTrue(
-          one
-              .catalog
-              .published()
-              .snapshot()
-              .registry()
-              .node("one")
-              .orElseThrow()
-              .services()
-              .values()
-              .stream()
-              .anyMatch(each -> each.value().port() == 81),
+          own.services().values().stream().anyMatch(each -> each.value().port() == 81),
           "the registering agent has the service on its own node");
     }
   }
@@ -108,7 +95,7 @@ class ClientAgentTest {
         Client _ = new Client(fleet, "one")) {
       fleet.await("a warning is logged", () -> !logged.isEmpty());
       assertTrue(logged.getFirst().contains(fleet.addresses.toString()), logged.toString());
-      startAll(fleet);
+      fleet.startAll();
       fleet.await("a server is found", () -> logged.size() > 1);
       assertTrue(logged.get(1).startsWith("server reached"), logged.toString());
     } finally {
@@ -120,7 +107,7 @@ class ClientAgentTest {
   void aMissingNameIsCachedUntilItExists() throws Exception {
     try (Fleet fleet = new Fleet(root, 3, 3);
         Client one = new Client(fleet, "one")) {
-      startAll(fleet);
+      fleet.startAll();
       Object _ = Fleet.retry(() -> one.catalog.fetch(List.of(WEB)));
       assertEquals(List.of(), one.web());
       Topic above = new Topic.OfNode("lan");
@@ -153,9 +140,9 @@ class ClientAgentTest {
       Set<String> names =
           fleet.ports.stream().map(port -> "s" + port).collect(Collectors.toUnmodifiableSet());
       fleet.certificates = name -> ServerClusterTest.certified(authority.issue(name), names);
-      startAll(fleet);
+      fleet.startAll();
       Tls own = ServerClusterTest.certified(authority.issue("web.lan"), names);
-      try (Client one = new Client(fleet, "one", Duration.ofHours(1), own)) {
+      try (Client one = new Client(fleet, "one", "one", Duration.ofHours(1), own)) {
         one.answer();
         one.register(80);
         Object _ = Fleet.retry(() -> one.catalog.fetch(List.of(WEB)));
@@ -168,7 +155,7 @@ class ClientAgentTest {
 
   private static String answer(RequestForwarder through, String about) {
     ForwardedResponse answered =
-        Fleet.get(through.ask(ForwardedRequest.about(about, "/", "asker")));
+        Await.result(through.ask(ForwardedRequest.about(about, "/", "asker")));
     return answered.about() + " " + new String(answered.body().content(), StandardCharsets.UTF_8);
   }
 
@@ -177,18 +164,16 @@ class ClientAgentTest {
     try (Fleet fleet = new Fleet(root, 3, 3);
         Client one = new Client(fleet, "one");
         Client other = new Client(fleet, "other")) {
-      startAll(fleet);
+      fleet.startAll();
       one.answer();
       one.register(80);
       fleet.await("the agent is found", () -> answer(other.catalog, "one").equals("one one"));
       ForwardedRequest change =
           new ForwardedRequest("PUT", "/", List.of(), new byte[0], "asker", "one");
-      assertEquals("one", Fleet.get(fleet.server(0).cluster.agents().ask(change)).about());
+      assertEquals("one", Await.result(fleet.server(0).cluster.agents().ask(change)).about());
       CompletionException refusal =
           assertThrows(CompletionException.class, () -> other.catalog.ask(change).join());
-      assertTrue(
-          refusal.toString().contains("a client agent may not forward a change"),
-          refusal::toString);
+      assertContains(refusal.toString(), "a client agent may not forward a change");
       assertEquals(RefusalCode.PERMISSION_DENIED, CommandFailure.codeOf(refusal));
     }
   }
@@ -198,7 +183,7 @@ class ClientAgentTest {
     try (Fleet fleet = new Fleet(root, 3, 3);
         Client one = new Client(fleet, "one");
         Client other = new Client(fleet, "other")) {
-      startAll(fleet);
+      fleet.startAll();
       one.answer();
       one.register(80);
       other.register(80);
@@ -230,7 +215,7 @@ class ClientAgentTest {
   void aTopicThatTakesManyMessagesIsComplete() throws Exception {
     try (Fleet fleet = new Fleet(root, 3, 3);
         Client one = new Client(fleet, "one")) {
-      startAll(fleet);
+      fleet.startAll();
       String note = "x".repeat(100_000);
       for (int i = 0; i < 12; i++) {
         Node on =
@@ -297,8 +282,8 @@ class ClientAgentTest {
       one.register(80);
       Endless endless = new Endless();
       fleet.http = _ -> CompletableFuture.completedFuture(endless.answer);
-      Fleet.get(one.catalog.ask(SAVE)).body().drop();
-      Object _ = Fleet.get(endless.dropped);
+      Await.result(one.catalog.ask(SAVE)).body().drop();
+      Object _ = Await.result(endless.dropped);
     }
   }
 
@@ -321,9 +306,9 @@ class ClientAgentTest {
             };
           };
       CompletableFuture<ForwardedResponse> answer = one.catalog.ask(SAVE);
-      Object _ = Fleet.get(asked);
+      Object _ = Await.result(asked);
       answer.cancel(false);
-      Object _ = Fleet.get(endless.dropped);
+      Object _ = Await.result(endless.dropped);
     }
   }
 
@@ -332,7 +317,7 @@ class ClientAgentTest {
     try (Fleet fleet = new Fleet(root, 3, 3);
         Client one = new Client(fleet, "one");
         Client other = new Client(fleet, "other")) {
-      startAll(fleet);
+      fleet.startAll();
       one.register(80);
       Object _ = Fleet.retry(() -> other.catalog.fetch(List.of(WEB)));
       for (int i = 0; i < 3; i++) {
@@ -350,30 +335,21 @@ class ClientAgentTest {
     try (Fleet fleet = new Fleet(root, 3, 3);
         Client one = new Client(fleet, "one");
         Client strict = new Client(fleet, "strict", Duration.ZERO)) {
-      startAll(fleet);
+      fleet.startAll();
       one.register(80);
       Object _ = Fleet.retry(() -> one.catalog.fetch(List.of(WEB)));
       Object _ = Fleet.retry(() -> strict.catalog.fetch(List.of(WEB)));
       assertEquals(0, one.catalog.ageMillis().orElseThrow());
-      for (int i = 0; i < 3; i++) {
-        fleet.stop(i);
-      }
+      fleet.stopAll();
       fleet.await("the failure is detected", () -> one.catalog.ageMillis().orElseThrow() > 0);
       fleet.await("the failure is detected", () -> strict.web() == null);
       assertEquals(List.of(80), one.web());
       assertFalse(one.catalog.published().knownLeader());
-      CompletionException failure =
-          assertThrows(
-              CompletionException.class,
-              () ->
-                  one.catalog
-                      .fetch(List.of(new Topic.OfService("unknown")))
-                      .toCompletableFuture()
-                      .join());
-      CommandFailure why = assertInstanceOf(CommandFailure.class, failure.getCause());
+      var unknown = one.catalog.fetch(List.of(new Topic.OfService("unknown")));
+      CommandFailure why = Await.failure(CommandFailure.class, unknown);
       assertEquals("No known Consul servers", why.getMessage());
       assertEquals(CommandFailure.Kind.NO_SERVER, why.kind());
-      startAll(fleet);
+      fleet.startAll();
       fleet.await("the data is current again", () -> one.catalog.ageMillis().orElseThrow() == 0);
       one.register(81);
       fleet.await("the agent has the new port", () -> List.of(81).equals(strict.web()));

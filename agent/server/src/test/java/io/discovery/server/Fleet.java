@@ -21,6 +21,7 @@ import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.values.Versioned;
 import io.discovery.client.RemoteCatalog;
 import io.discovery.federation.Reachability;
+import io.discovery.fixtures.Await;
 import io.discovery.freeports.Ports;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
@@ -44,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -52,10 +54,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +144,7 @@ final class Fleet implements AutoCloseable {
               new NoDatacenters(),
               _ -> CompletableFuture.failedStage(CommandFailure.noLeader()),
               GossipAdmission.NONE);
-      Object _ = get(cluster.listen(port, services).toCompletionStage());
+      Object _ = Await.result(cluster.listen(port, services).toCompletionStage());
     }
 
     private ServerStatusReporter status() {
@@ -227,6 +229,17 @@ final class Fleet implements AutoCloseable {
     }
   }
 
+  /** Starts the servers with which the cluster begins. */
+  void startAll() throws IOException {
+    for (int i = 0; i < expect; i++) {
+      start(i);
+    }
+  }
+
+  void stopAll() {
+    IntStream.range(0, servers.size()).forEach(this::stop);
+  }
+
   Server start(int place) throws IOException {
     return start(place, root.resolve("s" + place));
   }
@@ -256,31 +269,18 @@ final class Fleet implements AutoCloseable {
   }
 
   int leaderSlot() {
-    for (long left = 6_000; left > 0; left--) {
-      for (int i = 0; i < servers.size(); i++) {
-        Server each = servers.get(i);
-        if (each != null && each.leads()) {
-          return i;
-        }
-      }
-      pause();
-    }
-    throw new AssertionError("there is no leader");
+    return Await.value(this::slotOfLeader, OptionalInt::isPresent).getAsInt();
+  }
+
+  private OptionalInt slotOfLeader() {
+    return IntStream.range(0, servers.size())
+        .filter(i -> servers.get(i) instanceof Server each && each.leads())
+        .findFirst();
   }
 
   /** Waits until a condition holds. */
   void await(String what, BooleanSupplier holds) {
-    for (long left = 6_000; left > 0; left--) {
-      if (holds.getAsBoolean()) {
-        return;
-      }
-      pause();
-    }
-    throw new AssertionError("timeout: " + what + "; " + fatal);
-  }
-
-  private static void pause() {
-    LockSupport.parkNanos(10_000_000);
+    Await.until(() -> what + "; " + fatal, holds);
   }
 
   /**
@@ -307,21 +307,11 @@ final class Fleet implements AutoCloseable {
     }
   }
 
-  static <T extends @Nullable Object> T get(CompletionStage<T> stage) {
-    try {
-      return stage.toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    } catch (Exception e) {
-      throw new AssertionError(e);
-    }
-  }
-
   @Override
   public void close() {
-    for (int i = 0; i < servers.size(); i++) {
-      stop(i);
-    }
-    get(vertx.close().toCompletionStage());
-    get(raft.close().toCompletionStage());
+    stopAll();
+    Await.result(vertx.close().toCompletionStage());
+    Await.result(raft.close().toCompletionStage());
   }
 
   /** The access settings of a client agent. */

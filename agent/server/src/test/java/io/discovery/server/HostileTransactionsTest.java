@@ -1,5 +1,6 @@
 package io.discovery.server;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import io.discovery.catalog.codec.CommandCodec;
 import io.discovery.catalog.wire.Entry;
 import io.discovery.catalog.wire.Operation;
 import io.discovery.catalog.wire.Transaction;
+import io.discovery.fixtures.Await;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
@@ -72,9 +74,9 @@ class HostileTransactionsTest {
 
   private void assertRefused(String why, byte[] command) {
     Call submit = new Call(Call.Method.SUBMIT, "", TIMEOUT_MILLIS, command);
-    Reply reply = Fleet.get(connections.call(fleet.addresses.getFirst(), submit));
+    Reply reply = Await.result(connections.call(fleet.addresses.getFirst(), submit));
     assertEquals(Reply.Status.REFUSED, reply.status(), reply.text());
-    assertTrue(reply.text().contains(why), reply.text());
+    assertContains(reply.text(), why);
     fleet.server(0).put("after", why);
     assertEquals(why, fleet.server(0).published("after"));
     assertTrue(fleet.fatal.isEmpty(), fleet.fatal::toString);

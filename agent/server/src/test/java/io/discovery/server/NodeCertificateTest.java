@@ -26,15 +26,10 @@ import io.discovery.catalog.registry.NodeCoordinate;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.client.RemoteCatalog;
-import io.discovery.rpc.ContextExecutor;
-import io.discovery.rpc.PeerConnections;
-import io.discovery.rpc.PeerIdentity;
-import io.discovery.runtime.Scheduler;
+import io.discovery.fixtures.Await;
 import io.discovery.server.replica.ReplicatedCatalog;
 import io.discovery.tls.TestAuthority;
 import io.discovery.tls.Tls;
-import io.discovery.tls.TlsSettings;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,25 +150,14 @@ class NodeCertificateTest {
       Object _ = Fleet.retry(() -> catalog.submit(register(OTHER)));
       Object _ = Fleet.retry(() -> catalog.submit(new Command.SessionCreate(session("held"))));
       // It claims the name of the other node.
-      PeerIdentity self = new PeerIdentity(UUID.randomUUID(), null, "dc1", OTHER, true);
-      PeerConnections connections =
-          new PeerConnections(() -> fleet.vertx, "", () -> self, tls(authority, OWN));
-      try (RemoteCatalog client =
-          new RemoteCatalog(
-              Scheduler.SYSTEM,
-              ContextExecutor.of(fleet.vertx),
-              connections,
-              new FixedServers(fleet.addresses),
-              OWN,
-              Duration.ofHours(1),
-              fleet.clientAccess())) {
+      try (Client agent = new Client(fleet, OTHER, OWN, Duration.ofHours(1), tls(authority, OWN))) {
+        RemoteCatalog client = agent.catalog;
         Object _ = Fleet.retry(() -> client.submit(register(OWN)));
         Snapshot before = catalog.published().snapshot();
         forbidden().forEach(each -> assertDenied(client, each));
         assertSame(before.registry(), catalog.published().snapshot().registry());
+
         grantAndRevoke(fleet, catalog, client);
-      } finally {
-        connections.close();
       }
     }
   }
@@ -191,10 +175,10 @@ class NodeCertificateTest {
             List.of(new AclRule(Resource.KEY, "nodes/${certname}/", true, Level.WRITE)),
             new CertificateSelector(List.of("web.*"), List.of(), List.of()),
             "own.json");
-    Object _ = Fleet.get(server.submit(policies(List.of(policy))));
+    Object _ = Await.result(server.submit(policies(List.of(policy))));
     Object _ = Fleet.retry(() -> client.submit(put));
     fleet.await("the agent knows its new permission", knows);
-    Object _ = Fleet.get(server.submit(policies(List.of())));
+    Object _ = Await.result(server.submit(policies(List.of())));
     assertDenied(client, put);
     fleet.await("the agent knows that it has lost it", () -> !knows.getAsBoolean());
   }
@@ -208,16 +192,7 @@ class NodeCertificateTest {
     assertTrue(failure.toString().contains(AccessControl.DENIED), command + ": " + failure);
   }
 
-  private static Tls tls(TestAuthority authority, String name) throws IOException {
-    return Tls.read(
-        "server",
-        new TlsSettings(
-            authority.issue(name),
-            true,
-            true,
-            true,
-            Set.of("a.example.test"),
-            TlsSettings.PROTOCOLS,
-            List.of()));
+  private static Tls tls(TestAuthority authority, String name) {
+    return ServerClusterTest.certified(authority.issue(name), Set.of("a.example.test"));
   }
 }

@@ -13,6 +13,7 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.federation.Publisher;
 import io.discovery.federation.Scope;
+import io.discovery.fixtures.Await;
 import io.discovery.raft.Message;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Ids;
@@ -70,7 +71,7 @@ class OlderServerTest implements RpcHandler {
       RpcServer server =
           new RpcServer(fleet.vertx, () -> self, this, null, 100, Duration.ofSeconds(10));
       Object _ =
-          Fleet.get(
+          Await.result(
               server
                   .listen(
                       new InetSocketAddress(

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
+import io.discovery.fixtures.Await;
 import io.discovery.raft.Timing;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,13 +65,13 @@ class PlannedStopTest {
               .toList();
       other.put("key", "second");
       if (leaves) {
-        Object _ = Fleet.get(fleet.server(stopped).cluster.leave(false));
+        Object _ = Await.result(fleet.server(stopped).cluster.leave(false));
       }
       fleet.server(stopped).cluster.handOver();
       fleet.stop(stopped);
       other.put("key", "third");
       over.set(true);
-      writers.forEach(each -> assertEquals(true, Fleet.get(each)));
+      writers.forEach(each -> assertEquals(true, Await.result(each)));
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
+import io.discovery.fixtures.Await;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
 import io.discovery.raft.persistent.Member;
@@ -63,9 +64,7 @@ class ServerClusterTest {
             all.add(tls);
             return tls;
           };
-      for (int i = 0; i < 3; i++) {
-        fleet.start(i);
-      }
+      fleet.startAll();
       fleet.leader().put("key", "encrypted");
       assertEquals("encrypted", fleet.server(2).read("key", ReadConsistency.QUORUM));
       try (CertificateWatch _ = CertificateWatch.start(all)) {
@@ -110,9 +109,7 @@ class ServerClusterTest {
   @Test
   void aStoppedLeaderIsReplacedAndCatchesUpAfterItsRestart() throws Exception {
     try (Fleet fleet = new Fleet(root, 3, 3)) {
-      for (int i = 0; i < 3; i++) {
-        fleet.start(i);
-      }
+      fleet.startAll();
       fleet.leader().put("key", "before");
       int stopped = fleet.leaderSlot();
       fleet.stop(stopped);
@@ -127,9 +124,7 @@ class ServerClusterTest {
   @Test
   void aFormerLeaderReportsTheTimeSinceItLed() throws Exception {
     try (Fleet fleet = new Fleet(root, 3, 3)) {
-      for (int i = 0; i < 3; i++) {
-        fleet.start(i);
-      }
+      fleet.startAll();
       fleet.leader().put("key", "value");
       int last = fleet.leaderSlot();
       long begun = System.nanoTime();
@@ -148,18 +143,14 @@ class ServerClusterTest {
   void aClusterKeepsItsDataIfAllServersStop() throws Exception {
     UUID first;
     try (Fleet fleet = new Fleet(root, 3, 3)) {
-      for (int i = 0; i < 3; i++) {
-        fleet.start(i);
-      }
+      fleet.startAll();
       fleet.leader().put("key", "kept");
       first = fleet.leader().cluster.local().self();
       // A server that is still opening its log releases its directory late.
       for (int i = 0; i < 3; i++) {
         assertEquals("kept", fleet.server(i).read("key", ReadConsistency.LEASE));
       }
-      for (int i = 0; i < 3; i++) {
-        fleet.stop(i);
-      }
+      fleet.stopAll();
       boolean same = false;
       for (int i = 0; i < 3; i++) {
         same |= fleet.start(i).cluster.local().self().equals(first);
@@ -172,9 +163,7 @@ class ServerClusterTest {
   @Test
   void aFourthServerBecomesAVoterAndCanBeRemoved() throws Exception {
     try (Fleet fleet = new Fleet(root, 4, 3)) {
-      for (int i = 0; i < 3; i++) {
-        fleet.start(i);
-      }
+      fleet.startAll();
       fleet.leader().put("key", "value");
       Fleet.Server fourth = fleet.start(3);
       fleet.await("four voters", () -> voters(fourth) == 4);
@@ -190,13 +179,11 @@ class ServerClusterTest {
   @Test
   void successiveLeadersCanLeaveTheCluster() throws Exception {
     try (Fleet fleet = new Fleet(root, 3, 3)) {
-      for (int i = 0; i < 3; i++) {
-        fleet.start(i);
-      }
+      fleet.startAll();
       fleet.leader().put("key", "value");
       for (int left = 2; left > 0; left--) {
         int leaver = fleet.leaderSlot();
-        Object _ = Fleet.get(fleet.leader().cluster.leader().leaveCluster(false));
+        Object _ = Await.result(fleet.leader().cluster.leader().leaveCluster(false));
         fleet.stop(leaver);
         assertEquals(left, voters(fleet.leader()));
         assertEquals("value", fleet.leader().read("key", ReadConsistency.QUORUM));
@@ -242,8 +229,8 @@ class ServerClusterTest {
 
       var first = followers.get(0).cluster.leader().leaveCluster(false);
       var second = followers.get(1).cluster.leader().leaveCluster(false);
-      Object _ = Fleet.get(first);
-      Object _ = Fleet.get(second);
+      Object _ = Await.result(first);
+      Object _ = Await.result(second);
 
       fleet.await("three voters", () -> voters(fleet.leader()) == 3);
     }
@@ -252,9 +239,7 @@ class ServerClusterTest {
   @Test
   void aWipedServerJoinsAsANewServer() throws Exception {
     try (Fleet fleet = new Fleet(root, 3, 3)) {
-      for (int i = 0; i < 3; i++) {
-        fleet.start(i);
-      }
+      fleet.startAll();
       fleet.leader().put("key", "value");
       int wiped = (fleet.leaderSlot() + 1) % 3;
       fleet.stop(wiped);
@@ -267,9 +252,7 @@ class ServerClusterTest {
   @Test
   void aMovedServerIsReachedAtItsNewAddress() throws Exception {
     try (Fleet fleet = new Fleet(root, 4, 3)) {
-      for (int i = 0; i < 3; i++) {
-        fleet.start(i);
-      }
+      fleet.startAll();
       int moved = (fleet.leaderSlot() + 1) % 3;
       UUID id = fleet.server(moved).cluster.local().self();
       fleet.stop(moved);
@@ -286,18 +269,14 @@ class ServerClusterTest {
   @Test
   void movedServersFindEachOtherThroughTheMembersOfTheDatacenter() throws Exception {
     try (Fleet fleet = new Fleet(root, 6, 3)) {
-      for (int i = 0; i < 3; i++) {
-        fleet.start(i);
-      }
+      fleet.startAll();
       fleet.leader().put("key", "value");
       List<ServerMember> moved = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
         String id = fleet.server(i).cluster.local().self().toString();
         moved.add(new ServerMember(id, fleet.addresses.get(i + 3), MemberStatus.ALIVE));
       }
-      for (int i = 0; i < 3; i++) {
-        fleet.stop(i);
-      }
+      fleet.stopAll();
       for (int i = 0; i < 3; i++) {
         fleet.start(i + 3, root.resolve("s" + i)).cluster.membership().found(moved, Set.of());
       }

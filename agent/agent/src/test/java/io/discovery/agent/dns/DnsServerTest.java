@@ -50,7 +50,7 @@ class DnsServerTest {
 
   @AfterAll
   static void stopVertx() throws Exception {
-    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(50, TimeUnit.SECONDS);
+    vertx.close().await(50, TimeUnit.SECONDS);
   }
 
   @AfterEach

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
@@ -49,17 +49,12 @@ class ExternalNamesTest {
       new DnsSettings("home", "consul.", "", "consul", false, ServiceTtls.of(1), 60, 1, false);
 
   private final InetSocketAddress address = new InetSocketAddress(LOOPBACK, Ports.free());
-  private final DatagramSocket recursor = new DatagramSocket(address);
+  @AutoClose private final DatagramSocket recursor = new DatagramSocket(address);
   private final AtomicLong seconds = new AtomicLong();
   private ExternalNames names = names(Duration.ofMinutes(1));
 
   ExternalNamesTest() throws IOException {
     recursor.setSoTimeout(Wire.TIMEOUT_MILLIS);
-  }
-
-  @AfterEach
-  void stop() {
-    recursor.close();
   }
 
   private ExternalNames names(Duration timeout) {

@@ -102,7 +102,7 @@ class FetchedNamesTest {
   @AfterEach
   void stop() throws Exception {
     server.close();
-    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    vertx.close().await(30, TimeUnit.SECONDS);
   }
 
   @Test

@@ -50,7 +50,7 @@ class ForwarderTest {
   @AfterEach
   void stop() throws Exception {
     open.forEach(DnsServer::close);
-    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(50, TimeUnit.SECONDS);
+    vertx.close().await(50, TimeUnit.SECONDS);
   }
 
   private DnsServer server(String domain, InetSocketAddress... others) throws IOException {

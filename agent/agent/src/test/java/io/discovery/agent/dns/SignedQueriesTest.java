@@ -62,7 +62,7 @@ class SignedQueriesTest {
   @AfterEach
   void stop() throws Exception {
     open.forEach(DnsServer::close);
-    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(50, TimeUnit.SECONDS);
+    vertx.close().await(50, TimeUnit.SECONDS);
   }
 
   private synchronized void register(String name, String address, String service) {

@@ -79,7 +79,7 @@ class ZoneTransfersTest {
   void stop() throws Exception {
     server.close();
     secondary.close();
-    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES);
+    vertx.close().await(1, TimeUnit.MINUTES);
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.discovery.agent.members;
 import static io.discovery.agent.members.DuplicateIds.GRACE_NANOS;
 import static io.discovery.agent.members.DuplicateIds.NEVER;
 import static io.discovery.agent.members.DuplicateIds.REPEAT_NANOS;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.gossip.Member;
 import io.discovery.gossip.message.Endpoint;
@@ -37,7 +37,7 @@ class DuplicateIdsTest {
     List<Member> members = List.of(first, alive("b", 2, "x"), alive("c", 3, "y"));
     assertEquals(new DuplicateIds.Output(List.of(), GRACE_NANOS), server.step(0, members));
     String warning = server.step(GRACE_NANOS, members).warnings().getFirst();
-    assertTrue(warning.contains("a@192.0.2.1:8301,b@192.0.2.2:8301"), warning);
+    assertContains(warning, "a@192.0.2.1:8301,b@192.0.2.2:8301");
     long again = GRACE_NANOS + REPEAT_NANOS;
     assertEquals(new DuplicateIds.Output(List.of(), again), server.step(again - 1, members));
     assertEquals(List.of(warning), server.step(again, members).warnings());

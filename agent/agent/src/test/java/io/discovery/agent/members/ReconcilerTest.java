@@ -11,6 +11,7 @@ import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.catalog.leader.HealthTrust;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
+import io.discovery.fixtures.Await;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
@@ -129,7 +130,7 @@ class ReconcilerTest {
     reconciler.close();
     catalog.close();
     cluster.close();
-    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    vertx.close().await(30, TimeUnit.SECONDS);
   }
 
   private Gossip member(int number, Map<String, String> tags) throws IOException {
@@ -158,13 +159,7 @@ class ReconcilerTest {
   }
 
   private void await(String node, String health) {
-    long stop = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!health(node).equals(health)) {
-      if (System.nanoTime() > stop) {
-        throw new AssertionError(node + " is " + health(node) + " and never " + health);
-      }
-      LockSupport.parkNanos(5 * MILLI);
-    }
+    Await.equal(health, () -> health(node));
   }
 
   /** Returns no servers: an agent with gossip does not need them. */

@@ -1,5 +1,6 @@
 package io.discovery.agent.routes;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,7 +27,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,7 @@ class FilteringTest {
       session "web" { policy = "write" }
       """;
 
+  @AutoClose
   private final RunningApi api =
       WholeApi.start(
           new AccessConfig(
@@ -104,11 +106,6 @@ class FilteringTest {
     asRoot("/v1/agent/service/maintenance/hidden-service?enable=true", "");
     asRoot("/v1/kv/web/shown", "1");
     asRoot("/v1/kv/web/hidden", "hidden");
-  }
-
-  @AfterEach
-  void close() {
-    api.close();
   }
 
   private HttpResponse<String> send(String token, String method, String target, String body) {
@@ -222,7 +219,7 @@ class FilteringTest {
             "[{'KV': {'Verb': 'delete', 'Key': 'web/shown'}}, {'KV': {'Verb': 'get', 'Key':"
                 + " 'web/hidden'}}]");
     assertEquals(409, denied.statusCode());
-    assertTrue(denied.body().contains("\"OpIndex\":1,\"What\":\"Permission denied"), denied::body);
+    assertContains(denied.body(), "\"OpIndex\":1,\"What\":\"Permission denied");
     assertEquals(200, get("web", "/v1/kv/web/shown").statusCode());
   }
 

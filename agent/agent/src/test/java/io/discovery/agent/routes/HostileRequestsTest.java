@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,12 +74,7 @@ class HostileRequestsTest {
           "{\"Key\":\"not base64\",\"Coord\":{\"Vec\":\"x\"},\"Status\":[],\"Output\":{}}",
           "{\"CleanupDeadServers\":7,\"LastContactThreshold\":\"x\",\"MinQuorum\":-1e99}");
 
-  private final RunningApi api = WholeApi.start(RunningApi.ACCESS);
-
-  @AfterEach
-  void stop() {
-    api.close();
-  }
+  @AutoClose private final RunningApi api = WholeApi.start(RunningApi.ACCESS);
 
   private static String head(Route row, String rest) {
     String method = row.method().isEmpty() ? "GET" : row.method();

@@ -1,5 +1,7 @@
 package io.discovery.agent.routes;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 class ReadOnlyListenerTest {
   private static final String VALUE = "s3cr3t-value";
 
+  @AutoClose
   private final RunningApi api =
       WholeApi.start(
           new AccessConfig(
@@ -37,25 +40,14 @@ class ReadOnlyListenerTest {
               AccessConfig.MAX_STALE,
               RunningApi.ACCESS.acl(),
               null));
+
   private int port;
 
   @BeforeEach
   void listen() {
     List<SocketAddress> any = List.of(SocketAddress.inetSocketAddress(0, "127.0.0.1"));
-    port =
-        api.api()
-            .startReadOnly(any)
-            .toCompletionStage()
-            .toCompletableFuture()
-            .join()
-            .getFirst()
-            .port();
+    port = api.api().startReadOnly(any).await().getFirst().port();
     assertEquals("true", api.put("/v1/kv/a", VALUE).body());
-  }
-
-  @AfterEach
-  void close() {
-    api.close();
   }
 
   private String send(String line, String host) throws IOException {
@@ -89,8 +81,7 @@ class ReadOnlyListenerTest {
     for (String query : List.of("", "?raw", "?recurse", "?stale", "?keys&raw&recurse", "?x=keys")) {
       assertEquals(200, api.get("/v1/kv/a" + query).statusCode());
       for (Route row : api.rows()) {
-        String answer = send("GET " + target(row) + query, "localhost");
-        assertFalse(answer.contains(VALUE) || answer.contains(encoded), answer);
+        assertLacks(send("GET " + target(row) + query, "localhost"), VALUE, encoded);
       }
     }
     assertTrue(send("GET /v1/kv/a", "localhost").contains("set ui_config.show_values"));
@@ -120,7 +111,7 @@ class ReadOnlyListenerTest {
   @Test
   void theClientIsToldThatItMayChangeNothing() throws IOException {
     String answer = send("GET /v1/agent/caller", "localhost");
-    assertTrue(answer.contains("\"ReadOnly\":true,\"ValuesHidden\":true"), answer);
+    assertContains(answer, "\"ReadOnly\":true,\"ValuesHidden\":true");
     assertFalse(answer.substring(answer.indexOf("Writes")).contains("true"), answer);
   }
 }

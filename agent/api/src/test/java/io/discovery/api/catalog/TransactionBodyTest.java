@@ -1,5 +1,6 @@
 package io.discovery.api.catalog;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -60,7 +61,7 @@ class TransactionBodyTest {
   void anInvalidTransactionIsRefusedWithTheReason(String body, String why) {
     HttpProblem refused = assertThrows(HttpProblem.class, () -> read(body, _ -> List.of()));
     assertEquals(400, refused.status());
-    assertTrue(refused.responseText().contains(why), refused.responseText());
+    assertContains(refused.responseText(), why);
   }
 
   @ParameterizedTest

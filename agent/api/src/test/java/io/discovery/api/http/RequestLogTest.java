@@ -1,7 +1,8 @@
 package io.discovery.api.http;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.RunningApi;
@@ -42,7 +43,7 @@ class RequestLogTest {
                 "http: request finished method=GET path=/v1/health/service/of-the-request-log"
                     + " status=200 latency=[0-9.]+ms from=127\\.0\\.0\\.1:[0-9]+"),
         requests.getFirst());
-    assertTrue(requests.getLast().contains(" status=404 "), requests.getLast());
+    assertContains(requests.getLast(), " status=404 ");
   }
 
   @Test
@@ -60,7 +61,7 @@ class RequestLogTest {
       end.run();
     }
     assertEquals(2, logged("path=/v1/kv/log/a").size(), lines.toString());
-    assertFalse(lines.toString().contains("hush"), lines.toString());
+    assertLacks(lines.toString(), "hush");
   }
 
   @Test

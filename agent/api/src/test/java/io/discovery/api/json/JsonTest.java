@@ -1,7 +1,7 @@
 package io.discovery.api.json;
 
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.math.BigInteger;
@@ -97,7 +97,7 @@ class JsonTest {
   void otherTextIsRefusedWithoutBeingQuoted(String text) {
     Exception refusal =
         assertThrows(IllegalArgumentException.class, () -> Json.read(json(text), Outer.class));
-    assertFalse(refusal.toString().contains("s3cret"), refusal::toString);
+    assertLacks(refusal.toString(), "s3cret");
   }
 
   @Test

@@ -1,10 +1,10 @@
 package io.discovery.document;
 
+import static io.discovery.fixtures.Texts.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,10 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DocumentsTest {
   private static String read(String name, String text) throws DocumentException {
     return HclDocumentTest.show(FileFormat.BY_NAME.readObject(name, bytes(text)));
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   @ParameterizedTest

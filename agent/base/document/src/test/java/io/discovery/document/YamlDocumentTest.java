@@ -1,5 +1,6 @@
 package io.discovery.document;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -92,8 +93,7 @@ class YamlDocumentTest {
       String alias = "*a" + (i - 1);
       text.append("a" + i + ": &a" + i + " [" + (alias + ", ").repeat(9) + alias + "]\n");
     }
-    String refused = refuse(text.toString());
-    assertTrue(refused.contains("contains more than 100000 values"), refused);
+    assertContains(refuse(text.toString()), "contains more than 100000 values");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.os;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,7 +25,7 @@ class FileFailureTest {
         message.startsWith("data directory: /var/lib/discovery/raft/forming: permission denied. "),
         message);
     String chown = "chown -R " + System.getProperty("user.name") + ": /var/lib/discovery";
-    assertTrue(message.contains(chown), message);
+    assertContains(message, chown);
   }
 
   @Test

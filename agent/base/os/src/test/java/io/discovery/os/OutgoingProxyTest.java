@@ -1,10 +1,10 @@
 package io.discovery.os;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.Map;
@@ -48,8 +48,8 @@ class OutgoingProxyTest {
   void aWrongValueFailsOnlyItsRequestsAndIsNotQuoted(String value) throws IOException {
     OutgoingProxy proxy = new OutgoingProxy(Map.of("https_proxy", value));
     String why = assertThrows(IOException.class, () -> proxy.to(true, "a.test")).toString();
-    assertTrue(why.contains("https_proxy"), why);
-    assertFalse(why.contains("sesame"), why);
+    assertContains(why, "https_proxy");
+    assertLacks(why, "sesame");
     assertNull(proxy.to(true, "localhost"));
     assertNull(proxy.to(false, "a.test"));
   }

@@ -1,5 +1,6 @@
 package io.discovery.tls;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -51,8 +52,7 @@ class CredentialsTest {
             .getEncoded();
     authority.write("a.example.test.key", TestAuthority.pem("RSA PRIVATE KEY", pkcs1));
     String described = Credentials.read(settings(files)).toString();
-    assertTrue(described.contains("name=a.example.test "), described);
-    assertTrue(described.contains("authorities=2 revoked=0"), described);
+    assertContains(described, "name=a.example.test ", "authorities=2 revoked=0");
   }
 
   @Test
@@ -63,15 +63,14 @@ class CredentialsTest {
         () -> Credentials.read(settings(new TlsFiles(authorities.toString(), "", "", ""))));
     Files.delete(authorities.resolve("puppet.pem"));
     String why = refusal(new TlsFiles(authorities.toString(), "", "", ""));
-    assertTrue(why.contains("is empty; put the authority's certificate in"), why);
+    assertContains(why, "is empty; put the authority's certificate in");
   }
 
   @Test
   void aKeyOfAnotherCertificateIsRefused() {
     TlsFiles files = authority.issue("a.example.test");
     authority.writeCertificate("a.example.test", TestAuthority.keys("EC", 256));
-    String why = refusal(files);
-    assertTrue(why.contains("does not belong to the certificate in cert_file"), why);
+    assertContains(refusal(files), "does not belong to the certificate in cert_file");
   }
 
   @Test
@@ -80,8 +79,7 @@ class CredentialsTest {
       TlsFiles files = authority.issue("a.example.test");
       String whole = Files.readString(directory.resolve(file));
       authority.write(file, whole.substring(0, whole.length() - 60));
-      String why = refusal(files);
-      assertTrue(why.contains(file) && why.contains("replace the file"), why);
+      assertContains(refusal(files), file, "replace the file");
       authority.write(file, whole);
     }
   }
@@ -90,8 +88,7 @@ class CredentialsTest {
   void aMissingFileIsNamedWithItsConfigurationKey() throws IOException {
     TlsFiles files = authority.issue("a.example.test");
     Files.delete(directory.resolve("crl.pem"));
-    String why = refusal(files);
-    assertTrue(why.contains("crl_file " + directory.resolve("crl.pem") + " does not exist"), why);
+    assertContains(refusal(files), "crl_file " + directory.resolve("crl.pem") + " does not exist");
   }
 
   @Test
@@ -108,8 +105,7 @@ class CredentialsTest {
     TestAuthority impostor = new TestAuthority(otherDirectory);
     authority.write("crl.pem", Files.readString(impostor.directory().resolve("crl.pem")));
     String why = refusal(files);
-    assertTrue(
-        why.contains("contains a revocation list that is damaged or cannot be verified"), why);
+    assertContains(why, "contains a revocation list that is damaged or cannot be verified");
   }
 
   @Test

@@ -1,7 +1,8 @@
 package io.discovery.tls;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -181,8 +182,8 @@ class RevocationPollerTest {
       RevocationPoller poller =
           new RevocationPoller(Scheduler.SYSTEM, List.of(port(true, each.getKey())), directory);
       String why = String.valueOf(assertThrows(IOException.class, poller::poll).getMessage());
-      assertTrue(why.contains(each.getValue()), why);
-      assertFalse(why.contains("s3cr3t"), why);
+      assertContains(why, each.getValue());
+      assertLacks(why, "s3cr3t");
     }
   }
 

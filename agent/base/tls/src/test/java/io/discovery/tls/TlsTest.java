@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.fixtures.Await;
 import io.discovery.os.vertx.NettyChannels;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
@@ -62,24 +63,24 @@ class TlsTest {
     if (watch != null) {
       watch.close();
     }
-    get(vertx.close().toCompletionStage().toCompletableFuture());
+    Await.result(vertx.close().toCompletionStage());
   }
 
   private void listen(TlsSettings settings) throws IOException {
     Tls tls = new Tls("test", settings, signer);
     watch = CertificateWatch.start(List.of(tls));
     port =
-        get(vertx
-                .createNetServer()
-                .connectHandler(
-                    socket -> {
-                      var channel = NettyChannels.of(socket);
-                      socket.handler(bytes -> socket.write(answer(channel, bytes.toString())));
-                      tls.answer(channel, refused::add);
-                    })
-                .listen(0, "127.0.0.1")
-                .toCompletionStage()
-                .toCompletableFuture())
+        Await.result(
+                vertx
+                    .createNetServer()
+                    .connectHandler(
+                        socket -> {
+                          var channel = NettyChannels.of(socket);
+                          socket.handler(bytes -> socket.write(answer(channel, bytes.toString())));
+                          tls.answer(channel, refused::add);
+                        })
+                    .listen(0, "127.0.0.1")
+                    .toCompletionStage())
             .actualPort();
   }
 
@@ -117,7 +118,7 @@ class TlsTest {
                               connected.complete(opened);
                             });
               });
-      socket = get(connected);
+      socket = Await.result(connected);
     }
 
     String send(String what) {
@@ -143,14 +144,6 @@ class TlsTest {
     try {
       return String.valueOf(queue.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  private static <T> T get(CompletableFuture<T> future) {
-    try {
-      return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    } catch (Exception e) {
       throw new AssertionError(e);
     }
   }
@@ -360,7 +353,7 @@ class TlsTest {
           for (Client client = new Client(tls);
               client.send("hello").startsWith("you are");
               client = new Client(tls)) {
-            get(client.socket.close().toCompletionStage().toCompletableFuture());
+            Await.result(client.socket.close().toCompletionStage());
           }
         });
   }

@@ -1,5 +1,6 @@
 package io.discovery.cli.operator;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -56,7 +57,7 @@ class AgentProcessTest {
   void aRunningServerThatDoesNotAnswerIsNotRestartedSafely() throws IOException {
     AgentProcess agent = unreachable("active", "server, led by 10.0.0.2:8300; 1 service, 0 checks");
     ApiException refused = assertThrows(ApiException.class, () -> agent.start(/* safe= */ true));
-    assertTrue(String.valueOf(refused.getMessage()).contains("127.0.0.1:1"), refused::toString);
+    assertContains(refused.getMessage(), "127.0.0.1:1");
     assertFalse(Files.exists(restarted()));
     agent.start(/* safe= */ false);
     assertTrue(Files.exists(restarted()));

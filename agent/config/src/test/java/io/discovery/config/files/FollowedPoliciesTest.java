@@ -1,6 +1,7 @@
 package io.discovery.config.files;
 
 import static io.discovery.config.files.WatchedDirectories.put;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -138,7 +139,7 @@ class FollowedPoliciesTest {
     put(file, policy("a").replace(text, by.replace("\\n", "\n")));
     put(dir.resolve("b.yaml"), policy("b"));
     String problems = problems();
-    assertTrue(problems.contains(file + ":" + line + ":") && problems.contains(reason), problems);
+    assertContains(problems, file + ":" + line + ":", reason);
     assertEquals(
         List.of(), ConfigReader.inspect(SCHEMA, List.of(dir), FileFormat.BY_NAME).problems());
     assertNotEquals(

@@ -1,8 +1,8 @@
 package io.discovery.config.keys;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.config.address.InterfaceAddress;
 import io.discovery.config.schema.ConfigException;
@@ -64,7 +64,7 @@ class AddressTemplateTest {
     String message =
         String.valueOf(
             assertThrows(IllegalArgumentException.class, () -> HOST.expand(template)).getMessage());
-    assertTrue(message.contains(why), message);
+    assertContains(message, why);
   }
 
   @Test

@@ -1,9 +1,9 @@
 package io.discovery.catalog;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.catalog.registry.CheckStatus;
@@ -69,7 +69,7 @@ class StateSizeTest {
         }) {
       String why = limit.refusal(refused, full, size);
       assertNotNull(why, refused::toString);
-      assertTrue(why.contains("state_max_mb"), why);
+      assertContains(why, "state_max_mb");
     }
     for (Command accepted :
         new Command[] {

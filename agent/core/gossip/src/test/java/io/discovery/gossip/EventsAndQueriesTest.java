@@ -1,5 +1,6 @@
 package io.discovery.gossip;
 
+import static io.discovery.fixtures.Texts.bytes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,7 +19,6 @@ import io.discovery.gossip.message.SerfMessage;
 import io.discovery.gossip.message.SerfMessage.Filter;
 import io.discovery.gossip.simulation.ScriptedPool;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -120,9 +120,5 @@ class EventsAndQueriesTest {
     pool.run(5);
     Keyring now = pool.events("C", Rekeyed.class).getLast().keyring();
     assertEquals(List.of(NEW, OLD), now.keys());
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.gossip;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -77,8 +78,7 @@ class NameConflictTest {
     for (String one : List.of("C", "C2")) {
       Noticed notice = pool.events(one, Noticed.class).getFirst();
       assertTrue(notice.warning());
-      assertTrue(notice.text().contains("id-of-C "), notice.text());
-      assertTrue(notice.text().contains("id-of-C2"), notice.text());
+      assertContains(notice.text(), "id-of-C ", "id-of-C2");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.localstate;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.localstate.SimulatedMachine.SECOND;
 import static io.discovery.localstate.SimulatedMachine.afterRun;
 import static io.discovery.localstate.SimulatedMachine.declares;
@@ -377,7 +378,7 @@ class AnnouncementsTest {
     m.take(new Input.Report(m.ticket(), "announce:web", CheckStatus.PASSING, ""));
     assertTrue(Objects.requireNonNull(m.refusal).message().endsWith("associated TTL"));
     m.file("bad.json", declares(ttl("announce:y", "")));
-    assertTrue(m.notices.getLast().contains("choose another"), m.notices.getLast());
+    assertContains(m.notices.getLast(), "choose another");
     m.commit();
     assertTrue(m.heldBack("web"));
     assertNull(m.inCatalog("announce:y"));

@@ -1,5 +1,6 @@
 package io.discovery.raft;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -118,7 +119,7 @@ class MembersTest extends ServerOfThree {
   void aLeaderRefusesChangesBeforeItHasCommittedAnEntryOfItsTerm() {
     lead();
     step(new Input.Change(9, ADD_D));
-    assertTrue(refusal().contains("the leader has only just been elected"), refusal());
+    assertContains(refusal(), "the leader has only just been elected");
     assertNull(configuration().find(D));
   }
 
@@ -128,7 +129,7 @@ class MembersTest extends ServerOfThree {
     step(new Input.Change(9, ADD_D));
     assertTrue(last.outcomes().isEmpty());
     step(new Input.Change(10, new MemberChange.Remove(C)));
-    assertTrue(refusal().contains("another change is in progress"), refusal());
+    assertContains(refusal(), "another change is in progress");
   }
 
   @Test
@@ -153,7 +154,7 @@ class MembersTest extends ServerOfThree {
     receive(new Message.Appended(B, A, 1, 3));
     receive(new Message.HeartbeatReply(D, A, 1, 0, 0));
     step(new Input.Change(10, new MemberChange.Promote(D)));
-    assertTrue(refusal().contains("has not caught up"), refusal());
+    assertContains(refusal(), "has not caught up");
     receive(new Message.Appended(D, A, 1, 3));
     step(new Input.Change(11, new MemberChange.Promote(D)));
     assertTrue(configuration().voters().contains(D));
@@ -237,20 +238,18 @@ class MembersTest extends ServerOfThree {
     persist();
     step(new Input.Applied(2));
     step(new Input.Change(9, new MemberChange.Remove(A)));
-    assertTrue(refusal().contains("is the last voter"), refusal());
+    assertContains(refusal(), "is the last voter");
   }
 
   @Test
   void aRefusedChangeNamesTheServerAndTheRemedy() {
     established();
     step(new Input.Change(1, new MemberChange.Remove(D)));
-    assertTrue(
-        refusal().contains(D + " is not a member; see \"discovery operator raft list-peers"),
-        refusal());
+    assertContains(refusal(), D + " is not a member; see \"discovery operator raft list-peers");
     step(new Input.Change(2, new MemberChange.Add(B, "", true)));
-    assertTrue(refusal().contains(B + " is a member already"), refusal());
+    assertContains(refusal(), B + " is a member already");
     step(new Input.Change(3, new MemberChange.Readdress(B, "x".repeat(301))));
-    assertTrue(refusal().contains("longer than 300 bytes"), refusal());
+    assertContains(refusal(), "longer than 300 bytes");
   }
 
   @Test
@@ -288,9 +287,7 @@ class MembersTest extends ServerOfThree {
     String why =
         String.valueOf(
             assertThrows(UnsupportedFeatureLevel.class, () -> receive(commits)).getMessage());
-    assertTrue(
-        why.contains("feature level 3, but this version of discovery supports levels up to 0"),
-        why);
+    assertContains(why, "feature level 3, but this version of discovery supports levels up to 0");
   }
 
   @Test
@@ -307,7 +304,7 @@ class MembersTest extends ServerOfThree {
     receive(new Message.Appended(D, A, 1, 4));
     receive(new Message.HeartbeatReply(D, A, 1, 1, 0));
     step(new Input.Change(10, new MemberChange.Promote(D)));
-    assertTrue(refusal().contains("not known to support the cluster's feature level 1"), refusal());
+    assertContains(refusal(), "not known to support the cluster's feature level 1");
   }
 
   @Test

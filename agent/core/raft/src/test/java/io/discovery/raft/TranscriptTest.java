@@ -1,5 +1,7 @@
 package io.discovery.raft;
 
+import static io.discovery.fixtures.Texts.bytes;
+
 import io.discovery.fixtures.Transcripts;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Entry;
@@ -148,9 +150,5 @@ class TranscriptTest {
 
   private static String name(@Nullable UUID id) {
     return id == null ? "none" : id.equals(SELF) ? "self" : id.toString();
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.datacenters;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -91,7 +92,7 @@ class DatacenterKeysTest {
     String problems =
         declare("{'name': 'paris', 'servers': ['a']}, {'name': 'PARIS', 'servers': ['b']}")
             .toString();
-    assertTrue(problems.contains("has the same name as"), problems);
+    assertContains(problems, "has the same name as");
     assertEquals(
         List.of(List.of("a:8300")), inEffect().stream().map(DatacenterSettings::servers).toList());
   }

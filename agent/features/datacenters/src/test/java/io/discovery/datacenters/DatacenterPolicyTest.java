@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,16 +40,11 @@ class DatacenterPolicyTest {
 
   private final Path data;
   private Directory directory = Directory.of("home", List.of());
-  private DatacenterPolicy policy;
+  @AutoClose private DatacenterPolicy policy;
 
   DatacenterPolicyTest(@TempDir Path data) {
     this.data = data;
     policy = policy(null, data);
-  }
-
-  @AfterEach
-  void close() {
-    policy.close();
   }
 
   private static DatacenterPolicy policy(@Nullable Tls tls, Path data) {

@@ -1,8 +1,8 @@
 package io.discovery.datacenters;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acl.Caller;
 import io.discovery.acl.Credential;
@@ -78,6 +78,6 @@ class InboundRequestsTest {
                     IllegalArgumentException.class,
                     () -> limit(method, "", client(BuiltIn.ALL), true))
                 .getMessage());
-    assertTrue(why.contains("paris has read-only access to home"), why);
+    assertContains(why, "paris has read-only access to home");
   }
 }

@@ -6,6 +6,7 @@ import static io.discovery.doctor.Finding.Status.PROBLEM;
 import static io.discovery.doctor.Finding.Status.UNKNOWN;
 import static io.discovery.doctor.Finding.Status.UNUSED;
 import static io.discovery.doctor.Finding.Status.WARNING;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -65,7 +66,7 @@ class ProbesTest {
     List<ProbeJson> silent = List.of(new ProbeJson("a", "", true, false, false, false, true, 0, 0));
     String blocked = new ServerReports(silent, 0, 0, "").ports(CLIENT).toString();
     String wrongKey = new ServerReports(silent, 0, 0, "192.0.2.1").ports(CLIENT).toString();
-    assertTrue(blocked.contains("firewall"), blocked);
+    assertContains(blocked, "firewall");
     assertTrue(wrongKey.contains("gossip key") && !wrongKey.contains("firewall"), wrongKey);
   }
 

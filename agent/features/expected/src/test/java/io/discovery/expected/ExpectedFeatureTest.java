@@ -11,6 +11,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.command.VerbRun;
+import io.discovery.fixtures.Await;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ class ExpectedFeatureTest {
   @TempDir Path data;
 
   private static void submit(FeatureAgent agent, Command command) {
-    FeatureAgent.join(agent.parts().catalog().submit(command));
+    Await.result(agent.parts().catalog().submit(command));
   }
 
   private static void start(FeatureAgent agent, String node, String service) {

@@ -1,8 +1,8 @@
 package io.discovery.external;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.config.keys.CoreKeys;
 import io.discovery.config.schema.FollowedFiles;
@@ -39,8 +39,7 @@ class ExternalDeclarationsTest {
   }
 
   private static void assertRefused(String reason, String... entries) {
-    String problems = problems(entries);
-    assertTrue(problems.contains(reason), problems);
+    assertContains(problems(entries), reason);
   }
 
   @Test

@@ -1,18 +1,18 @@
 package io.discovery.external;
 
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.discovery.api.FeatureAgent;
-import io.discovery.api.Polling;
 import io.discovery.api.RunningApi;
 import io.discovery.api.json.Json;
 import io.discovery.backend.CommandFailure;
 import io.discovery.command.VerbRun;
 import io.discovery.external.part.ExternalCommands;
 import io.discovery.external.part.ExternalState;
+import io.discovery.fixtures.Await;
 import io.discovery.telemetry.log.Logging;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -54,7 +54,7 @@ class ExternalFeatureTest {
   }
 
   private void awaitInstances(String service, String... expected) {
-    Polling.awaitEquals(List.of(expected), () -> instances(service));
+    Await.equal(List.of(expected), () -> instances(service));
   }
 
   private List<String> instances(String service) {
@@ -121,12 +121,12 @@ class ExternalFeatureTest {
       assertEquals(Map.of("", 0.0), server.metric(ExternalFeature.UNCHECKED));
       assertEquals(List.of(), server.feature().faults().getFirst().names());
       String shown = external("-format=json").succeeds() + server.get("/v1/health/service/db");
-      assertFalse(shown.contains("s3cr3t"), shown);
+      assertLacks(shown, "s3cr3t");
       assertEquals(403, server.api.get("/v1/external/runner/" + RunningApi.NODE).statusCode());
       status.set(500);
       awaitInstances("db", "db1.example.lan critical");
       server.removeFile("db.json");
-      Polling.awaitEquals(Map.of("", 0.0), () -> server.metric(ExternalFeature.CHECKS));
+      Await.equal(Map.of("", 0.0), () -> server.metric(ExternalFeature.CHECKS));
     } finally {
       target.stop(0);
     }
@@ -142,7 +142,7 @@ class ExternalFeatureTest {
       awaitInstances("db", "db1.example.lan passing");
       server.api.catalog.failWith(CommandFailure.Kind.REFUSED);
     }
-    Polling.await(
+    Await.value(
         () ->
             server.api.catalog.failed.stream()
                 .filter(ExternalCommands.Report.class::isInstance)
@@ -169,7 +169,7 @@ class ExternalFeatureTest {
   @Test
   void aDeclarationForTheNodeOfAnAgentHasNoEffect_andSaysSo() {
     declare("db.json", "'name': 'db', 'node': '" + RunningApi.NODE + "'");
-    Polling.await(this::external, run -> run.status() != 0).fails(1, "the node has an agent");
+    Await.value(this::external, run -> run.status() != 0).fails(1, "the node has an agent");
     assertEquals(List.of(), instances("db"));
   }
 
@@ -178,7 +178,7 @@ class ExternalFeatureTest {
     try (FeatureAgent client =
         new FeatureAgent(new ExternalFeature(), Files.createDirectory(data.resolve("client")))) {
       assertEquals(
-          List.of(), Polling.await(() -> probe(client), ExternalJson.RunnerJson::ready).digests());
+          List.of(), Await.value(() -> probe(client), ExternalJson.RunnerJson::ready).digests());
       client.writeFile(
           "db.json",
           "{'external_services': [{%s, 'check': {'args': ['true'], 'interval': '1s'}}]}"

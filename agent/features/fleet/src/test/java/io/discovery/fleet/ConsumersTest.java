@@ -1,5 +1,7 @@
 package io.discovery.fleet;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -110,12 +112,7 @@ class ConsumersTest extends Site {
     reporter = new Reporter(agent.parts(), data, this::submit);
     assertEquals(night, listed().consumers().getFirst().last());
     register("old");
-    String shown = run("consumers web");
-    assertTrue(
-        shown.contains("Recorded since 2")
-            && shown.contains("central resolver")
-            && shown.contains("lookups on old."),
-        shown);
+    assertContains(run("consumers web"), "Recorded since 2", "central resolver", "lookups on old.");
   }
 
   @ParameterizedTest
@@ -172,7 +169,7 @@ class ConsumersTest extends Site {
     assertEquals(403, agent.api.send("GET", PATH, "").statusCode());
     String token = agent.token("service 'web' { policy = 'read' } node 'open' { policy = 'read' }");
     String body = agent.api.send("GET", PATH, "", "X-Consul-Token", token).body();
-    assertTrue(body.contains("\"open\"") && body.contains("node:read"), body);
-    assertFalse(body.contains("closed") || body.contains('"' + RunningApi.NODE + '"'), body);
+    assertContains(body, "\"open\"", "node:read");
+    assertLacks(body, "closed", '"' + RunningApi.NODE + '"');
   }
 }

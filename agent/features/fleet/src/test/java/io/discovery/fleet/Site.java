@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +29,7 @@ abstract class Site {
   @TempDir Path data;
   final FleetFeature feature = new FleetFeature();
   final List<Command> submitted = new ArrayList<>();
-  FeatureAgent agent;
+  @AutoClose FeatureAgent agent;
   Reporter reporter;
   long now = Instant.now().getEpochSecond();
   boolean serversAreDown;
@@ -37,11 +37,6 @@ abstract class Site {
   @BeforeEach
   void start() {
     use(new FeatureAgent(withoutLoop(), data));
-  }
-
-  @AfterEach
-  void stop() {
-    agent.close();
   }
 
   private Feature withoutLoop() {

@@ -1,8 +1,9 @@
 package io.discovery.fleet;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
@@ -262,7 +263,7 @@ class VersionsTest extends Site {
             "(no config_version) production 2 2 ok",
             "older than 0.5.0",
             "set config_version")) {
-      assertTrue(shown.contains(each), shown);
+      assertContains(shown, each);
     }
     VerbRun.of(feature, "fleet -service none", agent.addressOption()).fails(1, "No machine");
   }
@@ -276,7 +277,7 @@ class VersionsTest extends Site {
             "node 'a' { policy = 'read' } node 'b' { policy = 'read' } agent 'a' { policy = 'read'"
                 + " }");
     String body = agent.api.send("GET", PATH, "", "X-Consul-Token", token).body();
-    assertTrue(body.contains("commit-a") && body.contains("(hidden)"), body);
-    assertFalse(body.contains("commit-b") || body.contains("closed"), body);
+    assertContains(body, "commit-a", "(hidden)");
+    assertLacks(body, "commit-b", "closed");
   }
 }

@@ -1,8 +1,9 @@
 package io.discovery.git;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.config.schema.FollowedFiles;
@@ -114,8 +115,8 @@ class GitKeysTest {
   void aWrongEntryIsRefusedWithoutItsSecretsAndTheLastGoodOneStays(String entry, String why) {
     assertEquals("[]", write("a.yaml", "name: good, source: /r"));
     String problems = write("a.yaml", entry);
-    assertTrue(problems.contains(why) && problems.contains("a.yaml:1:"), problems);
-    assertFalse(problems.contains("s3cr3t"), problems);
+    assertContains(problems, why, "a.yaml:1:");
+    assertLacks(problems, "s3cr3t");
     assertEquals(List.of("good"), names());
   }
 
@@ -124,7 +125,7 @@ class GitKeysTest {
     assertEquals("[]", write("a.yaml", "name: a, source: /r, prefix: /application/"));
     assertEquals("[]", write("b.yaml", "name: b, source: /r, prefix: application-dev"));
     String problems = write("c.yaml", "name: c, source: /r, prefix: application/db");
-    assertTrue(problems.contains("overlaps the prefix of the entry at a.yaml:1"), problems);
+    assertContains(problems, "overlaps the prefix of the entry at a.yaml:1");
     assertEquals(List.of("a", "b"), names());
     assertEquals("[]", problems(observe("a.yaml", new PathState.Gone()), "c.yaml"));
     assertEquals(List.of("b", "c"), names());
@@ -137,7 +138,7 @@ class GitKeysTest {
     String problems =
         problems(
             observe("a.yaml", contents("GitSync: {name: a, source: /r}", untrusted)), "a.yaml");
-    assertTrue(problems.contains("these entries are refused"), problems);
+    assertContains(problems, "these entries are refused");
     assertEquals(List.of(), names());
   }
 }

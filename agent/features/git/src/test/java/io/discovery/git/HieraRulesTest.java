@@ -1,5 +1,6 @@
 package io.discovery.git;
 
+import static io.discovery.fixtures.Texts.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -141,10 +142,6 @@ class HieraRulesTest {
     String text = "a: &a " + "x".repeat(100_000) + "\nb: [" + "*a, ".repeat(40) + "]";
     String reason = HieraRules.check("a.yaml", bytes(text), true).orElseThrow().reason();
     assertEquals("aliases expand the file to more than 3 MiB", reason);
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   private static boolean isHash(String text) {

@@ -1,5 +1,6 @@
 package io.discovery.inventory;
 
+import static io.discovery.fixtures.Texts.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -9,7 +10,6 @@ import io.discovery.command.VerbRun;
 import io.discovery.document.DocumentException;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.ValueJson;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -60,10 +60,6 @@ class InventoryCommandTest {
         .forEach((name, group) -> hosts.put(name, group.hosts()));
     hosts.keySet().removeAll(Set.of("_meta", "service_consul", "registered_consul"));
     return hosts;
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   private static String canonical(String json) throws DocumentException {

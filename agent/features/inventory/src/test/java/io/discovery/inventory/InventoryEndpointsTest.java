@@ -7,6 +7,7 @@ import io.discovery.api.AclApi;
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
 import io.discovery.api.json.Json;
+import io.discovery.fixtures.Await;
 import io.discovery.localstate.intervention.Intervention;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -106,7 +107,7 @@ class InventoryEndpointsTest {
   void aDrainCountsAsMaintenance(Intervention.Kind kind) {
     agent.registerLocal("{'Name': 'web', 'Port': 80}");
     Intervention.Key key = new Intervention.Key(kind, "web");
-    FeatureAgent.join(
+    Await.result(
         agent.local().intervene(new Intervention(key, 0, "", "", 0, Intervention.NO_EXPIRY)));
     assertEquals(Map.of(RunningApi.NODE, "maintenance"), health());
   }

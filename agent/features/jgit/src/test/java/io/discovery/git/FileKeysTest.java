@@ -1,5 +1,7 @@
 package io.discovery.git;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -81,8 +83,8 @@ class FileKeysTest extends SyncFixture {
     assertEquals(Map.of("p/good/x", "1"), store.values());
     assertEquals(
         List.of("file", file, line), List.of(problem().kind(), problem().file(), problem().line()));
-    assertTrue(problem().text().contains(why), problem().text());
-    assertFalse(problem().text().contains("secret"), problem().text());
+    assertContains(problem().text(), why);
+    assertLacks(problem().text(), "secret");
   }
 
   @Test
@@ -94,7 +96,7 @@ class FileKeysTest extends SyncFixture {
     }
     origin.files.put("a.yaml", text.toString());
     assertFalse(commitAndSync());
-    assertTrue(problem().text().contains("expands to more than 16 MiB"), problem().text());
+    assertContains(problem().text(), "expands to more than 16 MiB");
   }
 
   @Test
@@ -122,7 +124,7 @@ class FileKeysTest extends SyncFixture {
 
     origin.files.put("common.yaml", text);
     assertFalse(commitAndSync());
-    assertTrue(problem().text().contains("set \"hiera\" to false"), problem().text());
+    assertContains(problem().text(), "set \"hiera\" to false");
     assertEquals("a: 1", store.values().get("p/common.yaml"));
     origin.files.put("common.yaml", "expires: '2030-01-01'");
     assertTrue(commitAndSync());
@@ -137,7 +139,7 @@ class FileKeysTest extends SyncFixture {
     origin.files.put("data/a", "1");
     assertFalse(commitAndSync());
     assertEquals("path", problem().kind());
-    assertTrue(problem().text().contains('"' + path + '"'), problem().text());
+    assertContains(problem().text(), '"' + path + '"');
     assertThrows(SyncFailure.class, () -> new Synchronizer(settings(), store).preview(clone));
     mapping = new GitSettings.Mapping("p/", "data", List.of(), false, false, false);
     assertTrue(sync(""));
@@ -173,7 +175,7 @@ class FileKeysTest extends SyncFixture {
     origin.files.put(file, pointer);
     assertFalse(commitAndSync());
     assertEquals(List.of("file", file), List.of(problem().kind(), problem().file()));
-    assertTrue(problem().text().contains("Git LFS"), problem().text());
+    assertContains(problem().text(), "Git LFS");
     mapping = new GitSettings.Mapping("p/", "", List.of(file), true, false, false);
     assertTrue(sync(""));
     assertEquals(Set.of("p/about-lfs.txt"), store.values().keySet());

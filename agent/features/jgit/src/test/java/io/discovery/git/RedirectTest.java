@@ -1,9 +1,9 @@
 package io.discovery.git;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -45,9 +45,7 @@ class RedirectTest {
     String source = serve("127.0.0.1", "http://" + other);
     String failure = failure("http://" + source + "/old");
     assertEquals(Set.of(source + "/old"), authorized);
-    assertTrue(
-        failure.contains("redirects to http://" + other + ", to which the password is not sent"),
-        failure);
+    assertContains(failure, "redirects to http://" + other + ", to which the password is not sent");
   }
 
   @Test
@@ -74,8 +72,7 @@ class RedirectTest {
 
   @Test
   void aFailureDoesNotShowTheQueryOfTheSource() throws IOException, SyncFailure {
-    String failure = failure("http://" + serve("127.0.0.1", "") + "/new?private_token=t0k3n");
-    assertFalse(failure.contains("t0k3n"), failure);
+    assertLacks(failure("http://" + serve("127.0.0.1", "") + "/new?private_token=t0k3n"), "t0k3n");
   }
 
   private String failure(String url) throws IOException, SyncFailure {

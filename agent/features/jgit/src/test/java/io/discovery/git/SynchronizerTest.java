@@ -1,5 +1,6 @@
 package io.discovery.git;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -30,7 +31,7 @@ class SynchronizerTest extends SyncFixture {
   @Test
   void anUnchangedPollAndARepeatedProblemWriteNothing() throws IOException {
     assertFalse(sync(""));
-    assertTrue(problem().text().contains("is empty; push the branch main"), problem().text());
+    assertContains(problem().text(), "is empty; push the branch main");
     Snapshot before = store.state;
     assertFalse(sync(""));
     assertSame(before, store.state);
@@ -82,7 +83,7 @@ class SynchronizerTest extends SyncFixture {
     clone.close();
     clone = OPENER.open(home.resolve("another"), settings().remote());
     assertFalse(sync(""));
-    assertTrue(problem().text().contains("force push"), problem().text());
+    assertContains(problem().text(), "force push");
     assertEquals(Map.of("p/a", "1"), store.values());
     assertTrue(sync(forced));
     assertEquals(Map.of("p/a", "2"), store.values());
@@ -100,9 +101,7 @@ class SynchronizerTest extends SyncFixture {
     assertEquals(Map.of("p/a", "edited", "p/b", "2", "p/c", "mine"), store.values());
     origin.files.put("c", "git");
     assertFalse(commitAndSync());
-    assertTrue(
-        problem().text().contains("keys that this Git source did not write (p/c)"),
-        problem().text());
+    assertContains(problem().text(), "keys that this Git source did not write (p/c)");
   }
 
   @Test

@@ -1,7 +1,8 @@
 package io.discovery.migration;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.document.DocumentException;
@@ -53,7 +54,7 @@ class MirrorKeysTest {
   void aMistakeIsRefusedWithoutShowingASecret(String keys, String reason) throws DocumentException {
     read(keys);
     String all = problems.all().toString();
-    assertTrue(all.contains(reason), all);
-    assertFalse(all.contains("s3cr3t"), all);
+    assertContains(all, reason);
+    assertLacks(all, "s3cr3t");
   }
 }

@@ -3,7 +3,6 @@ package io.discovery.migration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.mirror.Mirror;
@@ -12,6 +11,7 @@ import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Problems;
+import io.discovery.fixtures.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -215,8 +215,7 @@ class MirrorTermTest {
   void aNewLeaderKeepsTheTimeAtWhichConsulWasLastRead_untilItReadsIt() {
     round();
     long lastRead = Instant.parse("2020-02-02T00:00:00Z").toEpochMilli();
-    Mirror.outdate(registry(), lastRead)
-        .forEach(each -> FeatureAgent.join(ours.catalog.submit(each)));
+    Mirror.outdate(registry(), lastRead).forEach(each -> Await.result(ours.catalog.submit(each)));
     term = newTerm();
     term.round(null);
     assertEquals(lastRead, term.updatedAt());

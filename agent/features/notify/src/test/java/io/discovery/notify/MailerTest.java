@@ -1,5 +1,6 @@
 package io.discovery.notify;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -120,7 +121,7 @@ class MailerTest {
   void neitherPasswordNorMailIsSentAfter(Encryption encryption, String replies, String why) {
     DeliveryFailure failure =
         assertThrows(DeliveryFailure.class, () -> send("u", encryption, replies));
-    assertTrue(failure.logText().contains(why), failure.logText());
+    assertContains(failure.logText(), why);
     assertFalse(failure.isRefusal());
     assertTrue(commands.stream().noneMatch(it -> it.matches("(AUTH|MAIL).*")), "" + commands);
   }
@@ -145,7 +146,7 @@ class MailerTest {
     String replies = "220-a~".repeat(300_000);
     String why =
         assertThrows(DeliveryFailure.class, () -> send("", Encryption.NONE, replies)).logText();
-    assertTrue(why.contains("more than 1 MiB"), why);
+    assertContains(why, "more than 1 MiB");
   }
 
   @ParameterizedTest

@@ -1,10 +1,10 @@
 package io.discovery.notify;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.config.schema.FollowedFiles;
@@ -78,8 +78,8 @@ class NotifyKeysTest {
       })
   void aMistakeIsNamedWithoutSecrets(String members, String why) {
     String problems = problems(members);
-    assertTrue(problems.contains(why) && problems.contains("a.yaml:1:"), problems);
-    assertFalse(problems.contains("s3cr3t"), problems);
+    assertContains(problems, why, "a.yaml:1:");
+    assertLacks(problems, "s3cr3t");
     assertNull(files.inEffect().get(NotifyKeys.SETTINGS).only());
   }
 }

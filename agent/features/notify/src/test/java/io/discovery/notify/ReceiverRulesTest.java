@@ -1,5 +1,8 @@
 package io.discovery.notify;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +13,6 @@ import io.discovery.document.JsonDocument;
 import io.discovery.document.Problems;
 import io.discovery.document.secret.Secret;
 import io.discovery.notify.part.AlertMessage;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -26,10 +28,6 @@ class ReceiverRulesTest {
   private static AlertMessage update(String subject, String text) {
     return new AlertMessage(
         "1-2", "1", "update", "urgent", List.of(), NOW, NOW, subject, text, List.of());
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   @ParameterizedTest
@@ -104,8 +102,8 @@ class ReceiverRulesTest {
     assertTrue(
         AlertmanagerPayload.repetition(one, "dc", NOW + 299_000).toString().contains("warn"));
     String later = AlertmanagerPayload.repetition(one, "dc", NOW + 300_000).toString();
-    assertFalse(later.contains("warn"), later);
-    assertTrue(later.contains("\"endsAt\":\"2026-01-02T00:05:00Z\""), later);
+    assertLacks(later, "warn");
+    assertContains(later, "\"endsAt\":\"2026-01-02T00:05:00Z\"");
   }
 
   @Test

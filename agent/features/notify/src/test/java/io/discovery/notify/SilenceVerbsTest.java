@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.api.FeatureAgent;
 import io.discovery.command.VerbRun;
 import io.discovery.document.text.Phrases;
+import io.discovery.fixtures.Await;
 import io.discovery.notify.part.AlertCommands;
 import io.discovery.notify.part.AlertMessage;
 import io.discovery.notify.part.AlertState;
@@ -12,21 +13,16 @@ import io.discovery.notify.part.Incident;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs {@code silence}, {@code ack} and {@code notify} on the real API and catalog. */
 class SilenceVerbsTest {
-  private final FeatureAgent agent;
+  @AutoClose private final FeatureAgent agent;
 
   SilenceVerbsTest(@TempDir Path data) {
     agent = new FeatureAgent(new NotifyFeature(), data);
-  }
-
-  @AfterEach
-  void close() {
-    agent.close();
   }
 
   private VerbRun run(String words) {
@@ -74,7 +70,7 @@ class SilenceVerbsTest {
             new AlertCommands.Delivery("i", "ops", true, null),
             new AlertCommands.Delivery(
                 "i", "dev", true, new AlertState.Failure("dev", "given up", 0)))
-        .forEach(each -> FeatureAgent.join(agent.parts().catalog().submit(each)));
+        .forEach(each -> Await.result(agent.parts().catalog().submit(each)));
     run("ack web -reason known -for 1h").succeeds();
     assertPrints("notify", ".* for ops; NOT delivered to dev, chat\n  ack .* until \\S+ known\n.*");
     run("ack -service web -disable").succeeds();

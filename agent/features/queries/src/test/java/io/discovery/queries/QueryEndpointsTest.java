@@ -1,5 +1,6 @@
 package io.discovery.queries;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,6 +34,8 @@ class QueryEndpointsTest {
   private static final String ONE = "query/" + ID;
 
   private final CompletableFuture<RecentLookups> lookups = new CompletableFuture<>();
+
+  @AutoClose
   private final RunningApi api =
       new RunningApi(
           new AccessConfig(
@@ -60,11 +63,6 @@ class QueryEndpointsTest {
         "service \\'db\\' { policy = \\'read\\' } node_prefix \\'\\' { policy = \\'read\\' }");
     String node = "{'Node': 'n', 'Address': '10.0.0.9', 'Service': {'Service': 'db'}}";
     expect(200, send(ADMIN, "PUT", "catalog/register", node));
-  }
-
-  @AfterEach
-  void close() {
-    api.close();
   }
 
   private void token(String secret, String name, String rules) {
@@ -160,7 +158,7 @@ class QueryEndpointsTest {
         Logging.listen("warn", false, AccessControl.HIDDEN_LOG.getName()::equals, log::add);
     assertFalse(finds(ADMIN, "closed"));
     end.run();
-    assertTrue(log.toString().contains(AccessControl.QUERY), log::toString);
+    assertContains(log.toString(), AccessControl.QUERY);
     assertEquals("ACL not found", expect(403, get(ADMIN, "query/revoked/execute")));
     assertFalse(expect(200, get(ADMIN, "query")).contains(READER));
   }

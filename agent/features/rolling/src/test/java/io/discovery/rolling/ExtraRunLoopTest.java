@@ -1,9 +1,9 @@
 package io.discovery.rolling;
 
 import io.discovery.api.FeatureAgent;
-import io.discovery.api.Polling;
 import io.discovery.api.RunningApi;
 import io.discovery.api.json.Json;
+import io.discovery.fixtures.Await;
 import io.discovery.rolling.RollingJson.LocalTurnJson;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -41,9 +41,9 @@ class ExtraRunLoopTest {
         asked.write(StandardCharsets.UTF_8.encode("started\n"));
       }
       Path counts = data.resolve("extra-runs.json");
-      Polling.awaitEquals(true, () -> Files.exists(counts));
+      Await.equal(true, () -> Files.exists(counts));
       agent.put(ROUTES + "withdraw" + query, "");
-      Polling.awaitEquals(false, () -> Files.exists(counts));
+      Await.equal(false, () -> Files.exists(counts));
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.discovery.rolling;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static io.discovery.rolling.part.Turn.State.DONE;
 import static io.discovery.rolling.part.Turn.State.FAILED;
 import static io.discovery.rolling.part.Turn.State.PENDING;
@@ -142,8 +144,10 @@ class RollingControlTest {
         List.of("  web1: restart failed since TIME, by alice (update)", "    check c: refused"),
         status().subList(1, 3));
     String why = agent.get("/v1/agent/why/web");
-    assertTrue(why.contains("web1 has not come back from its restart, and keeps its slot"), why);
-    assertTrue(why.contains("a restart of web3 has been pending since"), why);
+    assertContains(
+        why,
+        "web1 has not come back from its restart, and keeps its slot",
+        "a restart of web3 has been pending since");
     rolling("release web1 -service web -reason hardware").succeeds();
     assertEquals(Turn.State.HELD, stateOf("web2"));
     assertFalse(status().toString().contains("web1"));
@@ -160,7 +164,7 @@ class RollingControlTest {
     others.declare("web1", WAITING, FAILED);
     VerbRun failed = rolling("status -wait 1h -service WEB");
     assertEquals(1, failed.status());
-    assertTrue(failed.out().contains("check c: refused"), failed::out);
+    assertContains(failed.out(), "check c: refused");
 
     others.declare("web1", DONE);
     String json = rolling("status -wait 1h -format json").succeeds();
@@ -226,7 +230,7 @@ class RollingControlTest {
     String token = "&token=" + agent.token("node 'web2' { policy = 'write' }");
     HttpResponse<String> own = agent.api.get(target + token);
     assertEquals(200, own.statusCode());
-    assertFalse(own.body().contains("web1"), own::body);
+    assertLacks(own.body(), "web1");
     assertEquals(403, agent.api.get("/v1/rolling/node/web1?explain" + token).statusCode());
   }
 }

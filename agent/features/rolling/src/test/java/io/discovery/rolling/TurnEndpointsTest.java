@@ -1,14 +1,15 @@
 package io.discovery.rolling;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
-import io.discovery.api.Polling;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.fixtures.Await;
 import io.discovery.localstate.intervention.Intervention;
 import io.discovery.rolling.RollingJson.LocalTurnJson;
 import io.discovery.rolling.core.LocalTurn.Phase;
@@ -56,7 +57,7 @@ class TurnEndpointsTest {
   }
 
   private void report(CheckStatus status) {
-    FeatureAgent.join(agent.local().report("service:web", status, "reported"));
+    Await.result(agent.local().report("service:web", status, "reported"));
   }
 
   private LocalTurnJson put(String target) {
@@ -69,7 +70,7 @@ class TurnEndpointsTest {
   }
 
   private LocalTurnJson await(String id, Phase phase) {
-    return Polling.await(() -> step(id, "await"), turn -> turn.phase() == phase);
+    return Await.value(() -> step(id, "await"), turn -> turn.phase() == phase);
   }
 
   /** Returns the id of a turn whose command runs. */
@@ -83,7 +84,7 @@ class TurnEndpointsTest {
   private void refused(int status, String target, String reason) {
     HttpResponse<String> response = agent.api.put(ROUTES + target, "");
     assertEquals(status, response.statusCode(), () -> target + ": " + response.body());
-    assertTrue(response.body().contains(reason), response::body);
+    assertContains(response.body(), reason);
   }
 
   /** Weight and author, if the weight of {@code web} is not that of its definition. */
@@ -94,7 +95,7 @@ class TurnEndpointsTest {
   }
 
   private void operatorSetsWeight(int weight) {
-    FeatureAgent.join(
+    Await.result(
         agent
             .local()
             .intervene(new Intervention(WEIGHT, weight, "", "bob", 0, Intervention.NO_EXPIRY)));
@@ -184,12 +185,12 @@ class TurnEndpointsTest {
   void aWeightThatHasExpiredDuringTheTurnDoesNotReturn() {
     Drains drains =
         new Drains(agent.local(), List.of(new Intervention(WEIGHT, 5, "", "bob", 0, 1000)));
-    FeatureAgent.join(
+    Await.result(
         agent
             .local()
             .intervene(
                 new Intervention(WEIGHT, 0, "", Check.TURN_AUTHOR, 0, Intervention.NO_EXPIRY)));
-    FeatureAgent.join(drains.set(Map.of(), 1000));
+    Await.result(drains.set(Map.of(), 1000));
     assertEquals(List.of(), weight());
   }
 

@@ -1,12 +1,14 @@
 package io.discovery.rolling;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
-import io.discovery.api.Polling;
 import io.discovery.command.VerbRun;
+import io.discovery.fixtures.Await;
 import io.discovery.rolling.part.Doubt;
 import io.discovery.rolling.part.Turn;
 import java.io.ByteArrayInputStream;
@@ -71,7 +73,7 @@ class TurnVerbsTest {
 
   private void awaitStatus(String text) {
     var _ =
-        Polling.await(
+        Await.value(
             () -> VerbRun.of(new RollingFeature(), "rolling status " + agent.addressOption()).out(),
             status -> status.contains(text));
   }
@@ -137,7 +139,7 @@ class TurnVerbsTest {
     agent.put("/v1/rolling/pause?reason=freeze", "");
     VerbRun held = changeWithin("0s", "change");
     held.fails(75, "restarts are paused", "freeze");
-    assertFalse(held.out().contains(GO), held::out);
+    assertLacks(held.out(), GO);
     assertTrue(agent.get("/v1/agent/why/web").contains("Puppet has held a change on"));
     change("withdraw").succeeds();
     assertEquals("[]", openTurns());
@@ -158,7 +160,7 @@ class TurnVerbsTest {
   void aLostInstanceSucceeds_andNamesTheCommandThatLetsTheOthersFollow() {
     String out =
         change("change", "{'Outcome': 'succeeded', 'Result': {'Lost': ['web']}}").succeeds();
-    assertTrue(out.contains("run: discovery rolling accept -service web"), out);
+    assertContains(out, "run: discovery rolling accept -service web");
     awaitStatus("no longer declares web");
     assertEquals(
         List.of(Doubt.REMOVED), new TurnFile(data).read().turns().getFirst().evidence().doubts());
@@ -166,6 +168,6 @@ class TurnVerbsTest {
     VerbRun.of(new RollingFeature(), accept, "-service=wbe").fails(1, "There is no service");
     VerbRun.of(new RollingFeature(), accept, "-service=web").succeeds();
 
-    var _ = Polling.await(this::openTurns, "[]"::equals);
+    var _ = Await.value(this::openTurns, "[]"::equals);
   }
 }

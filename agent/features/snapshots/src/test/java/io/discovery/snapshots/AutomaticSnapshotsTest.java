@@ -1,5 +1,6 @@
 package io.discovery.snapshots;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -179,7 +180,7 @@ class AutomaticSnapshotsTest {
     now.addAndGet(HOUR);
     server.run();
     assertTrue(server.status().overdue());
-    assertTrue(server.status().problem().contains("has no leader"), server.status().problem());
+    assertContains(server.status().problem(), "has no leader");
     assertEquals(1, overdue(server));
     catalog.leader = "127.0.0.1:8300";
     server.run();
@@ -217,8 +218,10 @@ class AutomaticSnapshotsTest {
     catalog.write("k");
     server.run();
     String problem = server.status().problem();
-    assertTrue(problem.contains("no snapshot can be kept in " + file.resolve("kept")), problem);
-    assertTrue(problem.contains("set snapshots.directory to another directory"), problem);
+    assertContains(
+        problem,
+        "no snapshot can be kept in " + file.resolve("kept"),
+        "set snapshots.directory to another directory");
     assertTrue(server.status().overdue());
     assertEquals(1, overdue(server));
   }
@@ -288,10 +291,9 @@ class AutomaticSnapshotsTest {
             () -> directory.write(now.get(), 1, 10, out -> out.write(new byte[11], 0, 11)));
     assertEquals(List.of(), files());
     String why = directory.problem(refused);
-    assertTrue(why.contains(kept + ": the snapshot is larger than"), why);
-    assertTrue(
-        why.contains(
-            "; free up disk space, or set snapshots.directory to a directory on another disk"),
-        why);
+    assertContains(
+        why,
+        kept + ": the snapshot is larger than",
+        "; free up disk space, or set snapshots.directory to a directory on another disk");
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.snapshots;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -215,7 +216,7 @@ public class SnapshotEndpointsTest {
     assertEquals(200, put("/v1/snapshot", archive).statusCode());
     for (CompletableFuture<HttpResponse<String>> each : waiting) {
       HttpResponse<String> answered = each.get(50, TimeUnit.SECONDS);
-      assertTrue(answered.body().contains(id), answered.body());
+      assertContains(answered.body(), id);
       assertEquals(api.catalog.published().snapshot().index(), index(answered));
     }
     assertTrue(api.get("/v1/kv/lock").body().contains(id));

@@ -1,5 +1,6 @@
 package io.discovery.snapshots;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -163,7 +164,7 @@ class SnapshotVerbsTest extends FakeAgent {
     assertEquals(1, ask("save", file("none").resolve("backup.snap").toString()));
     assertTrue(
         err.toString().startsWith("Error writing unverified snapshot file: "), err::toString);
-    assertTrue(err.toString().contains("no such file or directory"), err::toString);
+    assertContains(err.toString(), "no such file or directory");
   }
 
   @Test
@@ -197,7 +198,7 @@ class SnapshotVerbsTest extends FakeAgent {
     Files.writeString(file("text"), "hello");
     assertEquals(1, run("snapshot", "inspect", file("text").toString()));
     assertTrue(err.toString().startsWith("Error verifying snapshot: failed to "), err::toString);
-    assertTrue(err.toString().contains(file("text").toString()), err::toString);
+    assertContains(err.toString(), file("text").toString());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.snapshots;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -128,12 +129,13 @@ class StoredSnapshotEndpointsTest {
         };
     String list = api.get("/v1/snapshot/list").body();
     assertTrue(list.startsWith("[{\"Server\":\"" + RunningApi.NODE + "\",\"Trouble\":\"\""), list);
-    assertTrue(list.contains("\"Name\":\"" + NAME + "\",\"Time\":\"2027-01-15T08:00:00Z\""), list);
-    assertTrue(list.contains("\"Index\":4"), list);
-    assertTrue(list.contains("\"Current\":true,\"Verified\":true"), list);
-    assertTrue(list.contains("{\"Server\":\"server2\",\"Trouble\":\"\",\"Snapshots\":[]}"), list);
-    assertTrue(
-        list.contains("\"Server\":\"server3\",\"Trouble\":\"its snapshots are unknown"), list);
+    assertContains(
+        list,
+        "\"Name\":\"" + NAME + "\",\"Time\":\"2027-01-15T08:00:00Z\"",
+        "\"Index\":4",
+        "\"Current\":true,\"Verified\":true",
+        "{\"Server\":\"server2\",\"Trouble\":\"\",\"Snapshots\":[]}",
+        "\"Server\":\"server3\",\"Trouble\":\"its snapshots are unknown");
     assertEquals(List.of("10.0.0.2:8300 /v1/snapshot/list?local"), requests);
   }
 
@@ -174,7 +176,7 @@ class StoredSnapshotEndpointsTest {
     api.catalog.lead("");
     var _ = opened.getFirst().run();
     String why = api.get("/v1/agent/why/consul").body();
-    assertTrue(why.contains("snapshots are paused: this server has no leader"), why);
+    assertContains(why, "snapshots are paused: this server has no leader");
     assertFalse(api.get("/v1/agent/why/web").body().contains("snapshot"));
   }
 
@@ -182,10 +184,10 @@ class StoredSnapshotEndpointsTest {
   void anUnknownSnapshotIsRefusedWithARemedy() {
     HttpResponse<String> refused = api.put("/v1/snapshot/restore/" + NAME, "");
     assertEquals(404, refused.statusCode());
-    assertTrue(
-        refused.body().contains("list the snapshots with \"discovery snapshot list\""),
-        refused.body());
-    assertTrue(refused.body().contains("server2 does not answer: no answer"), refused.body());
+    assertContains(
+        refused.body(),
+        "list the snapshots with \"discovery snapshot list\"",
+        "server2 does not answer: no answer");
     assertEquals(404, api.put("/v1/snapshot/restore/node-id?local", "").statusCode());
   }
 }

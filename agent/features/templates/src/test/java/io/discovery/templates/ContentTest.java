@@ -1,7 +1,7 @@
 package io.discovery.templates;
 
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
@@ -201,7 +201,7 @@ class ContentTest {
   void failsAndQuotesNoValue(String source, String content, String reason) throws IOException {
     VerbRun run = render(source, content);
     run.fails(1, reason);
-    assertFalse(run.err().contains("s3cr3t"), run::err);
+    assertLacks(run.err(), "s3cr3t");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.templates;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -83,8 +84,7 @@ class FormatTest {
   @Test
   void haproxyStartsAlthoughAHostNameDoesNotResolve() {
     String server = lines("haproxy_backend", "", at("db.example.lan", 80)).getLast();
-    assertTrue(
-        server.contains("db.example.lan:80") && server.contains("init-addr libc,none"), server);
+    assertContains(server, "db.example.lan:80", "init-addr libc,none");
   }
 
   /** nginx refuses an upstream without a server, and the weight 0. */
@@ -155,7 +155,7 @@ class FormatTest {
         render("prometheus", "", member(emoji + Character.toString(0x7f), "id", "192.0.2.1", 80, 1))
             .text();
 
-    assertTrue(text.contains(emoji + "\\u007f"), text);
+    assertContains(text, emoji + "\\u007f");
   }
 
   record Target(List<String> targets, Map<String, String> labels) implements Json.ExactNames {}

@@ -1,8 +1,8 @@
 package io.discovery.templates;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.json.Json;
@@ -84,8 +84,7 @@ class HostNamesTest {
   }
 
   private void assertFileHas(String text) throws IOException {
-    String content = Files.readString(file);
-    assertTrue(content.contains(text), content);
+    assertContains(Files.readString(file), text);
   }
 
   @Test

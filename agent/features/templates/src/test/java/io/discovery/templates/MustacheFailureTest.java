@@ -1,7 +1,7 @@
 package io.discovery.templates;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +33,7 @@ class MustacheFailureTest {
   void aRefusalHasTheReasonButNotTheContent(String content, String reason) {
     String keys = "'path': '/x', 'service': 'a', 'content': '" + content.replace("~", "\\n") + "'";
     String refusal = Declarations.problems(keys).toString();
-    assertTrue(refusal.contains(reason), refusal);
-    assertFalse(refusal.contains("s3cr3t"), refusal);
+    assertContains(refusal, reason);
+    assertLacks(refusal, "s3cr3t");
   }
 }

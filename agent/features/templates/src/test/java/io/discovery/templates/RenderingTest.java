@@ -1,7 +1,8 @@
 package io.discovery.templates;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,7 +57,7 @@ class RenderingTest {
   void anEmptyTagIsRefused() throws DocumentException {
     Problems problems = new Problems("test.json");
     var _ = read("'service': 'web', 'content': '{{}}'", problems);
-    assertTrue(problems.all().toString().contains("a tag is empty"), problems.all()::toString);
+    assertContains(problems.all().toString(), "a tag is empty");
   }
 
   @Test
@@ -102,7 +103,7 @@ class RenderingTest {
 
     String text = render(keys, member("a", "192.0.2.1", 1, HOSTILE)).text();
     assertEquals(render(keys, a).text().lines().count(), text.lines().count());
-    assertFalse(text.contains("\"") || text.contains("x;"), text);
+    assertLacks(text, "\"", "x;");
   }
 
   @ParameterizedTest
@@ -111,7 +112,7 @@ class RenderingTest {
     String text =
         render("'service': 'web', 'format': '" + format + "'", member("a", "192.0.2.1", 1, HOSTILE))
             .text();
-    assertTrue(text.contains(Json.text(HOSTILE)), text);
+    assertContains(text, Json.text(HOSTILE));
     assertEquals(1, Json.readList(text.getBytes(StandardCharsets.UTF_8), Json.Raw.class).size());
   }
 
@@ -140,7 +141,7 @@ class RenderingTest {
     String keys = "'service': 'web', 'content': '" + content + "'";
     Problems problems = new Problems("test.json");
     Template refused = read(keys, problems);
-    assertTrue(problems.all().toString().contains("cannot be rendered"), problems.all()::toString);
+    assertContains(problems.all().toString(), "cannot be rendered");
     Found found = new Found(List.of(member("a", "::1", 1, "w")), List.of(), "");
     assertThrows(
         Rendering.Stuck.class,
@@ -155,7 +156,7 @@ class RenderingTest {
             + "', 'reload': ['x', 's3cr3t']";
     String printed = read(keys, problems).toString() + problems.all();
     assertEquals(2, problems.all().size());
-    assertFalse(printed.contains("s3cr3t"), printed);
+    assertLacks(printed, "s3cr3t");
   }
 
   @Test
@@ -199,6 +200,6 @@ class RenderingTest {
   void aBadDeclarationIsRefusedWithItsKey(String keys, String expected) throws DocumentException {
     Problems problems = new Problems("test.json");
     var _ = read(keys, problems);
-    assertTrue(problems.all().toString().contains(expected), problems.all()::toString);
+    assertContains(problems.all().toString(), expected);
   }
 }

@@ -9,6 +9,7 @@ import io.discovery.api.RunningApi;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.command.VerbRun;
+import io.discovery.fixtures.Await;
 import io.discovery.localstate.intervention.Intervention;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ class TemplateCommandTest {
     register("a", "passing", "");
     agent.registerLocal("{'Name': 'web'}");
     Intervention.Key drain = new Intervention.Key(Intervention.Kind.WEIGHT, "web");
-    FeatureAgent.join(
+    Await.result(
         agent.local().intervene(new Intervention(drain, 0, "", "", 0, Intervention.NO_EXPIRY)));
     assertEquals("a=10;b=2;", render(WEIGHTS).succeeds());
     String all = render(WEIGHTS + ", 'healthy': false").succeeds();

@@ -1,10 +1,10 @@
 package io.discovery.templates;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.templates.Declarations.problems;
 import static io.discovery.templates.Declarations.template;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.document.Problem;
 import java.time.Duration;
@@ -111,8 +111,7 @@ class TemplateKeysTest {
     for (String source : List.of("{}", "{'key': 'k', 'prefix': 'p'}")) {
       String found =
           problems("'path': '/x', 'content': 'x', 'data': {'a': " + source + "}").toString();
-      assertTrue(
-          found.contains("exactly one of these keys: service, query, nodes, key, prefix"), found);
+      assertContains(found, "exactly one of these keys: service, query, nodes, key, prefix");
     }
   }
 

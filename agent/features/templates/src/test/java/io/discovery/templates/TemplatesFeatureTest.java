@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
-import io.discovery.api.Polling;
 import io.discovery.api.RunningApi;
 import io.discovery.command.VerbRun;
+import io.discovery.fixtures.Await;
 import io.discovery.telemetry.metrics.Metric;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class TemplatesFeatureTest {
 
   private void awaitCheck(String statusAndOutput) {
     var _ =
-        Polling.await(
+        Await.value(
             () ->
                 agent.local().view().checks().values().stream()
                     .filter(each -> each.serviceId().equals("discovery-templates"))
@@ -88,7 +88,7 @@ class TemplatesFeatureTest {
     register("a", "192.0.2.1");
     awaitCheck("passing");
     agent.removeFile("web.json");
-    Polling.awaitEquals(Set.<String>of(), () -> agent.local().view().services().keySet());
+    Await.equal(Set.<String>of(), () -> agent.local().view().services().keySet());
   }
 
   /** Puppet writes a changed template's file with this command. */
@@ -100,7 +100,7 @@ class TemplatesFeatureTest {
     agent.put("/v1/kv/db/host", "a");
     agent.put("/v1/kv/dbpassword", "b");
     agent.writeFile("db.json", json);
-    var _ = Polling.await(() -> agent.get("/v1/agent/templates"), it -> it.contains(":db/"));
+    var _ = Await.value(() -> agent.get("/v1/agent/templates"), it -> it.contains(":db/"));
     agent.put("/v1/txn", "[{'KV': {'Verb': 'delete', 'Key': 'db/host'}}]");
     Path file = Files.writeString(other.resolve("db.json"), json.replace('\'', '"'));
     VerbRun.of(new TemplatesFeature(), "template render " + agent.addressOption(), file.toString())

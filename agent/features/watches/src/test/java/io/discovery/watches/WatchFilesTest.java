@@ -1,5 +1,6 @@
 package io.discovery.watches;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -112,8 +113,7 @@ class WatchFilesTest {
             + " not allowed in host names"
       })
   void anInvalidWatchIsRefused(String watch, String why) {
-    String problems = watch("a.json", "{" + watch + "}").toString();
-    assertTrue(problems.contains(why), problems);
+    assertContains(watch("a.json", "{" + watch + "}").toString(), why);
     assertEquals("", watched());
   }
 

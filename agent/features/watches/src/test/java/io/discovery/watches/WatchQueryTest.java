@@ -1,5 +1,6 @@
 package io.discovery.watches;
 
+import static io.discovery.fixtures.Texts.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -7,7 +8,6 @@ import io.discovery.acl.Credential;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.document.secret.Headers;
 import io.discovery.document.url.HttpUrl;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,9 +92,5 @@ class WatchQueryTest {
     assertEquals(
         "683709dd529aafbb",
         new Watch(key, request, Watch.Scope.CLUSTER, new Credential.Token("")).id());
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

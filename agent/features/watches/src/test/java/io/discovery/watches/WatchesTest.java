@@ -1,5 +1,6 @@
 package io.discovery.watches;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,7 +42,7 @@ class WatchesTest {
   @AfterEach
   void end() throws Exception {
     programs.stop().get(50, TimeUnit.SECONDS);
-    vertx.close().toCompletionStage().toCompletableFuture().get(50, TimeUnit.SECONDS);
+    vertx.close().await(50, TimeUnit.SECONDS);
     api.close();
   }
 
@@ -97,8 +98,10 @@ class WatchesTest {
       write("1");
       awaitHandled(2);
       String last = handled().getLast();
-      assertTrue(last.contains("\"Key\":\"app\",\"Flags\":0,\"Value\":\"MQ==\""), last);
-      assertTrue(last.contains("\"ModifyIndex\":" + last.substring(0, last.indexOf(' '))), last);
+      assertContains(
+          last,
+          "\"Key\":\"app\",\"Flags\":0,\"Value\":\"MQ==\"",
+          "\"ModifyIndex\":" + last.substring(0, last.indexOf(' ')));
       // Neither a change of another key nor a reload runs the handler.
       api.put("/v1/kv/other", "1");
       watches.use(List.of(watch(Watch.Scope.AGENT)));
@@ -158,8 +161,7 @@ class WatchesTest {
       try (Socket next = receivers.accept()) {
         String request = new String(next.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(request.startsWith("POST / HTTP/1.1\r\n"), request);
-        assertTrue(request.contains("\r\nX-Consul-Index: "), request);
-        assertTrue(request.contains("\"Value\":\"MQ==\""), request);
+        assertContains(request, "\r\nX-Consul-Index: ", "\"Value\":\"MQ==\"");
       }
     }
   }

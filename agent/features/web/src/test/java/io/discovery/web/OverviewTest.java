@@ -1,5 +1,6 @@
 package io.discovery.web;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** {@code /v1/overview}, and the times and rates that a server records. */
@@ -21,13 +22,9 @@ class OverviewTest {
   private static final Pattern ENTRY =
       Pattern.compile("(?:node\",|service\",|\\{)\"Name\":\"([^\"]*)\",\"Status\":\"(\\w+)\"");
 
+  @AutoClose
   private final RunningApi api =
       new RunningApi(RunningApi.ACCESS, (parts, _) -> List.of(new WebFeature.Page(parts)));
-
-  @AfterEach
-  void close() {
-    api.close();
-  }
 
   /** Registers an instance with a check; without a service, a check of the node. */
   private void set(String node, String service, String status) {
@@ -82,8 +79,7 @@ class OverviewTest {
     assertEquals(List.of("b passing"), listed("/nodes?only=unchecked"));
     assertEquals(List.of("c passing"), listed("/nodes?only=empty"));
     String body = api.get("/v1/overview/services?only=failing").body();
-    assertTrue(
-        body.contains("{\"failing\":1,\"maintenance\":1,\"single\":3,\"unchecked\":1}"), body);
+    assertContains(body, "{\"failing\":1,\"maintenance\":1,\"single\":3,\"unchecked\":1}");
     assertEquals(400, api.get("/v1/overview/nodes?only=single").statusCode());
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.web;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +20,7 @@ import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
 import io.discovery.command.VerbRun;
+import io.discovery.fixtures.Await;
 import io.discovery.notify.part.AlertCommands;
 import io.discovery.notify.part.AlertPart;
 import io.discovery.notify.part.AlertState;
@@ -32,6 +34,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,16 +42,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The list of problems, as {@code discovery status} prints it. */
 class StatusTest {
+  @AutoClose
   private final RunningApi api =
       new RunningApi(RunningApi.ACCESS, (parts, _) -> List.of(new WebFeature.Page(parts)));
 
   StatusTest() {
     api.catalog.add(List.of(new AlertPart(), new RollingPart()));
-  }
-
-  @AfterEach
-  void close() {
-    api.close();
   }
 
   /** The first letter of a node is its rack. */
@@ -103,7 +102,7 @@ class StatusTest {
   }
 
   private static void assertHas(String text, String part) {
-    assertTrue(text.contains(part), text);
+    assertContains(text, part);
   }
 
   @Test
@@ -335,10 +334,10 @@ class StatusTest {
       agent.put(
           "/v1/catalog/register",
           "{'Node': 'a', 'Address': '192.0.2.1', 'Service': {'Service': 'vault'}}");
-      FeatureAgent.join(
+      Await.result(
           agent.api.catalog.submit(
               new ExpectedCommands.Declare("a", List.of("vault"), /* autoscaled= */ false)));
-      FeatureAgent.join(agent.api.catalog.submit(new Command.DeregisterNode("a")));
+      Await.result(agent.api.catalog.submit(new Command.DeregisterNode("a")));
       String nodes = "node_prefix '' { policy = 'read' } ";
       String all = agent.token(nodes + "service_prefix '' { policy = 'read' }");
       assertHas(status(2, agent.addressOption(), "-token=" + all), "vault is down");

@@ -15,7 +15,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,13 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WebPageTest {
   private static final Path SOURCES = Path.of("src/main/resources/io/discovery/web/page");
 
+  @AutoClose
   private final RunningApi api =
       new RunningApi(RunningApi.ACCESS, (parts, _) -> List.of(new WebFeature.Page(parts)));
-
-  @AfterEach
-  void close() {
-    api.close();
-  }
 
   @Test
   void everyFileIsServedWithThePolicyAndMakesNoMarkupOfText() throws IOException {

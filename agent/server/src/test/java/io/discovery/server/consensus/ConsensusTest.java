@@ -1,11 +1,13 @@
 package io.discovery.server.consensus;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.discovery.fixtures.Await;
 import io.discovery.raft.Outcome;
 import io.discovery.raft.log.LogCorruption;
 import io.discovery.raft.log.ServerIdentity;
@@ -19,7 +21,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,13 +43,9 @@ class ConsensusTest {
     return consensus.propose(word.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static <T> T await(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
-  }
-
   private static ProposalResult.Applied<String> applied(
       CompletionStage<ProposalResult<String>> stage) {
-    ProposalResult<String> answer = await(stage);
+    ProposalResult<String> answer = Await.result(stage);
     if (answer instanceof ProposalResult.Applied<String> yes) {
       return yes;
     }
@@ -56,7 +53,7 @@ class ConsensusTest {
   }
 
   private static Outcome.Failure failure(CompletionStage<ProposalResult<String>> stage) {
-    return switch (await(stage)) {
+    return switch (Await.result(stage)) {
       case ProposalResult.Applied<String> yes -> fail("applied: " + yes);
       case ProposalResult.Failed<String> no -> no.why();
     };
@@ -68,7 +65,7 @@ class ConsensusTest {
     try (Consensus<String> consensus = open(words)) {
       CompletionStage<String> seen =
           propose(consensus, "hello").thenApply(_ -> String.join(" ", words.publishedWords()));
-      assertEquals("hello", await(seen));
+      assertEquals("hello", Await.result(seen));
       ProposalResult.Applied<String> second = applied(propose(consensus, "world"));
       assertEquals("applied world", second.result());
       assertEquals(words.published.get(second.index()), "world");
@@ -156,7 +153,7 @@ class ConsensusTest {
   void aDirectoryIsUsedByOneProcessAtATime() throws IOException {
     try (Consensus<String> _ = open(new WordStateMachine())) {
       IOException e = assertThrows(IOException.class, () -> open(new WordStateMachine()));
-      assertTrue(String.valueOf(e.getMessage()).contains("is in use by"), e.toString());
+      assertContains(e.getMessage(), "is in use by");
     }
     open(new WordStateMachine()).close();
   }
@@ -187,7 +184,7 @@ class ConsensusTest {
     Consensus<String> consensus =
         Consensus.open(directory, newIdentity(), new WordStateMachine(), stopped::complete);
     assertInstanceOf(Outcome.Indeterminate.class, failure(propose(consensus, "unknown")));
-    assertTrue(await(stopped).contains("a command of a newer version"));
+    assertTrue(Await.result(stopped).contains("a command of a newer version"));
     consensus.close();
     IOException e = assertThrows(IOException.class, () -> open(new WordStateMachine()));
     assertTrue(

@@ -1,13 +1,12 @@
 package io.discovery.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.apply.StateSizeLimit;
+import io.discovery.fixtures.Await;
 import io.discovery.raft.RaftCore;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.log.ServerIdentity;
@@ -17,20 +16,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.UUID;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RefusedCommandsTest {
   private static CommandFailure refused(ReplicatedCatalog catalog, byte[] value) {
-    var submitted =
-        catalog
-            .submit(new Command.KvPut("k", value, 0, OptionalLong.empty()))
-            .toCompletableFuture()
-            .orTimeout(30, TimeUnit.SECONDS);
-    CompletionException thrown = assertThrows(CompletionException.class, submitted::join);
-    return assertInstanceOf(CommandFailure.class, thrown.getCause());
+    Command put = new Command.KvPut("k", value, 0, OptionalLong.empty());
+    return Await.failure(CommandFailure.class, catalog.submit(put));
   }
 
   private static void open(ReplicatedCatalog catalog, Path directory) throws IOException {

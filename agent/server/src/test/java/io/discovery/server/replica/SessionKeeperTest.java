@@ -2,7 +2,6 @@ package io.discovery.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -13,6 +12,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.catalog.values.Versioned;
+import io.discovery.fixtures.Await;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
@@ -24,9 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,16 +69,12 @@ class SessionKeeperTest {
 
   @AfterEach
   void stop() {
-    get(keeper.stop());
+    Await.result(keeper.stop());
     catalog.close();
   }
 
-  private static <T> T get(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
-  }
-
   private void submit(Command command) {
-    assertInstanceOf(Command.Result.Done.class, get(catalog.submit(command)).result());
+    assertInstanceOf(Command.Result.Done.class, Await.result(catalog.submit(command)).result());
   }
 
   private void create(String id, Duration ttl) {
@@ -103,7 +97,7 @@ class SessionKeeperTest {
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
     long created = catalog.published().snapshot().sessions().get(id).orElseThrow().modifyIndex();
     var _ = catalog.watch(new Topic.OfSession(id), created, () -> ended.complete(true));
-    assertTrue(get(ended));
+    assertTrue(Await.result(ended));
     assertTrue(catalog.published().snapshot().sessions().get(id).isEmpty());
   }
 
@@ -116,15 +110,15 @@ class SessionKeeperTest {
   @Test
   void aRenewalIsAnsweredWithTheSession() {
     create("s", Duration.ofHours(1));
-    Versioned<Session> renewed = get(keeper.renew("s")).orElseThrow();
+    Versioned<Session> renewed = Await.result(keeper.renew("s")).orElseThrow();
     assertEquals("s", renewed.value().id());
-    assertEquals(Optional.empty(), get(keeper.renew("none")));
+    assertEquals(Optional.empty(), Await.result(keeper.renew("none")));
   }
 
   @Test
   void sessionsExpireAfterARestart() throws IOException {
     create("s", Duration.ofSeconds(1));
-    get(keeper.stop());
+    Await.result(keeper.stop());
     catalog.close();
     catalog = open();
     keeper = keeper();
@@ -147,13 +141,11 @@ class SessionKeeperTest {
   @Test
   void renewalsAfterTheStopFailAtOnce() {
     create("s", Duration.ofHours(1));
-    get(keeper.stop());
+    Await.result(keeper.stop());
     assertEquals(CommandFailure.Kind.NO_LEADER, failure(keeper.renew("s")));
   }
 
   private static CommandFailure.Kind failure(CompletionStage<?> stage) {
-    CompletableFuture<?> ended = stage.toCompletableFuture().orTimeout(30, TimeUnit.SECONDS);
-    CompletionException thrown = assertThrows(CompletionException.class, ended::join);
-    return assertInstanceOf(CommandFailure.class, thrown.getCause()).kind();
+    return Await.failure(CommandFailure.class, stage).kind();
   }
 }

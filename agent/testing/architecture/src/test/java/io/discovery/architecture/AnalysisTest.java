@@ -1,7 +1,7 @@
 package io.discovery.architecture;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.io.IOException;
@@ -82,9 +82,7 @@ class AnalysisTest {
           }
         }
         """);
-    String found = String.join("\n", warnings(List.of(planted)));
-    assertTrue(found.contains("[DeadException]"), found);
-    assertTrue(found.contains("[NullAway]"), found);
+    assertContains(String.join("\n", warnings(List.of(planted))), "[DeadException]", "[NullAway]");
   }
 
   private static List<String> warnings(List<Path> files) throws IOException {

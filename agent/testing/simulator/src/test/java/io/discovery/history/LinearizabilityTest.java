@@ -1,5 +1,6 @@
 package io.discovery.history;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -102,8 +103,7 @@ class LinearizabilityTest {
     Verdict verdict = Linearizability.check(history("w1@0-1 w2@2-3 r1@4-5"));
     String why = assertInstanceOf(Verdict.NotLinearizable.class, verdict).why();
     assertTrue(why.startsWith("2 of 3 operations explained"), why);
-    assertTrue(why.contains("the value is 2 then"), why);
-    assertTrue(why.contains("Value[value=1]"), why);
+    assertContains(why, "the value is 2 then", "Value[value=1]");
   }
 
   @Test

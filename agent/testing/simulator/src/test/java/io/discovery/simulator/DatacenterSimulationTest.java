@@ -1,5 +1,6 @@
 package io.discovery.simulator;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.fixtures.Seeds;
@@ -56,6 +57,6 @@ class DatacenterSimulationTest {
   void aPlantedBugIsFound(DatacenterRun.Bug bug) {
     String found = new Seeds(1, MAX_SEARCH).detect(bug, seed -> DatacenterRun.run(seed, bug));
     String expected = bug == DatacenterRun.Bug.REPEATS_WRITES ? "write " : "older than the stated";
-    assertTrue(found.contains(expected), found);
+    assertContains(found, expected);
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.simulator;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -127,7 +128,7 @@ class PlantedBugTest {
     }
     for (String part :
         List.of("seed " + seed + ": ", simulation.replay(seed), "the end of the trace:")) {
-      assertTrue(message.contains(part), message);
+      assertContains(message, part);
     }
     assertTrue(message.endsWith(message.lines().findFirst().orElse("").split(": ", 2)[1]), message);
   }

@@ -1,7 +1,7 @@
 package io.discovery.telemetry.log;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.logging.Level;
@@ -31,6 +31,6 @@ class JsonLogFormatTest {
     event.setThrown(new IllegalStateException("why"));
     String line = new JsonLogFormat().format(event);
     assertEquals(1, line.lines().count());
-    assertTrue(line.contains("\"@trace\":\"java.lang.IllegalStateException: why\\u000a"), line);
+    assertContains(line, "\"@trace\":\"java.lang.IllegalStateException: why\\u000a");
   }
 }

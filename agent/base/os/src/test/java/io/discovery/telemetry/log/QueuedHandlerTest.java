@@ -1,5 +1,6 @@
 package io.discovery.telemetry.log;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -72,7 +73,7 @@ class QueuedHandlerTest {
     assertTrue(lines.getFirst().contains("line 0 "));
     assertEquals(
         count - handler.dropped(), lines.stream().filter(it -> it.contains("xxx")).count());
-    assertTrue(lines.getLast().contains("log lines dropped count="), lines.getLast());
+    assertContains(lines.getLast(), "log lines dropped count=");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.catalog.apply;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -33,8 +34,10 @@ class FeatureLevelTest {
     String why =
         String.valueOf(
             assertThrows(IllegalStateException.class, () -> apply(before, 2)).getMessage());
-    assertTrue(why.contains("entry 2 needs feature level 1, but the cluster is at level 0"), why);
-    assertTrue(why.contains("run the same version of discovery on all servers"), why);
+    assertContains(
+        why,
+        "entry 2 needs feature level 1, but the cluster is at level 0",
+        "run the same version of discovery on all servers");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.catalog.apply;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -169,9 +170,7 @@ class RestoreTest {
     List<Command> commands = RestoreSource.commands(newer, SMALL);
     history.apply(commands.getFirst());
     String why = refusal(commands.get(1));
-    assertTrue(
-        why.contains("feature level 99, but this cluster is at level " + FeatureLevel.SUPPORTED),
-        why);
+    assertContains(why, "feature level 99, but this cluster is at level " + FeatureLevel.SUPPORTED);
     assertNull(history.now().restoring());
   }
 
@@ -264,8 +263,7 @@ class RestoreTest {
     ApplyResult end = history.apply(new Command.RestoreEnd(RestoreSource.ID, 1, digest));
     Command.Result result =
         part.result() instanceof Command.Result.Refused ? part.result() : end.result();
-    String why = assertInstanceOf(Command.Result.Refused.class, result).why();
-    assertTrue(why.contains(words), why);
+    assertContains(assertInstanceOf(Command.Result.Refused.class, result).why(), words);
     assertNull(history.now().restoring());
   }
 
@@ -296,8 +294,7 @@ class RestoreTest {
     history.apply(commands.get(0));
     history.apply(commands.get(1));
     history.apply(new Command.RestoreBegin("another"));
-    String why = refusal(commands.get(2));
-    assertTrue(why.contains("or a newer one has begun"), why);
+    assertContains(refusal(commands.get(2)), "or a newer one has begun");
     assertTrue(refusal(commands.getLast()).contains("or a newer one has begun"));
     PendingRestore restoring = history.now().restoring();
     assertNotNull(restoring);

@@ -1,5 +1,6 @@
 package io.discovery.catalog.apply;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -139,7 +140,7 @@ class StateSizeLimitTest {
     assertNull(restoreRefusal(heap, heap, heap / 8), "to reduce the state");
     for (long present : List.of(0L, withReserve)) {
       String refusal = String.valueOf(restoreRefusal(heap, present, heap * 6 / 10));
-      assertTrue(refusal.contains("raise -Xmx in DISCOVERY_JAVA_OPTS on all servers"), refusal);
+      assertContains(refusal, "raise -Xmx in DISCOVERY_JAVA_OPTS on all servers");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.catalog.change;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -43,7 +44,7 @@ class AclChangeTest {
     String found =
         assertInstanceOf(Command.Result.Refused.class, AclChange.apply(state, command).result())
             .why();
-    assertTrue(found.contains(why), found);
+    assertContains(found, why);
   }
 
   private static Command.Acl token(String id, String secret) {

@@ -1,5 +1,6 @@
 package io.discovery.catalog.change;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -63,8 +64,7 @@ class AclTest {
 
   private void refused(Command command, String why) {
     AclState before = acl();
-    String found = assertInstanceOf(Command.Result.Refused.class, apply(command)).why();
-    assertTrue(found.contains(why), found);
+    assertContains(assertInstanceOf(Command.Result.Refused.class, apply(command)).why(), why);
     assertSame(before, acl());
   }
 
@@ -188,7 +188,7 @@ class AclTest {
         new Command.TokenCreate(token("t", AclGrants.ofPolicies(AclPolicy.READ_ONLY_ID), 1, 0));
     ApplyResult mixed = Apply.apply(Apply.configured(Snapshot.EMPTY, 1, 8), 2, 1, link);
     String why = assertInstanceOf(Command.Result.Refused.class, mixed.result()).why();
-    assertTrue(why.contains("upgrade all servers"), why);
+    assertContains(why, "upgrade all servers");
     Snapshot upgraded = Apply.configured(History.readBack(mixed.next()), 3, 9);
     assertEquals(Command.Result.DONE, Apply.apply(upgraded, 4, 2, link).result());
   }

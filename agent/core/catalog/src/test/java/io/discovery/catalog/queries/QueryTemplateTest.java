@@ -1,5 +1,6 @@
 package io.discovery.catalog.queries;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -43,7 +44,7 @@ class QueryTemplateTest {
   })
   void otherExpressionsAreRefused(String text, String words) {
     String why = assertThrows(QueryTemplate.Invalid.class, () -> GEO.interpolate(text)).toString();
-    assertTrue(why.contains(words), why);
+    assertContains(why, words);
   }
 
   @ParameterizedTest
@@ -65,7 +66,7 @@ class QueryTemplateTest {
     QueryTemplate template = new QueryTemplate(true, regexp, false);
     String why =
         assertThrows(QueryTemplate.Invalid.class, () -> template.variables("", "")).toString();
-    assertTrue(why.contains("repetitions"), why);
+    assertContains(why, "repetitions");
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static io.discovery.catalog.History.check;
 import static io.discovery.catalog.History.node;
 import static io.discovery.catalog.History.register;
 import static io.discovery.catalog.History.session;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -91,7 +92,7 @@ class SessionsTest {
   void aSessionNeedsARegisteredNode() {
     String why = refusal(create(session("s", "n9")));
     assertTrue(why.startsWith("Missing node registration"), why);
-    assertTrue(why.contains("\"n9\""), why);
+    assertContains(why, "\"n9\"");
   }
 
   @Test
@@ -117,7 +118,7 @@ class SessionsTest {
       history.apply(create(session("s" + i, "n1")));
     }
     String why = refusal(create(session("one more", "n1")));
-    assertTrue(why.contains("too many sessions: " + Sessions.MAX_SESSIONS), why);
+    assertContains(why, "too many sessions: " + Sessions.MAX_SESSIONS);
     history.apply(new Command.SessionDestroy("s7"));
     history.apply(create(session("one more", "n1")));
     assertTrue(exists("one more"));

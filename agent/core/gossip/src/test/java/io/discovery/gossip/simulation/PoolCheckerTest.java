@@ -1,9 +1,9 @@
 package io.discovery.gossip.simulation;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.gossip.Member;
 import io.discovery.gossip.Member.Status;
@@ -147,6 +147,6 @@ class PoolCheckerTest {
 
   private void assertFailureRefused(Machine at, String why) {
     Violation violation = assertThrows(Violation.class, () -> report(at, Change.FAILED));
-    assertTrue(String.valueOf(violation.getMessage()).contains(why), violation.getMessage());
+    assertContains(violation.getMessage(), why);
   }
 }

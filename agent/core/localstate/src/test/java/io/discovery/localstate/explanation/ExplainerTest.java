@@ -1,5 +1,6 @@
 package io.discovery.localstate.explanation;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.localstate.explanation.ExplanationFixture.check;
 import static io.discovery.localstate.explanation.ExplanationFixture.ofNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -188,7 +189,7 @@ class ExplainerTest {
     assertEquals(1, explanation.chains().size(), explanation::toString);
     ExplanationStep cause = explanation.chains().getFirst().cause().orElseThrow();
     assertTrue(cause.text().startsWith(why), cause::text);
-    assertTrue(cause.remedy().contains(remedy), cause::remedy);
+    assertContains(cause.remedy(), remedy);
     assertTrue(!explanation.answered());
   }
 
@@ -211,7 +212,7 @@ class ExplainerTest {
     Explanation explanation = fixture().services("web", "db").node("there").explain(question);
     ExplanationStep step = explanation.steps().getFirst();
     assertEquals(why, step.text());
-    assertTrue(step.remedy().contains(remedy), step::remedy);
+    assertContains(step.remedy(), remedy);
     assertEquals(List.of(), explanation.chains());
   }
 
@@ -261,7 +262,7 @@ class ExplainerTest {
             .registered("here", WEB, failing)
             .declared(WEB, SyncStatus.REGISTERED, "", failing);
     ExplanationStep cause = fixture.explain(ASKED).chains().getFirst().cause().orElseThrow();
-    assertTrue(cause.text().contains(text), cause::text);
+    assertContains(cause.text(), text);
     assertEquals(since, cause.since());
   }
 

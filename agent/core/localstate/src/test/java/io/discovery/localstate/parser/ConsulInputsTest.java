@@ -1,7 +1,7 @@
 package io.discovery.localstate.parser;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.registry.ServiceAddress;
 import io.discovery.localstate.definition.CheckDefinition;
@@ -104,7 +104,7 @@ class ConsulInputsTest {
       })
   void whatAsksForAServiceMeshIsRefused(String member) {
     String result = parse("{'Name': 'web', " + member + "}").toString();
-    assertTrue(result.contains("service mesh is not supported"), result);
+    assertContains(result, "service mesh is not supported");
   }
 
   @Test
@@ -117,8 +117,7 @@ class ConsulInputsTest {
   void aSecondSpellingMayBeEmptyOrEqual() {
     assertEquals("c", check("'ID': '', 'CheckID': 'c', 'TTL': '5s'").id());
     assertEquals("c", check("'ID': 'c', 'CheckID': '', 'TTL': '5s', 'ttl': '5s'").id());
-    String result = parse("{'Name': 'a', 'name': 'b'}").toString();
-    assertTrue(result.contains("the same key as Name"), result);
+    assertContains(parse("{'Name': 'a', 'name': 'b'}").toString(), "the same key as Name");
   }
 
   @Test
@@ -169,7 +168,7 @@ class ConsulInputsTest {
     ParseResult<ServiceDefinition> result =
         parse("{'Name': 'web', 'Check': {" + member + ", " + kind + "}}");
     assertEquals(List.of(check(kind)), value(result).checks());
-    assertTrue(result.toString().contains(notice), result::toString);
+    assertContains(result.toString(), notice);
   }
 
   @Test
@@ -177,7 +176,7 @@ class ConsulInputsTest {
     assertEquals("alive ", check("'Name': 'alive ', 'TTL': '5s'").name());
     String result =
         DefinitionParser.check("body", bytes("{'Name': 'c ', 'TTL': 5}"), false).toString();
-    assertTrue(result.contains("ends with whitespace"), result);
+    assertContains(result, "ends with whitespace");
   }
 
   @Test

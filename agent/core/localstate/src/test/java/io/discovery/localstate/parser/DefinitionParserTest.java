@@ -1,9 +1,10 @@
 package io.discovery.localstate.parser;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
@@ -354,10 +355,6 @@ class DefinitionParserTest {
     return DefinitionParser.file("f", bytes(json), CONFIG_KEYS);
   }
 
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
-  }
-
   private static <T> ParseResult.Accepted<T> accept(ParseResult<T> parsed) {
     if (parsed instanceof ParseResult.Refused<T> refused) {
       throw new AssertionError(refused.problems().toString());
@@ -388,7 +385,7 @@ class DefinitionParserTest {
               byte[] json = bytes("{\"service\": {\"name\": \"" + name + "\"}}");
               String notices =
                   accept(DefinitionParser.file("f", json, List.of())).notices().toString();
-              assertTrue(notices.contains(text), notices);
+              assertContains(notices, text);
             });
   }
 }

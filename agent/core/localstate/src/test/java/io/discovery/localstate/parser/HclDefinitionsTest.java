@@ -1,5 +1,6 @@
 package io.discovery.localstate.parser;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,7 +33,7 @@ class HclDefinitionsTest {
   @Test
   void aMisspeltKeyInHclHasItsLineAndASuggestion() {
     String result = parse("service {\n  name = \"web\"\n  prot = 80\n}").toString();
-    assertTrue(result.contains("a.hcl:3:3: service.prot") && result.contains("mean port?"), result);
+    assertContains(result, "a.hcl:3:3: service.prot", "mean port?");
   }
 
   @Test

@@ -1,11 +1,11 @@
 package io.discovery.localstate.parser;
 
+import static io.discovery.fixtures.Texts.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.Declared;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -272,10 +272,6 @@ class RefusedDefinitionsTest {
 
   private static ParseResult<Declared> parse(String json) {
     return DefinitionParser.file("f", bytes(json), CONFIG_KEYS);
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   @SuppressWarnings("unchecked")

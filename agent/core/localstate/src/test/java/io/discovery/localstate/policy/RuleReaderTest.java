@@ -1,7 +1,7 @@
 package io.discovery.localstate.policy;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclState;
@@ -22,7 +22,7 @@ class RuleReaderTest {
   private static void assertRefused(String text, String message) {
     Problems problems = new Problems("f");
     RuleReader.read(text, problems);
-    assertTrue(problems.all().toString().contains(message), problems.all().toString());
+    assertContains(problems.all().toString(), message);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.localstate.query;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,8 +49,7 @@ class QueryReaderTest {
   private static void assertFileRefused(String hcl, String words) throws DocumentException {
     Fields fields = fields(hcl);
     var _ = QueryReader.ofFile(fields);
-    String problems = fields.problems().all().toString();
-    assertTrue(problems.contains(words), problems);
+    assertContains(fields.problems().all().toString(), words);
   }
 
   @Test

@@ -1,7 +1,8 @@
 package io.discovery.raft.bootstrap;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -140,7 +141,7 @@ class BootstrapTest {
     assertEquals("", output.waiting());
     assertTrue(output.wakeAt() > 40 * SECOND && output.wakeAt() < 80 * SECOND, "polls rarely");
     output = server.step(output.wakeAt(), new Input.TimePassed());
-    assertTrue(output.waiting().contains("p2:1 belongs to cluster " + other), output.waiting());
+    assertContains(output.waiting(), "p2:1 belongs to cluster " + other);
     assertEquals("", server.statusText());
   }
 
@@ -199,8 +200,7 @@ class BootstrapTest {
     for (int second = 0; second < 60; second++) {
       assertNull(server.step(second * SECOND, new Input.Queried(same)).persist());
     }
-    assertTrue(
-        server.statusText().contains("waits to join an existing cluster"), server.statusText());
+    assertContains(server.statusText(), "waits to join an existing cluster");
     PeerStatus proposer = peerStatus(A, null, plan(A, 1, "self:1"));
     assertNull(stored(server.step(60 * SECOND, new Input.Queried(proposer))).promise());
     var _ = server.step(61 * SECOND, new Input.Persisted());
@@ -212,8 +212,8 @@ class BootstrapTest {
     Bootstrap server = server(BootstrapState.fresh(SELF), 2, "localhost:1");
     PeerStatus own = server.step(0, new Input.TimePassed()).queries().getFirst().peerStatus();
     var _ = server.step(1, new Input.Answered("localhost:1", own));
-    assertTrue(server.statusText().contains("tried no server"), server.statusText());
-    assertFalse(server.statusText().contains("copied"), server.statusText());
+    assertContains(server.statusText(), "tried no server");
+    assertLacks(server.statusText(), "copied");
   }
 
   @Test
@@ -240,7 +240,7 @@ class BootstrapTest {
     Bootstrap server = server(memory, 2);
     Output output = server.step(0, new Input.Queried(peerStatus(A, null, plan(A, 1, "self:1"))));
     assertNull(output.persist());
-    assertTrue(server.statusText().contains("cannot store more refusals"), server.statusText());
+    assertContains(server.statusText(), "cannot store more refusals");
   }
 
   @Test

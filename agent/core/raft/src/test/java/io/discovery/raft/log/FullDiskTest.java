@@ -1,5 +1,6 @@
 package io.discovery.raft.log;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -71,7 +72,7 @@ class FullDiskTest {
       answer = next(log, acknowledged);
     }
     Input.NotPersisted refused = assertInstanceOf(Input.NotPersisted.class, answer);
-    assertTrue(refused.why().contains("no disk space"), refused.why());
+    assertContains(refused.why(), "no disk space");
     assertTrue(acknowledged > 10, "acknowledged: " + acknowledged);
     log.writer.probe();
     log.expect(new Input.StorageProbed(false));

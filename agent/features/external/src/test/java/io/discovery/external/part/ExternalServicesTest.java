@@ -1,5 +1,6 @@
 package io.discovery.external.part;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +16,7 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.external.part.ExternalCommands;
 import io.discovery.external.part.ExternalCommands.Assignment;
 import io.discovery.external.part.ExternalCommands.Finding;
 import java.util.List;
@@ -281,7 +283,7 @@ class ExternalServicesTest {
     assertEquals(Command.Result.DONE, apply(new Command.DeregisterCheck("db1", "o")));
     assertEquals(Command.Result.DONE, apply(new Command.DeregisterService("db1", "own")));
     String refusal = apply(History.register("db1", Service.of("db", "db", 2))).toString();
-    assertTrue(refusal.contains("db1/db") && refusal.contains("db.json on s1"), refusal);
+    assertContains(refusal, "db1/db", "db.json on s1");
     assertEquals(List.of(1), ports());
   }
 
@@ -332,7 +334,7 @@ class ExternalServicesTest {
     declare("s1", service("db1", 2));
     report("s2", CheckStatus.PASSING);
     String output = Objects.requireNonNull(node().checks().get("c")).value().output();
-    assertTrue(output.contains("s2 does not confirm"), output);
+    assertContains(output, "s2 does not confirm");
     declare("s1", service("db1", 3));
     report("s2", CheckStatus.CRITICAL);
     assertEquals(CheckStatus.PASSING, status());

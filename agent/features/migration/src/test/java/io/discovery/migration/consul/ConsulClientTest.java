@@ -1,5 +1,6 @@
 package io.discovery.migration.consul;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -64,7 +65,7 @@ class ConsulClientTest {
   void aRefusalIsShortenedAndHasARemedy() {
     consul.answer("/v1/x", 403, "Permission denied " + "x".repeat(10_000));
     String message = failure("");
-    assertTrue(message.contains("status 403") && message.contains("give a token"), message);
+    assertContains(message, "status 403", "give a token");
     assertTrue(message.length() < 400, message);
   }
 

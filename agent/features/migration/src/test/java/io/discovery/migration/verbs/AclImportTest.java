@@ -1,7 +1,7 @@
 package io.discovery.migration.verbs;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.AclApi;
 import io.discovery.api.RunningApi;
@@ -59,13 +59,11 @@ class AclImportTest {
   void templatedPoliciesAndLinksToTheReadOnlyPolicyAreImportedOnce() {
     try (RunningApi api = AclApi.start()) {
       String first = copy(api);
-      assertTrue(first.contains("policies 1 0 0 0 roles 1 0 0 1 tokens 1 0 0 0"), first);
-      assertTrue(first.contains("is not a template"), first);
+      assertContains(first, "policies 1 0 0 0 roles 1 0 0 1 tokens 1 0 0 0", "is not a template");
       String body = "{\"Node\": \"a\", \"Address\": \"::1\", \"Service\": {\"Service\": \"web\"}}";
       assertEquals(200, api.put("/v1/catalog/register?token=" + SECRET, body).statusCode());
       assertEquals(200, api.get("/v1/acl/roles?token=" + SECRET).statusCode());
-      String second = copy(api);
-      assertTrue(second.contains("policies 0 0 1 0 roles 0 0 1 1 tokens 0 0 1 0"), second);
+      assertContains(copy(api), "policies 0 0 1 0 roles 0 0 1 1 tokens 0 0 1 0");
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.discovery.migration.verbs;
 
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
@@ -195,7 +195,7 @@ class ImportConsulCommandTest {
         "1 policies: ACLs are off in discovery",
         "1 tokens: ACLs are off in discovery",
         "k8s");
-    assertFalse(run.toString().contains("s3cr3t"), run::toString);
+    assertLacks(run.toString(), "s3cr3t");
   }
 
   @Test

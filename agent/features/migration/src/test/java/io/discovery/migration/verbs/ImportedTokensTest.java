@@ -1,5 +1,7 @@
 package io.discovery.migration.verbs;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -70,15 +72,14 @@ class ImportedTokensTest {
   @CsvSource({"<hidden>, give a management token", "s3cr3t, acl.tokens.initial_management"})
   void aSecretThatIsNoUuidIsRefusedWithARemedy(String secret, String remedy) {
     String report = copy(secret, "'Description': 'ci'");
-    assertTrue(report.contains("tokens 0 0 0 1") && report.contains(remedy), report);
-    assertFalse(report.contains("s3cr3t"), report);
+    assertContains(report, "tokens 0 0 0 1", remedy);
+    assertLacks(report, "s3cr3t");
   }
 
   @Test
   void aManagementTokenThatBothSidesHaveIsNoRefusal() {
     String report = copy(AclApi.ADMIN, "'Description': 'initial'");
-    assertTrue(
-        report.contains("tokens 0 0 0 0") && report.contains("another token in discovery"), report);
+    assertContains(report, "tokens 0 0 0 0", "another token in discovery");
   }
 
   @Test

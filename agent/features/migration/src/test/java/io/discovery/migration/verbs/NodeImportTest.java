@@ -1,7 +1,7 @@
 package io.discovery.migration.verbs;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.RunningApi;
 import io.discovery.api.json.Json;
@@ -47,12 +47,10 @@ class NodeImportTest {
   @Test
   void aCheckWithoutNameAndTypeIsImportedOnce() {
     try (RunningApi api = new RunningApi()) {
-      String first = copy(api);
-      assertTrue(first.contains("nodes 1 0 0 0"), first);
+      assertContains(copy(api), "nodes 1 0 0 0");
       String checks = api.get("/v1/health/node/printer").body();
-      assertTrue(checks.contains("\"CheckID\":\"tcp\",\"Name\":\"\""), checks);
-      String second = copy(api);
-      assertTrue(second.contains("nodes 0 0 1 0"), second);
+      assertContains(checks, "\"CheckID\":\"tcp\",\"Name\":\"\"");
+      assertContains(copy(api), "nodes 0 0 1 0");
     }
   }
 

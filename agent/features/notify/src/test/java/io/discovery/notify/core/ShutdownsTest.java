@@ -1,5 +1,6 @@
 package io.discovery.notify.core;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,8 +33,7 @@ class ShutdownsTest {
     site.expect(5);
     site.shutDown("a");
     site.expect(35, LOST);
-    String text = site.messages.getFirst().text();
-    assertTrue(text.contains("See wiki/db") && text.contains("discovery retire a"), text);
+    assertContains(site.messages.getFirst().text(), "See wiki/db", "discovery retire a");
     site.expect(HOUR);
     site.machine("a", true);
     site.expect(3);

@@ -2,6 +2,7 @@ package io.discovery.rolling.core;
 
 import static io.discovery.catalog.registry.CheckStatus.CRITICAL;
 import static io.discovery.catalog.registry.CheckStatus.PASSING;
+import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.rolling.core.Pool.FIRST_PROOF;
 import static io.discovery.rolling.core.Pool.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -102,7 +103,7 @@ class RolloutRulesTest {
     String obstacle =
         new RestartBudget(pool.state, "web")
             .obstacle("b", RollingState.in(pool.state).of("b").turns().getFirst());
-    assertTrue(obstacle.contains("discovery rolling accept -service web"), obstacle);
+    assertContains(obstacle, "discovery rolling accept -service web");
     accept();
     assertEquals(Phase.READY, b.phase());
     b.postpone();

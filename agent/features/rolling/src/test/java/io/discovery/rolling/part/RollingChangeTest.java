@@ -1,5 +1,6 @@
 package io.discovery.rolling.part;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -12,6 +13,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
+import io.discovery.rolling.part.RollingCommands;
 import io.discovery.rolling.part.RollingCommands.Decision;
 import io.discovery.rolling.part.Turn.State;
 import java.util.Collections;
@@ -137,8 +139,7 @@ class RollingChangeTest {
   void theObstacleSaysWhatTheHolderDoes(State state, long catalogAge, String words) {
     declare("a", request("1", state, "web", catalogAge));
     declare("b", request("1", State.WAITING, "web", 0));
-    String obstacle = budget().obstacle("b", turn("b"));
-    assertTrue(obstacle.contains(words), obstacle);
+    assertContains(budget().obstacle("b", turn("b")), words);
   }
 
   @Test

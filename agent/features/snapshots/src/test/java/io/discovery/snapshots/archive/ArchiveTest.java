@@ -1,5 +1,6 @@
 package io.discovery.snapshots.archive;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -69,7 +70,7 @@ class ArchiveTest {
     ArchiveCorruption e = assertThrows(ArchiveCorruption.class, () -> read(archive));
     String why = String.valueOf(e.getMessage());
     for (String word : words) {
-      assertTrue(why.contains(word), why);
+      assertContains(why, word);
     }
     assertTrue(
         why.startsWith("failed to read snapshot file: ")

@@ -1,10 +1,11 @@
 package io.discovery.timeline.query;
 
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static io.discovery.timeline.query.RecordedEvents.puppet;
 import static io.discovery.timeline.query.RecordedEvents.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
@@ -30,7 +31,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +44,7 @@ class QuestionsTest {
 
   private final RecordedEvents events =
       new RecordedEvents(Instant.parse("2026-01-05T02:00:00Z").toEpochMilli());
-  private final FeatureAgent agent;
+  @AutoClose private final FeatureAgent agent;
   private final String reader;
 
   QuestionsTest(@TempDir Path data) {
@@ -51,11 +52,6 @@ class QuestionsTest {
         host -> new TimelineEndpoints(host.parts(), events.source(), Scheduler.SYSTEM)::addTo;
     agent = FeatureAgent.withAcls(feature, data);
     reader = agent.token(READER);
-  }
-
-  @AfterEach
-  void stop() {
-    agent.close();
   }
 
   private VerbRun run(String token, String words) {
@@ -216,7 +212,7 @@ class QuestionsTest {
     assertEquals("1 refused", shown.getFirst());
     assertEquals("1 cfg/app/limit", shown.getLast());
     String text = run(reader, "").succeeds();
-    assertTrue(text.contains("several keys below cfg/app/ written by al [1493 times"), text);
+    assertContains(text, "several keys below cfg/app/ written by al [1493 times");
     assertEquals(List.of("1 cfg/app/k1499"), lines("-key=cfg/app/k1499"));
   }
 
@@ -248,14 +244,14 @@ class QuestionsTest {
     night();
     String token = agent.token("node 'a' { policy = 'read' } service 'web' { policy = 'read' }");
     String shown = run(token, "-all").succeeds();
-    assertTrue(shown.contains("web on a left DNS"), shown);
+    assertContains(shown, "web on a left DNS");
     for (String hidden : List.of("web/limit", "unreachable", "healthy", "/etc/web")) {
-      assertFalse(shown.contains(hidden), shown);
+      assertLacks(shown, hidden);
     }
     for (String refused : List.of("db", "-node=c", "-key=web/limit", "web -availability")) {
       run(token, refused).fails(1, "403");
     }
-    assertTrue(shown.contains("Events may be hidden, because you lack node:read"), shown);
+    assertContains(shown, "Events may be hidden, because you lack node:read");
     assertEquals("", json("", PageJson.class).hidden());
     String withoutNodes = agent.token("service 'web' { policy = 'read' }");
     run(withoutNodes, "web").fails(1);

@@ -1,8 +1,8 @@
 package io.discovery.timeline.query;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Query;
@@ -73,6 +73,6 @@ class TimeRangeTest {
   void otherTextsAreRefused(String query, String message) {
     HttpProblem problem = assertThrows(HttpProblem.class, () -> range(query));
     assertEquals(400, problem.status());
-    assertTrue(problem.responseText().contains(message), problem.responseText());
+    assertContains(problem.responseText(), message);
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.simulator.log;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -163,7 +164,7 @@ class DamageTest {
   private static void assertMessage(LogCorruption damage, String... parts) {
     String message = String.valueOf(damage.getMessage());
     for (String part : parts) {
-      assertTrue(message.contains(part), message);
+      assertContains(message, part);
     }
   }
 

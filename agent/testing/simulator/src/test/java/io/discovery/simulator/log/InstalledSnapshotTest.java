@@ -1,5 +1,6 @@
 package io.discovery.simulator.log;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -303,8 +304,7 @@ class InstalledSnapshotTest {
     String last = Logs.segments(disk).getLast();
     disk.put(last, java.util.Arrays.copyOf(disk.bytes(last), Logs.FILE_HEADER_BYTES));
     LogCorruption damage = assertThrows(LogCorruption.class, () -> Logs.open(disk));
-    assertTrue(
-        String.valueOf(damage.getMessage()).contains("had been synced to disk"), damage.toString());
+    assertContains(damage.getMessage(), "had been synced to disk");
   }
 
   private static void write61(LogStore store) throws IOException {
@@ -324,7 +324,7 @@ class InstalledSnapshotTest {
     String segment = Logs.segments(disk).getLast();
     disk.put(segment, other.bytes(segment));
     LogCorruption damage = assertThrows(LogCorruption.class, () -> Logs.open(disk));
-    assertTrue(String.valueOf(damage.getMessage()).contains(segment), damage.toString());
+    assertContains(damage.getMessage(), segment);
   }
 
   @Test
@@ -341,7 +341,7 @@ class InstalledSnapshotTest {
     String segment = Logs.segments(disk).getFirst();
     disk.put(segment, java.util.Arrays.copyOf(disk.bytes(segment), Logs.FILE_HEADER_BYTES));
     LogCorruption damage = assertThrows(LogCorruption.class, () -> Logs.open(disk));
-    assertTrue(String.valueOf(damage.getMessage()).contains(segment), damage.toString());
+    assertContains(damage.getMessage(), segment);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.simulator.log;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -70,8 +71,7 @@ class TornTailTest {
     RestoredState restored = store.takeRestored();
     Logs.assertSame(ACKNOWLEDGED, restored.entries());
     assertEquals(new HardState(TERM, Logs.VOTE, false), restored.hardState());
-    String notice = store.notices().getFirst();
-    assertTrue(notice.contains("when the process stopped"), notice);
+    assertContains(store.notices().getFirst(), "when the process stopped");
   }
 
   @Test
@@ -82,9 +82,11 @@ class TornTailTest {
     Logs.assertSame(ACKNOWLEDGED, restored.entries());
     assertEquals(new HardState(TERM + 1, null, true), restored.hardState());
     String notice = store.notices().getFirst();
-    assertTrue(notice.contains("torn tail cut file=raft/" + segment(disk)), notice);
-    assertTrue(notice.contains("votes again once it has caught up with a leader"), notice);
-    assertTrue(notice.contains("nothing to do"), notice);
+    assertContains(
+        notice,
+        "torn tail cut file=raft/" + segment(disk),
+        "votes again once it has caught up with a leader",
+        "nothing to do");
     store.close();
   }
 
@@ -203,8 +205,7 @@ class TornTailTest {
     SimulatedDisk disk = withMissingSector(true);
     byte[] before = disk.bytes(segment(disk));
     LogCorruption damage = assertThrows(LogCorruption.class, () -> Logs.open(disk));
-    String message = String.valueOf(damage.getMessage());
-    assertTrue(message.contains(segment(disk)) && message.contains("had been synced"), message);
+    assertContains(String.valueOf(damage.getMessage()), segment(disk), "had been synced");
     assertTrue(Arrays.equals(before, disk.bytes(segment(disk))), "the file was not changed");
   }
 
