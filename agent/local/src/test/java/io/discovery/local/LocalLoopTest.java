@@ -2,8 +2,6 @@ package io.discovery.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Topic;
@@ -40,7 +38,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -274,16 +271,14 @@ class LocalLoopTest {
   }
 
   private void assertNotPersisted(CompletionStage<Void> stage) {
-    ExecutionException e = assertThrows(ExecutionException.class, () -> Await.result(stage));
-    LocalAgent.NotPersisted cause = assertInstanceOf(LocalAgent.NotPersisted.class, e.getCause());
+    LocalAgent.NotPersisted cause = Await.failure(LocalAgent.NotPersisted.class, stage);
     assertTrue(String.valueOf(cause.getMessage()).contains("repair " + data));
   }
 
   @Test
   void deregisteringAnUnknownServiceIsRefused() {
-    ExecutionException e =
-        assertThrows(ExecutionException.class, () -> Await.result(loop.deregisterService("nope")));
-    LocalAgent.Refusal refusal = assertInstanceOf(LocalAgent.Refusal.class, e.getCause());
+    LocalAgent.Refusal refusal =
+        Await.failure(LocalAgent.Refusal.class, loop.deregisterService("nope"));
     assertTrue(refusal.unknown());
   }
 

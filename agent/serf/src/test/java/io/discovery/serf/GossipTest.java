@@ -222,7 +222,7 @@ class GossipTest {
     assertEquals(List.of(), Await.result(one.readKeys()));
     KeyReport report = Await.result(one.keys(new KeyRequest.List(), 0));
     assertEquals(Map.of("m1", List.of(OTHER_KEY, KEY)), report.held());
-    assertThrows(Exception.class, () -> Await.result(one.join(pool.address(2))));
+    Await.failure(GossipFailure.class, one.join(pool.address(2)));
     Files.writeString(other, Files.readString(file));
     assertEquals(List.of(), Await.result(two.readKeys()));
     // The gossip thread takes the keys a moment after they were read.

@@ -146,11 +146,6 @@ final class Cluster implements CommittedHistory.Watcher {
     return locks;
   }
 
-  /** Whether this is the address of a server and not of a client. */
-  boolean isServer(int slot) {
-    return slot < servers.size();
-  }
-
   /** Sends a message from a server to a client, or to another server if the network allows it. */
   void call(int from, int to, Call call) {
     if (network.reaches(from, to)) {
