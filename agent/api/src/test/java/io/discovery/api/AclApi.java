@@ -1,11 +1,6 @@
 package io.discovery.api;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import io.discovery.backend.access.AccessConfig;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import static io.discovery.api.Responses.assertStatus;
 
 /** Starts a {@link RunningApi} whose ACLs deny by default. */
 public final class AclApi {
@@ -16,20 +11,9 @@ public final class AclApi {
 
   /** Starts and bootstraps it. */
   public static RunningApi start() {
-    RunningApi api =
-        new RunningApi(
-            new AccessConfig(
-                true,
-                Set.of(),
-                List.of(),
-                Set.of(),
-                Set.of(),
-                Set.of(),
-                AccessConfig.MAX_STALE,
-                new AccessConfig.Acl(true, false, false, false, "", Map.of(), false),
-                null));
+    RunningApi api = new RunningApi(RunningApi.DENYING);
     String body = "{\"BootstrapSecret\": \"" + ADMIN + "\"}";
-    assertEquals(200, api.put("/v1/acl/bootstrap", body).statusCode());
+    assertStatus(200, api.put("/v1/acl/bootstrap", body));
     return api;
   }
 }

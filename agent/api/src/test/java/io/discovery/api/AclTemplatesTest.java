@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -36,8 +37,7 @@ class AclTemplatesTest {
   }
 
   private static String expect(int status, String text, HttpResponse<String> response) {
-    assertEquals(status, response.statusCode(), response.body());
-    assertContains(response.body(), text.replace('\'', '"'));
+    assertStatus(status, response, text.replace('\'', '"'));
     return response.body();
   }
 

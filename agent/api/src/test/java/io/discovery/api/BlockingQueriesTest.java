@@ -1,6 +1,6 @@
 package io.discovery.api;
 
-import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -80,8 +80,7 @@ class BlockingQueriesTest {
     assertFalse(blocked.isDone());
     store("a", "2");
     HttpResponse<String> second = blocked.get(50, TimeUnit.SECONDS);
-    assertEquals(200, second.statusCode());
-    assertContains(second.body(), "\"Mg==\"");
+    assertStatus(200, second, "\"Mg==\"");
     assertTrue(index(second) > index(first));
     assertEquals(index(api.get("/v1/kv/a")), index(second));
   }
@@ -185,7 +184,7 @@ class BlockingQueriesTest {
     long before = index(api.get("/v1/kv/a"));
     api.catalog.submit(new Command.KvDelete("a", OptionalLong.empty()));
     HttpResponse<String> gone = api.get("/v1/kv/a");
-    assertEquals(404, gone.statusCode());
+    assertStatus(404, gone);
     assertTrue(index(gone) > before);
   }
 
@@ -200,7 +199,7 @@ class BlockingQueriesTest {
     api.catalog.lead("");
     store("key", "new");
     while (election.getNumberOfDependents() == 0 && !query.isDone()) {
-      assertEquals(200, api.get("/v1/status/leader").statusCode());
+      assertStatus(200, api.get("/v1/status/leader"));
     }
     api.catalog.lead(leader);
     election.complete(null);

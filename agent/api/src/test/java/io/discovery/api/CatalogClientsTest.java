@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -55,7 +56,7 @@ class CatalogClientsTest {
 
   private static String put(String route, String body) {
     HttpResponse<String> response = api.put("/v1/" + route, body);
-    assertEquals(200, response.statusCode(), response.body());
+    assertStatus(200, response);
     return response
         .body()
         .replaceAll(",\"CreateIndex\":[1-9]\\d*,\"ModifyIndex\":\\d+", "")
@@ -168,7 +169,7 @@ class CatalogClientsTest {
   @Test
   void aNodeIsReadByItsId() {
     String get = "[{\"Node\":{\"Verb\":\"get\",\"Node\":{\"ID\":\"" + ID + "\"}}}]";
-    assertEquals(409, api.put("/v1/txn", get).statusCode());
+    assertStatus(409, api.put("/v1/txn", get));
     register("\"ID\":\"" + ID + "\"");
     assertTrue(put("txn", get).contains("\"Node\":\"ext\""));
   }
@@ -196,10 +197,10 @@ class CatalogClientsTest {
   void aTransactionHasUpTo128Operations() {
     String get = "{\"KV\":{\"Verb\":\"get-or-empty\",\"Key\":\"none\"}}";
     HttpResponse<String> most = api.put("/v1/txn", Collections.nCopies(128, get).toString());
-    assertEquals(200, most.statusCode());
+    assertStatus(200, most);
     assertEquals("true", most.headers().firstValue("X-Consul-KnownLeader").orElse(""));
     HttpResponse<String> more = api.put("/v1/txn", Collections.nCopies(129, get).toString());
-    assertEquals(413, more.statusCode());
+    assertStatus(413, more);
     assertEquals("Transaction contains too many operations (129 > 128)", more.body());
   }
 
@@ -208,9 +209,8 @@ class CatalogClientsTest {
     HttpResponse<String> refused =
         api.put(
             "/v1/txn", "[{\"KV\":{\"Verb\":\"set\",\"Key\":\"not\"}},{\"KV\":{\"Verb\":\"get\"}}]");
-    assertEquals(409, refused.statusCode());
-    assertContains(refused.body(), "\"OpIndex\":1,\"What\":\"Must provide key");
-    assertEquals(404, api.get("/v1/kv/not").statusCode());
+    assertStatus(409, refused, "\"OpIndex\":1,\"What\":\"Must provide key");
+    assertStatus(404, api.get("/v1/kv/not"));
   }
 
   @Test
@@ -255,7 +255,7 @@ class CatalogClientsTest {
     }
     for (String invalid : List.of(" ", "{\"a\": \0}", "name = web", "{ # why\n}")) {
       HttpResponse<String> refused = api.put("/v1/" + route, invalid);
-      assertEquals(400, refused.statusCode());
+      assertStatus(400, refused);
       assertFalse(refused.body().matches("(?s).*(file|notes|write an object).*"), refused.body());
     }
   }
@@ -304,7 +304,7 @@ class CatalogClientsTest {
               String service =
                   "\"Node\":\"ext\",\"Service\":{\"Service\":\"%s\",%s}".formatted(name, members);
               var answer = api.put("/v1/" + route, body.formatted(service));
-              assertEquals(status, answer.statusCode(), answer.body());
+              assertStatus(status, answer);
               String shown =
                   (status == 200 ? api.get("/v1/health/service/" + name) : answer).body();
               assertContains(shown, expected);
@@ -314,8 +314,8 @@ class CatalogClientsTest {
   @Test
   void aRemovalInAnotherNamespaceIsRefused() {
     String node = "{\"Node\":\"ext\",\"Namespace\":\"team\"}";
-    assertEquals(400, api.put("/v1/catalog/deregister", node).statusCode());
+    assertStatus(400, api.put("/v1/catalog/deregister", node));
     String key = "[{\"KV\":{\"Verb\":\"delete\",\"Key\":\"a\",\"Namespace\":\"team\"}}]";
-    assertEquals(400, api.put("/v1/txn", key).statusCode());
+    assertStatus(400, api.put("/v1/txn", key));
   }
 }

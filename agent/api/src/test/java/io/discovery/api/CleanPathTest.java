@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.net.http.HttpResponse;
@@ -34,10 +35,10 @@ class CleanPathTest {
   void aPathThatIsNotCanonicalIsRedirectedAndChangesNothing(String target, String location) {
     for (String method : new String[] {"GET", "PUT", "DELETE"}) {
       HttpResponse<String> response = api.send(method, target, method.equals("PUT") ? "x" : "");
-      assertEquals(301, response.statusCode(), response::body);
+      assertStatus(301, response);
       assertEquals(location, response.headers().firstValue("Location").orElse(""));
     }
-    assertEquals(404, api.get("/v1/kv/?recurse").statusCode());
+    assertStatus(404, api.get("/v1/kv/?recurse"));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,10 +26,10 @@ class DefinitionsWaitTest {
             "why/web")) {
       assertEquals(503, api.get("/v1/agent/" + path).statusCode(), path);
     }
-    assertEquals(200, api.get("/v1/agent/self").statusCode());
+    assertStatus(200, api.get("/v1/agent/self"));
     assertTrue(api.get("/v1/agent/cluster").body().contains("\"Starting\":true"));
 
     api.info.definitionsLoaded = true;
-    assertEquals(200, api.get("/v1/agent/services").statusCode());
+    assertStatus(200, api.get("/v1/agent/services"));
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,12 +38,11 @@ class ErrorsTest {
           _ -> {
             throw new StackOverflowError();
           };
-      assertEquals(
+      assertStatus(
           500,
           other
               .sendAsync("GET", "/v1/agent/check/a/history?node=far", "")
-              .get(50, TimeUnit.SECONDS)
-              .statusCode());
+              .get(50, TimeUnit.SECONDS));
     }
   }
 
@@ -99,9 +99,7 @@ class ErrorsTest {
           PUT    | /v1/agent/check/pass/                   | 400 | Missing check ID
           """)
   void requestsAreRefused(String method, String target, int status, String sentence) {
-    HttpResponse<String> response = api.send(method, target, "");
-    assertEquals(status, response.statusCode(), response::body);
-    assertContains(response.body(), sentence == null ? "" : sentence);
+    assertStatus(status, api.send(method, target, ""), sentence == null ? "" : sentence);
   }
 
   @ParameterizedTest
@@ -136,9 +134,7 @@ class ErrorsTest {
           catalog/deregister         | {"Node":"a","Datacenter":"mars"}    | No path to datacenter
           """)
   void bodiesAreRefused(String path, String body, String sentence) {
-    HttpResponse<String> response = api.put("/v1/" + path, body == null ? "" : body);
-    assertEquals(400, response.statusCode(), response::body);
-    assertContains(response.body(), sentence);
+    assertStatus(400, api.put("/v1/" + path, body == null ? "" : body), sentence);
   }
 
   @Test
@@ -146,7 +142,7 @@ class ErrorsTest {
     HttpResponse<String> response =
         api.put(
             "/v1/agent/check/register", "{\"Name\":\"q\",\"TTL\":\"9s\",\"ServiceID\":\"none\"}");
-    assertEquals(404, response.statusCode());
+    assertStatus(404, response);
     assertEquals("ServiceID \"none\" does not exist", response.body());
   }
 
@@ -154,7 +150,7 @@ class ErrorsTest {
   @ValueSource(strings = {"service", "check"})
   void deregisteringAnUnknownObjectSucceeds(String what) {
     HttpResponse<String> response = api.put("/v1/agent/" + what + "/deregister/none", "");
-    assertEquals(200, response.statusCode());
+    assertStatus(200, response);
     assertEquals("", response.body());
   }
 
@@ -166,7 +162,7 @@ class ErrorsTest {
   void aReportWithoutATtlCheckIsRefusedAsInConsul(String report) {
     HttpResponse<String> response =
         api.put("/v1/agent/check/" + report, "{\"Status\":\"passing\"}");
-    assertEquals(500, response.statusCode());
+    assertStatus(500, response);
     String id = report.substring(report.indexOf('/') + 1);
     assertEquals("CheckID \"" + id + "\" does not have associated TTL", response.body());
   }
@@ -184,8 +180,7 @@ class ErrorsTest {
     String name = "n".repeat(300);
     HttpResponse<String> response =
         api.put("/v1/catalog/register", "{\"Node\":\"" + name + "\",\"Address\":\"1.1.1.1\"}");
-    assertEquals(400, response.statusCode());
-    assertContains(response.body(), "longer than 255");
+    assertStatus(400, response, "longer than 255");
   }
 
   @ParameterizedTest
@@ -199,9 +194,7 @@ class ErrorsTest {
   void aFailedWriteIsAnsweredWithItsReason(CommandFailure.Kind kind, int status, String sentence) {
     try (RunningApi failing = new RunningApi()) {
       failing.catalog.failWith(kind);
-      HttpResponse<String> response = failing.put("/v1/kv/a", "1");
-      assertEquals(status, response.statusCode());
-      assertContains(response.body(), sentence);
+      assertStatus(status, failing.put("/v1/kv/a", "1"), sentence);
     }
   }
 
@@ -226,7 +219,7 @@ class ErrorsTest {
       full.put("/v1/agent/check/register", "{\"Name\":\"ttl\",\"TTL\":\"9s\"}");
       full.local.fillDisk();
       HttpResponse<String> response = full.put("/v1/agent/" + target, body == null ? "" : body);
-      assertEquals(507, response.statusCode(), response::body);
+      assertStatus(507, response);
       assertEquals("in effect, but not stored", response.body());
     }
   }
@@ -234,15 +227,15 @@ class ErrorsTest {
   @Test
   void withoutALeaderOnlyStaleReadsAreAnswered() {
     try (RunningApi alone = new RunningApi()) {
-      assertEquals(200, alone.get("/v1/catalog/nodes").statusCode());
+      assertStatus(200, alone.get("/v1/catalog/nodes"));
       alone.catalog.lead("");
       for (String target : new String[] {"", "?consistent", "?index=1"}) {
         HttpResponse<String> refused = alone.get("/v1/catalog/nodes" + target);
-        assertEquals(500, refused.statusCode());
+        assertStatus(500, refused);
         assertEquals("No cluster leader", refused.body());
       }
       HttpResponse<String> stale = alone.get("/v1/catalog/nodes?stale");
-      assertEquals(200, stale.statusCode());
+      assertStatus(200, stale);
       assertEquals("false", stale.headers().firstValue("X-Consul-KnownLeader").orElse(""));
       assertEquals("\"\"", alone.get("/v1/status/leader").body());
     }

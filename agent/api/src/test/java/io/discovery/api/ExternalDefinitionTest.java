@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,8 +53,7 @@ class ExternalDefinitionTest {
     String instances =
         api.get("/v1/health/service/printer").body().replace("\\u003chidden\\u003e", "X");
     assertContains(instances, "{\"HTTP\":\"http://X@192.0.2.9/health?X\",\"Body\":\"X\"}");
-    HttpResponse<String> refused = register("secret", "{\"Body\": \"<hidden>\"}");
-    assertEquals(400, refused.statusCode(), refused.body());
+    assertStatus(400, register("secret", "{\"Body\": \"<hidden>\"}"));
   }
 
   @Test
@@ -67,7 +67,7 @@ class ExternalDefinitionTest {
             {"Interval": "10s", "Timeout": "0s", "DeregisterCriticalServiceAfter": "", "HTTP": "",
              "Header": null, "Method": "", "TLSSkipVerify": false, "TCP": "192.0.2.9:631"}\
             """);
-    assertEquals(200, again.statusCode(), again.body());
+    assertStatus(200, again);
     assertEquals(before, checks("same"));
   }
 

@@ -130,19 +130,7 @@ final class FakeLocalAgent implements LocalAgent {
     if (old == null || !(kinds.get(checkId) instanceof CheckKind.Ttl)) {
       return refuse(old == null, "CheckID \"" + checkId + "\" does not have associated TTL");
     }
-    checks.put(
-        checkId,
-        new Check(
-            old.id(),
-            old.name(),
-            status,
-            old.notes(),
-            output,
-            old.serviceId(),
-            old.serviceName(),
-            old.serviceTags(),
-            old.type(),
-            0));
+    checks.put(checkId, old.withResult(status, output));
     return done();
   }
 

@@ -1,6 +1,6 @@
 package io.discovery.api;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static io.discovery.api.Responses.assertStatus;
 
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
@@ -30,13 +30,11 @@ import io.discovery.localstate.parser.ParseResult;
 import io.discovery.telemetry.metrics.MetricFamily;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Vertx;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -122,17 +120,7 @@ public final class FeatureAgent implements AutoCloseable {
 
   /** Starts a client agent whose ACLs deny by default; see {@link #token}. */
   public static FeatureAgent withAcls(Feature feature, Path data) {
-    AccessConfig access =
-        new AccessConfig(
-            true,
-            Set.of(),
-            List.of(),
-            Set.of(),
-            Set.of(),
-            Set.of(),
-            AccessConfig.MAX_STALE,
-            new AccessConfig.Acl(true, false, false, false, "", Map.of(), false),
-            null);
+    AccessConfig access = RunningApi.DENYING;
     FeatureAgent agent = new FeatureAgent(feature, data, Role.CLIENT, access, "");
     agent.put("/v1/acl/bootstrap", "{'BootstrapSecret': '" + AclApi.ADMIN + "'}");
     return agent;
@@ -219,17 +207,13 @@ public final class FeatureAgent implements AutoCloseable {
 
   /** Sends a write that must succeed; with ACLs, as their manager. Returns the answer. */
   public String put(String target, String json) {
-    return ok(api.send("PUT", target, json.replace('\'', '"'), "X-Consul-Token", AclApi.ADMIN));
+    return assertStatus(
+        200, api.send("PUT", target, json.replace('\'', '"'), "X-Consul-Token", AclApi.ADMIN));
   }
 
   /** Sends a read that must succeed; with ACLs, as their manager. Returns the answer. */
   public String get(String target) {
-    return ok(api.send("GET", target, "", "X-Consul-Token", AclApi.ADMIN));
-  }
-
-  private static String ok(HttpResponse<String> response) {
-    assertEquals(200, response.statusCode(), response::body);
-    return response.body();
+    return assertStatus(200, api.send("GET", target, "", "X-Consul-Token", AclApi.ADMIN));
   }
 
   /** Creates a token with these rules, and returns its secret. */

@@ -1,15 +1,14 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
+import static io.discovery.fixtures.Texts.assertEndsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.http.PercentEncoding;
-import io.discovery.backend.access.AccessConfig;
 import java.net.http.HttpResponse;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,19 +23,7 @@ class FilteredReadsTest {
   private static final String TOKEN = "X-Consul-Token";
   private static final String ADMIN = "11111111-1111-4111-8111-111111111111";
 
-  @AutoClose
-  private final RunningApi api =
-      new RunningApi(
-          new AccessConfig(
-              true,
-              Set.of(),
-              List.of(),
-              Set.of(),
-              Set.of(),
-              Set.of(),
-              AccessConfig.MAX_STALE,
-              new AccessConfig.Acl(true, false, false, false, "", Map.of(), false),
-              null));
+  @AutoClose private final RunningApi api = new RunningApi(RunningApi.DENYING);
 
   @BeforeEach
   void fill() {
@@ -64,7 +51,7 @@ class FilteredReadsTest {
   private void put(String path, String body) {
     HttpResponse<String> answer =
         api.send("PUT", "/v1/" + path, body.replace('\'', '"'), TOKEN, ADMIN);
-    assertEquals(200, answer.statusCode(), answer::body);
+    assertStatus(200, answer);
   }
 
   private String tokenWith(String rules) {
@@ -76,7 +63,7 @@ class FilteredReadsTest {
 
   private HttpResponse<String> get(String token, String path, String filter) {
     HttpResponse<String> answer = api.send("GET", target(path, filter), "", TOKEN, token);
-    assertEquals(200, answer.statusCode(), answer::body);
+    assertStatus(200, answer);
     return answer;
   }
 
@@ -121,9 +108,8 @@ class FilteredReadsTest {
   void theSelectorOfAnotherRouteIsRefusedWithItsSpelling() {
     HttpResponse<String> refused =
         api.send("GET", target("health/service/web", "metrics in ServiceTags"), "", TOKEN, ADMIN);
-    assertEquals(400, refused.statusCode());
-    assertTrue(
-        refused.body().endsWith("on this endpoint it is spelled Service.Tags"), refused::body);
+    assertStatus(400, refused);
+    assertEndsWith(refused.body(), "on this endpoint it is spelled Service.Tags");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -77,7 +78,7 @@ class GossipEndpointsTest {
   @Test
   void aFiredEventIsListedAtOnce() {
     for (int i = 0; i < 100; i++) {
-      assertEquals(200, api.put("/v1/event/fire/e" + i, "").statusCode());
+      assertStatus(200, api.put("/v1/event/fire/e" + i, ""));
       assertTrue(api.get("/v1/event/list").body().contains("\"e" + i + "\""), "event " + i);
     }
   }
@@ -86,8 +87,8 @@ class GossipEndpointsTest {
   void aQueryForOneEventIsNotWokenByAnother() throws Exception {
     CompletableFuture<HttpResponse<String>> waiting =
         api.sendAsync("GET", "/v1/event/list?name=mine&index=1&wait=60s", "");
-    assertEquals(200, api.put("/v1/event/fire/other", "").statusCode());
-    assertEquals(200, api.put("/v1/event/fire/mine", "").statusCode());
+    assertStatus(200, api.put("/v1/event/fire/other", ""));
+    assertStatus(200, api.put("/v1/event/fire/mine", ""));
     String answered = waiting.get(50, TimeUnit.SECONDS).body();
     assertTrue(answered.contains("\"mine\"") && !answered.contains("\"other\""), answered);
   }
@@ -104,9 +105,7 @@ class GossipEndpointsTest {
         "/v1/agent/join/a?wan=1 | 400 | Must be a server to join WAN cluster"
       })
   void anInvalidRequestIsRefusedWithTheReason(String target, int status, String says) {
-    HttpResponse<String> answer = api.put(target, "");
-    assertEquals(status, answer.statusCode(), answer.body());
-    assertContains(answer.body(), says);
+    assertStatus(status, api.put(target, ""), says);
   }
 
   /** Such filters would exhaust the stack or the memory of every agent. */
@@ -116,8 +115,7 @@ class GossipEndpointsTest {
     for (String filter : List.of("(".repeat(7500) + ")".repeat(7500), repeated)) {
       HttpResponse<String> answer =
           api.sendAsync("PUT", "/v1/event/fire/a?node=" + filter, "").get(50, TimeUnit.SECONDS);
-      assertEquals(400, answer.statusCode(), answer.body());
-      assertContains(answer.body(), "Invalid node filter: ");
+      assertStatus(400, answer, "Invalid node filter: ");
     }
   }
 
@@ -126,11 +124,11 @@ class GossipEndpointsTest {
     String router = "{\"Node\": \"router\", \"Address\": \"10.0.0.8\"}";
     String agent =
         "{\"Node\": \"gone\", \"Address\": \"10.0.0.9\", \"Check\": {\"CheckID\": \"serfHealth\"}}";
-    assertEquals(200, api.put("/v1/catalog/register", router).statusCode());
-    assertEquals(200, api.put("/v1/catalog/register", agent).statusCode());
-    assertEquals(500, api.put("/v1/agent/force-leave/gone", "").statusCode());
-    assertEquals(500, api.put("/v1/agent/force-leave/router?prune=1", "").statusCode());
-    assertEquals(200, api.put("/v1/agent/force-leave/gone?prune=1", "").statusCode());
+    assertStatus(200, api.put("/v1/catalog/register", router));
+    assertStatus(200, api.put("/v1/catalog/register", agent));
+    assertStatus(500, api.put("/v1/agent/force-leave/gone", ""));
+    assertStatus(500, api.put("/v1/agent/force-leave/router?prune=1", ""));
+    assertStatus(200, api.put("/v1/agent/force-leave/gone?prune=1", ""));
     String left = api.get("/v1/catalog/nodes").body();
     assertTrue(left.contains("router") && !left.contains("gone"), left);
   }
@@ -147,10 +145,10 @@ class GossipEndpointsTest {
         """;
     String leave = "/v1/agent/force-leave/" + RunningApi.NODE + "?prune=1";
     api.put("/v1/catalog/register", failed.formatted(RunningApi.NODE, "passing"));
-    assertEquals(200, api.put(leave, "").statusCode());
+    assertStatus(200, api.put(leave, ""));
     assertTrue(api.get("/v1/catalog/nodes").body().contains(RunningApi.NODE));
     api.put("/v1/catalog/register", failed.formatted(RunningApi.NODE, "critical"));
-    assertEquals(200, api.put(leave, "").statusCode());
+    assertStatus(200, api.put(leave, ""));
     assertFalse(api.get("/v1/catalog/nodes").body().contains(RunningApi.NODE));
   }
 
@@ -165,7 +163,7 @@ class GossipEndpointsTest {
            "Check": {"Name": "up", "Status": "passing", "ServiceID": "web"}}
           """
               .formatted(name);
-      assertEquals(200, api.put("/v1/catalog/register", body).statusCode());
+      assertStatus(200, api.put("/v1/catalog/register", body));
     }
     for (String list :
         List.of(
@@ -179,28 +177,23 @@ class GossipEndpointsTest {
 
   @Test
   void anEventThatIsTooLargeIsRefusedWithARemedy() {
-    HttpResponse<String> answer = api.put("/v1/event/fire/a", "x".repeat(512));
-    assertEquals(413, answer.statusCode());
-    assertContains(answer.body(), "KV store");
+    assertStatus(413, api.put("/v1/event/fire/a", "x".repeat(512)), "KV store");
   }
 
   @Test
   void aKeyIsReplacedInThreeSteps() {
     assertTrue(api.get(KEYRING).body().contains("\"" + KEY + "\":1"));
-    HttpResponse<String> early = api.put(KEYRING, body(OTHER_KEY));
-    assertEquals(500, early.statusCode());
-    assertContains(early.body(), "these members do not have this key");
-    assertEquals(200, api.send("POST", KEYRING, body(OTHER_KEY)).statusCode());
-    assertEquals(200, api.put(KEYRING, body(OTHER_KEY)).statusCode());
-    assertEquals(200, api.send("DELETE", KEYRING, body(KEY)).statusCode());
+    assertStatus(500, api.put(KEYRING, body(OTHER_KEY)), "these members do not have this key");
+    assertStatus(200, api.send("POST", KEYRING, body(OTHER_KEY)));
+    assertStatus(200, api.put(KEYRING, body(OTHER_KEY)));
+    assertStatus(200, api.send("DELETE", KEYRING, body(KEY)));
     assertEquals(
         ("[{\"WAN\":false,\"Datacenter\":\"home\",\"Segment\":\"\",\"Keys\":{\"%1$s\":1},"
                 + "\"PrimaryKeys\":{\"%1$s\":1},\"NumNodes\":1}]")
             .formatted(OTHER_KEY),
         api.get(KEYRING).body());
     HttpResponse<String> last = api.send("DELETE", KEYRING, body(OTHER_KEY));
-    assertEquals(500, last.statusCode());
-    assertContains(last.body(), "home (LAN) error: 1/1 nodes reported failure");
+    assertStatus(500, last, "home (LAN) error: 1/1 nodes reported failure");
   }
 
   @Test
@@ -208,7 +201,7 @@ class GossipEndpointsTest {
     for (String body : new String[] {"", "zz", "{}", body("x"), body("cHJpbWFyeQ==")}) {
       assertEquals(400, api.send("POST", KEYRING, body).statusCode(), body);
     }
-    assertEquals(400, api.get(KEYRING + "?relay-factor=9").statusCode());
+    assertStatus(400, api.get(KEYRING + "?relay-factor=9"));
   }
 
   @Test
@@ -216,7 +209,7 @@ class GossipEndpointsTest {
     String own = "\"Node\":\"" + RunningApi.NODE + "\"";
     assertTrue(api.get("/v1/coordinate/nodes").body().contains(own));
     assertTrue(api.get("/v1/coordinate/node/" + RunningApi.NODE).body().contains("\"Vec\":["));
-    assertEquals(404, api.get("/v1/coordinate/node/nobody").statusCode());
+    assertStatus(404, api.get("/v1/coordinate/node/nobody"));
   }
 
   private static String coordinate(String node, String vector) {
@@ -230,7 +223,7 @@ class GossipEndpointsTest {
   @Test
   void theCoordinateOfANodeWithoutAnAgentCanBeStored() {
     api.put("/v1/catalog/register", "{\"Node\": \"router\", \"Address\": \"10.0.0.1\"}");
-    assertEquals(404, api.get("/v1/coordinate/node/router").statusCode());
+    assertStatus(404, api.get("/v1/coordinate/node/router"));
     String update = coordinate("router", "[0.25,0,0,0,0,0,0,0]");
     HttpResponse<String> updated = api.put("/v1/coordinate/update", update);
     assertEquals("200 ", updated.statusCode() + " " + updated.body());
@@ -241,24 +234,20 @@ class GossipEndpointsTest {
         api.get("/v1/coordinate/node/router").body());
     // As in Consul, an update for an unknown node succeeds, but has no effect.
     String nobody = coordinate("nobody", "[0,0,0,0,0,0,0,0]");
-    assertEquals(200, api.put("/v1/coordinate/update", nobody).statusCode());
-    assertEquals(404, api.get("/v1/coordinate/node/nobody").statusCode());
+    assertStatus(200, api.put("/v1/coordinate/update", nobody));
+    assertStatus(404, api.get("/v1/coordinate/node/nobody"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"[0,0]", "[0,0,0,0,0,0,0,\"x\"]", "[0,0,0,0,0,0,0,1e999]", "7"})
   void anInvalidCoordinateIsRefused(String vector) {
-    HttpResponse<String> answer = api.put("/v1/coordinate/update", coordinate("router", vector));
-    assertEquals(400, answer.statusCode());
-    assertContains(answer.body(), "Coord.Vec");
+    assertStatus(400, api.put("/v1/coordinate/update", coordinate("router", vector)), "Coord.Vec");
   }
 
   @Test
   void anAgentWithoutGossipRefusesToJoin() {
     try (RunningApi other = new RunningApi()) {
-      HttpResponse<String> answer = other.put("/v1/agent/join/10.0.0.1", "");
-      assertEquals(500, answer.statusCode());
-      assertContains(answer.body(), "takes no part in gossip");
+      assertStatus(500, other.put("/v1/agent/join/10.0.0.1", ""), "takes no part in gossip");
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,9 +50,9 @@ class InterventionEndpointsTest {
   })
   void deregisteringItsCheckEndsAMaintenance(String maintenance, String check) {
     api.put("/v1/agent/service/register", "{\"Name\": \"web\"}");
-    assertEquals(200, api.put("/v1/agent/" + maintenance + "?enable=true", "").statusCode());
+    assertStatus(200, api.put("/v1/agent/" + maintenance + "?enable=true", ""));
 
-    assertEquals(200, api.put("/v1/agent/check/deregister/" + check, "").statusCode());
+    assertStatus(200, api.put("/v1/agent/check/deregister/" + check, ""));
 
     assertEquals("[]", api.get("/v1/agent/interventions").body().strip());
   }
@@ -66,7 +67,7 @@ class InterventionEndpointsTest {
       assertEquals("critical", api.get(health).body());
       api.put("/v1/agent/" + maintenance + "?enable=true", "");
       HttpResponse<String> answer = api.get(health);
-      assertEquals(503, answer.statusCode());
+      assertStatus(503, answer);
       assertEquals("maintenance", answer.body());
       assertEquals("maintenance", answer.headers().firstValue("X-Consul-Reason").orElse(""));
       api.put("/v1/agent/" + maintenance + "?enable=false", "");
@@ -88,7 +89,7 @@ class InterventionEndpointsTest {
   })
   void invalidRequestsAreRefused(String target, int status, String beginning) {
     HttpResponse<String> answer = api.send("PUT", "/v1/agent/" + target, "");
-    assertEquals(status, answer.statusCode(), answer::body);
+    assertStatus(status, answer);
     assertTrue(answer.body().startsWith(beginning), answer.body());
   }
 

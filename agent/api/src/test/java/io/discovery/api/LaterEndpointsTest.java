@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,8 +29,7 @@ class LaterEndpointsTest {
 
   @Test
   void theStateOfAnUnhealthyClusterHasStatus200() {
-    HttpResponse<String> state = api.get("/v1/operator/autopilot/state");
-    assertEquals(200, state.statusCode());
+    String state = assertStatus(200, api.get("/v1/operator/autopilot/state"));
     String server =
         """
         "id-%1$d":{"ID":"id-%1$d","Name":"server%1$d","Address":"10.0.0.%1$d:8300",\
@@ -45,14 +45,14 @@ class LaterEndpointsTest {
                 server.formatted(1, "alive", true, "leader"),
                 server.formatted(2, "alive", true, "voter"),
                 server.formatted(3, "failed", false, "non-voter")),
-        state.body().replaceAll("\"(LastTerm\":\\d+|StableSince\":\"[-0-9T:]+Z\"),", ""));
+        state.replaceAll("\"(LastTerm\":\\d+|StableSince\":\"[-0-9T:]+Z\"),", ""));
   }
 
   private void register(String node) {
     String body =
         "{\"Node\":\"%s\",\"Address\":\"10.0.0.9\",\"Service\":{\"Service\":\"web\"}}"
             .formatted(node);
-    assertEquals(200, api.put("/v1/catalog/register", body).statusCode());
+    assertStatus(200, api.put("/v1/catalog/register", body));
   }
 
   @Test
@@ -74,7 +74,7 @@ class LaterEndpointsTest {
   @Test
   void usageBlocksUntilAnInstanceChanges() {
     String index = api.get(USAGE).headers().firstValue("X-Consul-Index").orElseThrow();
-    assertEquals(200, api.get(USAGE + "?wait=1ms&index=" + index).statusCode());
+    assertStatus(200, api.get(USAGE + "?wait=1ms&index=" + index));
     CompletableFuture<HttpResponse<String>> waiting =
         api.sendAsync("GET", USAGE + "?index=" + index, "");
     api.put("/v1/kv/other", "1");

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,7 +17,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URLConnection;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,7 +116,7 @@ class LimitsTest {
       write(socket, "PUT /v1/kv/a HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\nhalf");
       assertAbortedAfter(HttpLimits.REQUEST_TIMEOUT, socket);
     }
-    assertEquals(404, api.get("/v1/kv/a").statusCode());
+    assertStatus(404, api.get("/v1/kv/a"));
   }
 
   @Test
@@ -166,7 +166,7 @@ class LimitsTest {
           left.add(socket);
           write(socket, begin);
         }
-        assertEquals(200, few.get("/v1/status/leader").statusCode());
+        assertStatus(200, few.get("/v1/status/leader"));
         assertTrue(isAnyClosed(left), "the server closes unused connections");
       } finally {
         for (Socket each : left) {
@@ -187,12 +187,10 @@ class LimitsTest {
           write(socket, "GET /v1/kv/a?index=1&wait=60s HTTP/1.1\r\nHost: x\r\n\r\n");
           assertTrue(few.catalog.watched.tryAcquire(50, TimeUnit.SECONDS));
         }
-        HttpResponse<String> refused = few.get("/v1/status/leader");
-        assertEquals(429, refused.statusCode());
-        assertContains(refused.body(), "limits.http_max_conns_per_client");
+        assertStatus(429, few.get("/v1/status/leader"), "limits.http_max_conns_per_client");
         few.catalog.submit(new Command.KvPut("a", new byte[0], 0, OptionalLong.empty()));
         assertEquals('H', waiting.getFirst().getInputStream().read());
-        assertEquals(200, few.get("/v1/status/leader").statusCode());
+        assertStatus(200, few.get("/v1/status/leader"));
       } finally {
         for (Socket each : waiting) {
           each.close();
@@ -333,8 +331,7 @@ class LimitsTest {
   @Test
   void aRegistrationBeyondTheLimitIsRefused() {
     String body = "{\"Name\":\"" + "x".repeat(HttpLimits.BODY) + "\"}";
-    HttpResponse<String> response = api.put("/v1/agent/service/register", body);
-    assertEquals(413, response.statusCode());
+    assertStatus(413, api.put("/v1/agent/service/register", body));
   }
 
   @Test
@@ -354,7 +351,6 @@ class LimitsTest {
 
   @Test
   void manyParametersAreRefused() {
-    assertEquals(
-        400, api.get("/v1/catalog/nodes?a" + "&a".repeat(HttpLimits.MAX_PARAMETERS)).statusCode());
+    assertStatus(400, api.get("/v1/catalog/nodes?a" + "&a".repeat(HttpLimits.MAX_PARAMETERS)));
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -45,7 +46,7 @@ class MonitorEndpointTest {
   @Test
   void anUnknownLevelIsRefused() {
     try (RunningApi api = new RunningApi()) {
-      assertEquals(400, api.get("/v1/agent/monitor?loglevel=loud").statusCode());
+      assertStatus(400, api.get("/v1/agent/monitor?loglevel=loud"));
     }
   }
 }

@@ -1,10 +1,9 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 
-import java.net.http.HttpResponse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,11 +17,10 @@ class OperatorEndpointsTest {
   @Test
   void theListOfServersShowsTheLeaderAndTheVoters() {
     String body = api.get("/v1/operator/raft/configuration").body();
-    assertTrue(
-        body.startsWith(
-            "{\"Servers\":[{\"ID\":\"id-1\",\"Node\":\"server1\",\"Address\":\"10.0.0.1:8300\","
-                + "\"Leader\":true,\"ProtocolVersion\":\"3\",\"Voter\":true},"),
-        body);
+    assertStartsWith(
+        body,
+        "{\"Servers\":[{\"ID\":\"id-1\",\"Node\":\"server1\",\"Address\":\"10.0.0.1:8300\","
+            + "\"Leader\":true,\"ProtocolVersion\":\"3\",\"Voter\":true},");
     assertContains(
         body,
         "\"Address\":\"10.0.0.3:8300\",\"Leader\":false,\"ProtocolVersion\":\"3\",\"Voter\":false}],\"Index\":");
@@ -54,8 +52,6 @@ class OperatorEndpointsTest {
           PUT    | /v1/agent/leave?force=yes                        | 200 |
           """)
   void requestsOfOperatorsAreAnswered(String method, String target, int status, String words) {
-    HttpResponse<String> answer = api.send(method, target, "");
-    assertEquals(status, answer.statusCode(), answer.body());
-    assertContains(answer.body(), words == null ? "" : words);
+    assertStatus(status, api.send(method, target, ""), words == null ? "" : words);
   }
 }

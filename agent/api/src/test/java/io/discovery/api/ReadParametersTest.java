@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,7 +49,7 @@ class ReadParametersTest {
           """)
   void requestsHaveTheSameAnswer(String request, String plain) {
     HttpResponse<String> answer = api.get("/v1/" + request);
-    assertEquals(200, answer.statusCode(), answer::body);
+    assertStatus(200, answer);
     assertEquals(api.get("/v1/" + plain).body(), answer.body());
   }
 

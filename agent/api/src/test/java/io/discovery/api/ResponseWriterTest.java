@@ -1,6 +1,8 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,10 +79,10 @@ class ResponseWriterTest {
 
   @Test
   void aRepeatedReadWithANamespaceIsStillRefused() {
-    assertEquals(200, api.get("/v1/health/service/consul").statusCode());
+    assertStatus(200, api.get("/v1/health/service/consul"));
     HttpResponse<String> response =
         api.send("GET", "/v1/health/service/consul", "", "X-Consul-Namespace", "team");
-    assertEquals(400, response.statusCode());
+    assertStatus(400, response);
   }
 
   @Test
@@ -89,9 +91,7 @@ class ResponseWriterTest {
         "{\"Node\":\"x\",\"Address\":\"1.1.1.1\",\"Check\":{\"Name\":\"c\",\"Output\":"
             + "\"\\ud800 \\ud83d\\ude00 \\u2028\"}}";
     assertEquals("true", api.put("/v1/catalog/register", body).body());
-    HttpResponse<String> response = api.get("/v1/health/node/x");
-    assertEquals(200, response.statusCode());
-    assertContains(response.body(), "\\u2028");
+    assertStatus(200, api.get("/v1/health/node/x"), "\\u2028");
   }
 
   @Test
@@ -109,7 +109,7 @@ class ResponseWriterTest {
     long index = Long.parseLong(header(api.get("/v1/kv/a"), "X-Consul-Index"));
     String hidden = "/v1/kv/a?%69ndex=" + index + "&wait=1ms";
     for (int i = 0; i < 3; i++) {
-      assertEquals(200, api.get(hidden).statusCode());
+      assertStatus(200, api.get(hidden));
       assertTrue(api.catalog.watched.tryAcquire(50, TimeUnit.SECONDS));
     }
   }
@@ -126,7 +126,7 @@ class ResponseWriterTest {
   @Test
   void anAbsentKeyHasAnIndexAndNoBody() {
     HttpResponse<String> response = api.get("/v1/kv/none");
-    assertEquals(404, response.statusCode());
+    assertStatus(404, response);
     assertEquals("1", header(response, "X-Consul-Index"));
     assertEquals("", response.body());
   }
@@ -134,8 +134,8 @@ class ResponseWriterTest {
   @Test
   void anEmptyStoreHasAListOfKeysAndNoTree() {
     assertEquals("[]", api.get("/v1/kv/?keys").body());
-    assertEquals(404, api.get("/v1/kv/?recurse").statusCode());
-    assertEquals(404, api.get("/v1/kv/none?keys").statusCode());
+    assertStatus(404, api.get("/v1/kv/?recurse"));
+    assertStatus(404, api.get("/v1/kv/none?keys"));
   }
 
   @Test
@@ -188,7 +188,7 @@ class ResponseWriterTest {
   @Test
   void aRepeatedReadOfAnAbsentKeyKeepsItsStatus() {
     for (int i = 0; i < 5; i++) {
-      assertEquals(404, api.get("/v1/kv/none").statusCode());
+      assertStatus(404, api.get("/v1/kv/none"));
     }
   }
 
@@ -202,15 +202,14 @@ class ResponseWriterTest {
   @Test
   void selfShowsIdentityMemberAndStatistics() {
     String body = api.get("/v1/agent/self").body();
-    assertTrue(
-        body.startsWith(
-            "{\"Config\":{\"Datacenter\":\"home\",\"NodeName\":\"n1.example.lan\",\"NodeID\":\""
-                + RunningApi.NODE_ID
-                + "\",\"Revision\":\"abc\",\"Server\":true,\"Version\":\"0.1.0\"},"
-                + "\"DebugConfig\":{\"ClientAddrs\":[\"127.0.0.1\"],\"DNSPort\":8600,"
-                + "\"EnableDebug\":false,\"NodeName\":\"n1.example.lan\"},\"Coord\":null,"
-                + "\"Member\":{\"Name\":\"n1.example.lan\""),
-        body);
+    assertStartsWith(
+        body,
+        "{\"Config\":{\"Datacenter\":\"home\",\"NodeName\":\"n1.example.lan\",\"NodeID\":\""
+            + RunningApi.NODE_ID
+            + "\",\"Revision\":\"abc\",\"Server\":true,\"Version\":\"0.1.0\"},"
+            + "\"DebugConfig\":{\"ClientAddrs\":[\"127.0.0.1\"],\"DNSPort\":8600,"
+            + "\"EnableDebug\":false,\"NodeName\":\"n1.example.lan\"},\"Coord\":null,"
+            + "\"Member\":{\"Name\":\"n1.example.lan\"");
     assertContains(body, "\"Stats\":{\"agent\":{\"checks\":\"0\",\"services\":\"0\"}");
     assertTrue(body.endsWith("\"Meta\":{\"rack\":\"r9\"}}"), body);
   }
@@ -220,25 +219,23 @@ class ResponseWriterTest {
     assertEquals("", api.put("/v1/agent/reload", "").body());
     api.lifecycle.notInEffect =
         Reloaded.refusing(List.of("web.json:3:5: port: is not between 0 and 65535"));
-    HttpResponse<String> response = api.put("/v1/agent/reload", "");
-    assertEquals(500, response.statusCode());
-    assertContains(response.body(), "web.json:3:5");
+    assertStatus(500, api.put("/v1/agent/reload", ""), "web.json:3:5");
   }
 
   @Test
   void theStatusCodeShowsTheHealthOfAService() {
     api.put("/v1/agent/service/register", "{\"Name\":\"web\",\"Check\":{\"TTL\":\"9s\"}}");
     String at = "/v1/agent/health/service/id/web";
-    assertEquals(503, api.get(at).statusCode());
+    assertStatus(503, api.get(at));
     api.put("/v1/agent/check/warn/service:web?note=hm", "");
-    assertEquals(429, api.get(at).statusCode());
+    assertStatus(429, api.get(at));
     api.put("/v1/agent/check/update/service:web", "{\"Status\":\"passing\",\"Output\":\"fine\"}");
     HttpResponse<String> response = api.get(at);
-    assertEquals(200, response.statusCode());
+    assertStatus(200, response);
     assertEquals("passing", header(response, "X-Consul-Reason"));
     assertContains(response.body(), "\"Output\":\"fine\"");
-    assertEquals(200, api.put("/v1/agent/service/deregister/web", "").statusCode());
-    assertEquals(404, api.get(at).statusCode());
+    assertStatus(200, api.put("/v1/agent/service/deregister/web", ""));
+    assertStatus(404, api.get(at));
   }
 
   @Test
@@ -264,14 +261,14 @@ class ResponseWriterTest {
   @Test
   void aPatternWithoutItsSlashIsRedirected() {
     HttpResponse<String> response = api.get("/v1/kv?keys");
-    assertEquals(301, response.statusCode());
+    assertStatus(301, response);
     assertEquals("/v1/kv/?keys", header(response, "Location"));
   }
 
   @Test
   void optionsNameTheMethods() {
     HttpResponse<String> response = api.send("OPTIONS", "/v1/kv/x", "");
-    assertEquals(200, response.statusCode());
+    assertStatus(200, response);
     assertEquals("OPTIONS,GET,PUT,DELETE", header(response, "Allow"));
     assertEquals("OPTIONS,GET", header(api.send("POST", "/v1/health/state/any", ""), "Allow"));
   }

@@ -99,16 +99,11 @@ public final class RunningApi implements AutoCloseable {
   private static final int READ_TIMEOUT_MILLIS = 50_000;
 
   public static final AccessConfig ACCESS =
-      new AccessConfig(
-          true,
-          Set.of(),
-          List.of(),
-          Set.of(),
-          Set.of(),
-          Set.of(),
-          AccessConfig.MAX_STALE,
-          new AccessConfig.Acl(false, true, false, false, "", Map.of(), false),
-          null);
+      access(true, new AccessConfig.Acl(false, true, false, false, "", Map.of(), false));
+
+  /** With ACLs that deny by default. */
+  public static final AccessConfig DENYING =
+      access(true, new AccessConfig.Acl(true, false, false, false, "", Map.of(), false));
 
   public final AccessControl access;
   public final MemoryCatalog catalog = new MemoryCatalog(LEADER);
@@ -213,6 +208,19 @@ public final class RunningApi implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  public static AccessConfig access(boolean enforcing, AccessConfig.Acl acl) {
+    return new AccessConfig(
+        enforcing,
+        Set.of(),
+        List.of(),
+        Set.of(),
+        Set.of(),
+        Set.of(),
+        AccessConfig.MAX_STALE,
+        acl,
+        null);
   }
 
   public HttpApi api() {

@@ -1,6 +1,7 @@
 package io.discovery.api;
 
-import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.api.Responses.assertStatus;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,7 +28,7 @@ class SessionEndpointsTest {
 
   private String create(String body) {
     HttpResponse<String> response = api.put("/v1/session/create", body);
-    assertEquals(200, response.statusCode(), response::body);
+    assertStatus(200, response);
     Matcher created = CREATED.matcher(response.body());
     assertTrue(created.matches(), response::body);
     return created.group(1);
@@ -35,7 +36,7 @@ class SessionEndpointsTest {
 
   private String info(String id) {
     HttpResponse<String> response = api.get("/v1/session/info/" + id);
-    assertEquals(200, response.statusCode(), response::body);
+    assertStatus(200, response);
     return response.body().replaceAll("(\"(?:Create|Modify)Index\":)\\d+", "$10");
   }
 
@@ -67,7 +68,7 @@ class SessionEndpointsTest {
   void aSessionOnAnAgentThatIsNeverRegisteredIsRefused() throws InterruptedException {
     api.catalog.submit(new Command.DeregisterNode(RunningApi.NODE));
     HttpResponse<String> response = api.put("/v1/session/create", "");
-    assertEquals(500, response.statusCode());
+    assertStatus(500, response);
     assertTrue(response.body().startsWith("Missing node registration"), response::body);
     api.catalog.awaitNoWatch();
   }
@@ -159,9 +160,7 @@ class SessionEndpointsTest {
           {"TTL":"24h1s"}                      | 500 | must be between [10s=24h0m0s]
           """)
   void bodiesAreRefused(String body, int status, String sentence) {
-    HttpResponse<String> response = api.put("/v1/session/create", body);
-    assertEquals(status, response.statusCode(), response::body);
-    assertContains(response.body(), sentence);
+    assertStatus(status, api.put("/v1/session/create", body), sentence);
   }
 
   @Test
@@ -184,9 +183,7 @@ class SessionEndpointsTest {
         "GET | list?ns=x      | 400 | Namespaces are a"
       })
   void requestsAreRefused(String method, String target, int status, String sentence) {
-    HttpResponse<String> response = api.send(method, "/v1/session/" + target, "");
-    assertEquals(status, response.statusCode(), response::body);
-    assertContains(response.body(), sentence);
+    assertStatus(status, api.send(method, "/v1/session/" + target, ""), sentence);
   }
 
   @Test
@@ -202,7 +199,7 @@ class SessionEndpointsTest {
     assertEquals("true", api.put("/v1/session/destroy/" + id, "").body());
     assertEquals("[]", api.get("/v1/session/list").body());
     assertEquals("[]", api.get("/v1/session/info/" + id).body());
-    assertEquals(404, api.put("/v1/session/renew/" + id, "").statusCode());
+    assertStatus(404, api.put("/v1/session/renew/" + id, ""));
   }
 
   @Test
@@ -210,10 +207,10 @@ class SessionEndpointsTest {
     String id = create("{\"TTL\":\"10s\"}");
     api.catalog.lead("");
     HttpResponse<String> response = api.put("/v1/session/renew/" + id, "");
-    assertEquals(500, response.statusCode());
+    assertStatus(500, response);
     assertEquals("No cluster leader", response.body());
     api.catalog.failWith(CommandFailure.Kind.NO_LEADER);
-    assertEquals(500, api.put("/v1/session/create", "").statusCode());
+    assertStatus(500, api.put("/v1/session/create", ""));
   }
 
   @Test
@@ -233,18 +230,15 @@ class SessionEndpointsTest {
     String id = create("");
     assertEquals("true", api.put("/v1/kv/lock?flags=7&acquire=" + id, "me").body());
     String entry = api.get("/v1/kv/lock").body();
-    assertTrue(
-        entry.startsWith(
-            "[{\"LockIndex\":1,\"Key\":\"lock\",\"Flags\":7,\"Value\":\"bWU=\",\"Session\":\""
-                + id
-                + "\","),
-        entry);
+    assertStartsWith(
+        entry,
+        "[{\"LockIndex\":1,\"Key\":\"lock\",\"Flags\":7,\"Value\":\"bWU=\",\"Session\":\""
+            + id
+            + "\",");
     assertEquals("true", api.put("/v1/kv/lock?release=" + id, "").body());
     String released = api.get("/v1/kv/lock").body();
-    assertTrue(
-        released.startsWith(
-            "[{\"LockIndex\":1,\"Key\":\"lock\",\"Flags\":0,\"Value\":null,\"CreateIndex\":"),
-        released);
+    assertStartsWith(
+        released, "[{\"LockIndex\":1,\"Key\":\"lock\",\"Flags\":0,\"Value\":null,\"CreateIndex\":");
   }
 
   @Test
@@ -274,10 +268,8 @@ class SessionEndpointsTest {
         "cas=1&acquire=a      | 400 | Conflicting flags: ?cas and ?acquire"
       })
   void locksAreRefused(String query, int status, String sentence) {
-    HttpResponse<String> response = api.put("/v1/kv/lock?" + query, "x");
-    assertEquals(status, response.statusCode(), response::body);
-    assertContains(response.body(), sentence);
-    assertEquals(404, api.get("/v1/kv/lock").statusCode());
+    assertStatus(status, api.put("/v1/kv/lock?" + query, "x"), sentence);
+    assertStatus(404, api.get("/v1/kv/lock"));
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.discovery.api;
 
-import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.net.http.HttpResponse;
@@ -34,22 +34,22 @@ class TenancyTest {
     assertRefused(why, api.get(READ + "?" + query));
     assertRefused(why, api.put("/v1/kv/refused?" + query, "1"));
     assertRefused(why, api.put("/v1/agent/service/register?" + query, "{\"Name\": \"refused\"}"));
-    assertEquals(404, api.get("/v1/kv/refused").statusCode());
-    assertEquals(404, api.get("/v1/agent/service/refused").statusCode());
+    assertStatus(404, api.get("/v1/kv/refused"));
+    assertStatus(404, api.get("/v1/agent/service/refused"));
   }
 
   @Test
   void nodesBelongToAPartitionButToNoNamespace() {
     assertRefused("Partitions", api.get("/v1/catalog/nodes?partition=team"));
-    assertEquals(200, api.get("/v1/catalog/nodes?ns=team").statusCode());
+    assertStatus(200, api.get("/v1/catalog/nodes?ns=team"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"X-Consul-Namespace", "X-Consul-Partition"})
   void headersCountAlsoIfTheAnswerIsCached(String header) {
-    assertEquals(200, api.get(READ).statusCode());
+    assertStatus(200, api.get(READ));
     assertRefused("Invalid header: \"" + header, api.send("GET", READ, "", header, "team"));
-    assertEquals(200, api.send("GET", READ, "", header, "default").statusCode());
+    assertStatus(200, api.send("GET", READ, "", header, "default"));
   }
 
   @ParameterizedTest
@@ -60,7 +60,6 @@ class TenancyTest {
   }
 
   private static void assertRefused(String why, HttpResponse<String> answer) {
-    assertEquals(400, answer.statusCode(), answer::body);
-    assertContains(answer.body(), why);
+    assertStatus(400, answer, why);
   }
 }

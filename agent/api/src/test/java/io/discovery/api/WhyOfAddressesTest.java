@@ -1,12 +1,13 @@
 package io.discovery.api;
 
+import static io.discovery.api.Responses.assertStatus;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.json.Json;
 import io.discovery.api.model.ExplanationJson;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
@@ -24,8 +25,7 @@ class WhyOfAddressesTest {
     String body =
         "{'Node': '%s', 'Address': '192.0.2.1', 'Service': {'Service': '%s', 'Address': '%s'%s}}"
             .formatted(node, service, address, more);
-    HttpResponse<String> stored = api.put("/v1/catalog/register", body.replace('\'', '"'));
-    assertEquals(200, stored.statusCode(), stored::body);
+    assertStatus(200, api.put("/v1/catalog/register", body.replace('\'', '"')));
     byte[] answer = api.get("/v1/agent/why/" + service).body().getBytes(StandardCharsets.UTF_8);
     return Json.read(answer, ExplanationJson.class);
   }
@@ -62,13 +62,11 @@ class WhyOfAddressesTest {
   void anAddressThatNoClientCanUseStopsTheInstance(String address) {
     ExplanationJson found = why("n", "web", address, "");
     assertFalse(found.answered());
-    assertTrue(
-        findings(found)
-            .startsWith(
-                "address stops: its address, \""
-                    + address
-                    + "\", is neither an IP address nor a host name"),
-        findings(found));
+    assertStartsWith(
+        findings(found),
+        "address stops: its address, \""
+            + address
+            + "\", is neither an IP address nor a host name");
   }
 
   @ParameterizedTest

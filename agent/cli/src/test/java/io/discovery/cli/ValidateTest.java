@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertEndsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -235,8 +236,7 @@ class ValidateTest {
     Path _ = file("c~", "no definition");
     Files.createDirectory(directory.resolve("old"));
     assertEquals(0, validate(option, directory.toString()), err::toString);
-    assertTrue(
-        out.toString().endsWith("Valid: 1 service, 0 checks; 1 in watches\n"), out::toString);
+    assertEndsWith(out.toString(), "Valid: 1 service, 0 checks; 1 in watches\n");
     assertEquals(0, validate(option, "-as-definition", definition.toString()), err::toString);
 
     Path _ = file("d", mistake);

@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -200,9 +201,7 @@ class VerbsTest extends FakeAgent {
     assertEquals(0, run("watch", "-type=key", "-key=app"));
     assertEquals("{\n    \"Key\": \"app\"\n}\n", out.toString());
     assertEquals(2, run("watch", "-type=key"));
-    assertTrue(
-        err.toString().startsWith("a watch of type \"key\" needs the parameter \"key\""),
-        err.toString());
+    assertStartsWith(err.toString(), "a watch of type \"key\" needs the parameter \"key\"");
   }
 
   @Test

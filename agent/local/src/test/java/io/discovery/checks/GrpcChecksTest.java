@@ -1,8 +1,8 @@
 package io.discovery.checks;
 
 import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.definition.CheckKind;
@@ -97,8 +97,7 @@ class GrpcChecksTest {
       CheckKind.Tls soon = new CheckKind.Tls(true, "", Duration.ofDays(14));
       CheckResult warns = run.of(new CheckKind.Grpc("localhost", port, "", true, soon));
       assertEquals(CheckStatus.WARNING, warns.status());
-      assertTrue(
-          warns.output().startsWith("The certificate of CN=localhost expires in "), warns.output());
+      assertStartsWith(warns.output(), "The certificate of CN=localhost expires in ");
       CheckKind.Tls known = CheckKind.Tls.DEFAULT;
       assertEquals(
           CheckStatus.CRITICAL,

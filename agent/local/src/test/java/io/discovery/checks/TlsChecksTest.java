@@ -1,6 +1,7 @@
 package io.discovery.checks;
 
 import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -138,9 +139,7 @@ class TlsChecksTest {
   void aCertificateThatExpiresSoonIsAWarningFromTheConfiguredTimeOn() throws Exception {
     for (CheckResult warns : List.of(tcp(EXPIRES_SOON), http(EXPIRES_SOON))) {
       assertEquals(CheckStatus.WARNING, warns.status());
-      assertTrue(
-          warns.output().startsWith("The certificate of CN=localhost expires in 119h"),
-          warns.output());
+      assertStartsWith(warns.output(), "The certificate of CN=localhost expires in 119h");
     }
     assertEquals(CheckStatus.PASSING, tcp(EXPIRES_LATER).status());
     assertEquals(CheckStatus.PASSING, http(EXPIRES_LATER).status());

@@ -1,6 +1,7 @@
 package io.discovery.agent.risks;
 
 import static io.discovery.api.AclApi.ADMIN;
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -81,7 +82,7 @@ class AccessRiskTest {
   private void put(String path, String body) {
     HttpResponse<String> answer =
         api.send("PUT", "/v1/" + path, body.replace('\'', '"'), "X-Consul-Token", ADMIN);
-    assertEquals(200, answer.statusCode(), answer::body);
+    assertStatus(200, answer);
   }
 
   private void anonymousHas(String rules) {
@@ -121,7 +122,7 @@ class AccessRiskTest {
     anonymousHas(rules);
     for (String name : List.of("db", "db", "does-not-exist")) {
       HttpResponse<String> answer = api.get("/v1/health/service/" + name);
-      assertEquals(200, answer.statusCode());
+      assertStatus(200, answer);
       assertEquals(hidden, answer.headers().firstValue(EmptyAnswers.HEADER).isPresent());
     }
     lookUp();

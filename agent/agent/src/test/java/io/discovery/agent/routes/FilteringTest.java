@@ -1,6 +1,6 @@
 package io.discovery.agent.routes;
 
-import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,7 +20,6 @@ import io.discovery.document.Problems;
 import io.discovery.localstate.policy.RuleReader;
 import java.net.http.HttpResponse;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,19 +49,7 @@ class FilteringTest {
       session "web" { policy = "write" }
       """;
 
-  @AutoClose
-  private final RunningApi api =
-      WholeApi.start(
-          new AccessConfig(
-              true,
-              Set.of(),
-              List.of(),
-              Set.of(),
-              Set.of(),
-              Set.of(),
-              AccessConfig.MAX_STALE,
-              new AccessConfig.Acl(true, false, false, false, "", Map.of(), false),
-              null));
+  @AutoClose private final RunningApi api = WholeApi.start(RunningApi.DENYING);
 
   @BeforeEach
   void fill() {
@@ -117,8 +104,7 @@ class FilteringTest {
   }
 
   private void asRoot(String target, String body) {
-    HttpResponse<String> answer = send("root", "PUT", target, body);
-    assertEquals(200, answer.statusCode(), answer::body);
+    assertStatus(200, send("root", "PUT", target, body));
   }
 
   @Test
@@ -156,7 +142,7 @@ class FilteringTest {
     assertTrue(filtered.size() >= 15, filtered::toString);
     assertTrue(get("web", "/v1/health/service/web").body().contains("\"Node\":\"web\""));
     assertEquals("[\"web/shown\"]", get("web", "/v1/kv/?keys").body());
-    assertEquals(403, get("web", "/v1/snapshot").statusCode());
+    assertStatus(403, get("web", "/v1/snapshot"));
   }
 
   @Test
@@ -183,13 +169,13 @@ class FilteringTest {
     }
     String drain =
         "/v1/operator/weight/web?service=web&enable=true&weight=0&reason=a%26b&token=web";
-    assertEquals(200, send("web", "PUT", drain, "").statusCode());
+    assertStatus(200, send("web", "PUT", drain, ""));
     assertEquals(
         List.of(
             "web PUT /v1/agent/service/weight/web?enable=true&reason=a%26b&author=&for=&weight=0&"),
         relayed);
-    assertEquals(404, send("root", "PUT", "/v1/operator/maintenance/none", "").statusCode());
-    assertEquals(400, send("root", "PUT", "/v1/operator/maintenance/hidden-node", "").statusCode());
+    assertStatus(404, send("root", "PUT", "/v1/operator/maintenance/none", ""));
+    assertStatus(400, send("root", "PUT", "/v1/operator/maintenance/hidden-node", ""));
   }
 
   @Test
@@ -202,7 +188,7 @@ class FilteringTest {
         get("web", "/v1/agent/caller?key=other&service=other")
             .body()
             .contains("{\"Key\":false,\"Node\":false,\"Service\":false"));
-    assertEquals(403, get("web", "/v1/audit/key/web/hidden").statusCode());
+    assertStatus(403, get("web", "/v1/audit/key/web/hidden"));
   }
 
   @Test
@@ -218,41 +204,34 @@ class FilteringTest {
             "/v1/txn",
             "[{'KV': {'Verb': 'delete', 'Key': 'web/shown'}}, {'KV': {'Verb': 'get', 'Key':"
                 + " 'web/hidden'}}]");
-    assertEquals(409, denied.statusCode());
-    assertContains(denied.body(), "\"OpIndex\":1,\"What\":\"Permission denied");
-    assertEquals(200, get("web", "/v1/kv/web/shown").statusCode());
+    assertStatus(409, denied, "\"OpIndex\":1,\"What\":\"Permission denied");
+    assertStatus(200, get("web", "/v1/kv/web/shown"));
   }
 
   @Test
   void aWriteCannotReplaceWhatTheTokenMayNotWrite() {
-    assertEquals(403, send("web", "DELETE", "/v1/kv/web?recurse", "").statusCode());
+    assertStatus(403, send("web", "DELETE", "/v1/kv/web?recurse", ""));
     String register = "/v1/agent/service/register";
-    assertEquals(200, send("web", "PUT", register, "{'Name': 'web', 'ID': 'web2'}").statusCode());
-    assertEquals(
-        403, send("web", "PUT", register, "{'Name': 'web', 'ID': 'hidden-service'}").statusCode());
-    assertEquals(
+    assertStatus(200, send("web", "PUT", register, "{'Name': 'web', 'ID': 'web2'}"));
+    assertStatus(403, send("web", "PUT", register, "{'Name': 'web', 'ID': 'hidden-service'}"));
+    assertStatus(
         403,
         send(
-                "web",
-                "PUT",
-                register,
-                "{'Name': 'web', 'Check': {'CheckID': 'service:hidden-service', 'TTL': '1h'}}")
-            .statusCode());
-    assertEquals(
-        403, send("web", "PUT", "/v1/agent/check/pass/service:hidden-service", "").statusCode());
-    assertEquals(
-        403,
-        send("web", "PUT", "/v1/agent/check/register", "{'Name': 'of-node', 'TTL': '1h'}")
-            .statusCode());
-    assertEquals(
+            "web",
+            "PUT",
+            register,
+            "{'Name': 'web', 'Check': {'CheckID': 'service:hidden-service', 'TTL': '1h'}}"));
+    assertStatus(403, send("web", "PUT", "/v1/agent/check/pass/service:hidden-service", ""));
+    assertStatus(
+        403, send("web", "PUT", "/v1/agent/check/register", "{'Name': 'of-node', 'TTL': '1h'}"));
+    assertStatus(
         403,
         send(
-                "web",
-                "PUT",
-                "/v1/catalog/register",
-                "{'Node': 'web', 'Address': '192.0.2.1', 'Service': {'Service': 'web', 'ID':"
-                    + " 'hidden-service'}}")
-            .statusCode());
+            "web",
+            "PUT",
+            "/v1/catalog/register",
+            "{'Node': 'web', 'Address': '192.0.2.1', 'Service': {'Service': 'web', 'ID':"
+                + " 'hidden-service'}}"));
   }
 
   @Test
@@ -296,18 +275,18 @@ class FilteringTest {
   void withoutALeaderTokensHoldForTheStatedTime() {
     String target = "/v1/kv/web/shown?stale";
     api.catalog.lastContactMillis = AccessConfig.MAX_STALE.toMillis();
-    assertEquals(200, api.send("GET", target, "", "Authorization", "Bearer web").statusCode());
+    assertStatus(200, api.send("GET", target, "", "Authorization", "Bearer web"));
     api.catalog.lastContactMillis = AccessConfig.MAX_STALE.toMillis() + 1;
     assertTrue(get("web", target).body().contains("access.max_stale"));
-    assertEquals(200, get(AclToken.LOCAL_SECRET, target).statusCode());
+    assertStatus(200, get(AclToken.LOCAL_SECRET, target));
   }
 
   @Test
   void guessingTokensIsLimited() {
     for (int i = 0; i < LoginLimit.MAX_FAILURES; i++) {
-      assertEquals(403, get("guess" + i, "/v1/catalog/nodes").statusCode());
+      assertStatus(403, get("guess" + i, "/v1/catalog/nodes"));
     }
-    assertEquals(429, get("web", "/v1/catalog/nodes").statusCode());
-    assertEquals(200, get("root", "/v1/catalog/nodes").statusCode());
+    assertStatus(429, get("web", "/v1/catalog/nodes"));
+    assertStatus(200, get("root", "/v1/catalog/nodes"));
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.agent.routes;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -134,7 +135,7 @@ class HostileRequestsTest {
         assertFalse(answer.contains("internal error"), row + ": " + answer);
       }
     }
-    assertEquals(200, api.get("/v1/status/leader").statusCode());
+    assertStatus(200, api.get("/v1/status/leader"));
   }
 
   @Test
@@ -148,7 +149,7 @@ class HostileRequestsTest {
           halfSent.put(row.method() + " " + row.pattern(), socket);
         }
       }
-      assertEquals(200, api.get("/v1/status/leader").statusCode());
+      assertStatus(200, api.get("/v1/status/leader"));
       for (Map.Entry<String, Socket> each : halfSent.entrySet()) {
         assertTrue(isAborted(each.getValue()), each.getKey());
       }

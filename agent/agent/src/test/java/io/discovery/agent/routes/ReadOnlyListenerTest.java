@@ -1,5 +1,6 @@
 package io.discovery.agent.routes;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.api.ReadOnlyListener;
 import io.discovery.api.RunningApi;
 import io.discovery.api.http.Route;
-import io.discovery.backend.access.AccessConfig;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,18 +28,7 @@ class ReadOnlyListenerTest {
   private static final String VALUE = "s3cr3t-value";
 
   @AutoClose
-  private final RunningApi api =
-      WholeApi.start(
-          new AccessConfig(
-              false,
-              Set.of(),
-              List.of(),
-              Set.of(),
-              Set.of(),
-              Set.of(),
-              AccessConfig.MAX_STALE,
-              RunningApi.ACCESS.acl(),
-              null));
+  private final RunningApi api = WholeApi.start(RunningApi.access(false, RunningApi.ACCESS.acl()));
 
   private int port;
 
@@ -79,7 +68,7 @@ class ReadOnlyListenerTest {
   void noAnswerHasAValueEvenIfTheApiHasCachedIt() throws IOException {
     String encoded = Base64.getEncoder().encodeToString(VALUE.getBytes(StandardCharsets.UTF_8));
     for (String query : List.of("", "?raw", "?recurse", "?stale", "?keys&raw&recurse", "?x=keys")) {
-      assertEquals(200, api.get("/v1/kv/a" + query).statusCode());
+      assertStatus(200, api.get("/v1/kv/a" + query));
       for (Route row : api.rows()) {
         assertLacks(send("GET " + target(row) + query, "localhost"), VALUE, encoded);
       }

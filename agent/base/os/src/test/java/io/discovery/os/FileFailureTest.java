@@ -1,8 +1,8 @@
 package io.discovery.os;
 
 import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -21,9 +21,8 @@ class FileFailureTest {
     String message =
         FileFailure.why(
             new IOException("data directory: " + FileFailure.why(denied), denied), DATA);
-    assertTrue(
-        message.startsWith("data directory: /var/lib/discovery/raft/forming: permission denied. "),
-        message);
+    assertStartsWith(
+        message, "data directory: /var/lib/discovery/raft/forming: permission denied. ");
     String chown = "chown -R " + System.getProperty("user.name") + ": /var/lib/discovery";
     assertContains(message, chown);
   }

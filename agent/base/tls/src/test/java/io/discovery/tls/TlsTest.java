@@ -1,5 +1,6 @@
 package io.discovery.tls;
 
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -261,10 +262,8 @@ class TlsTest {
     // A client need not have the name of a server.
     assertEquals("you are web.test", new Client(client("web.test")).send("hello"));
     String why = next(new Client(client("a.test", "other.test")).received);
-    assertTrue(
-        why.startsWith(
-            "the certificate of server.test matches none of the server names [other.test]"),
-        why);
+    assertStartsWith(
+        why, "the certificate of server.test matches none of the server names [other.test]");
   }
 
   @Test

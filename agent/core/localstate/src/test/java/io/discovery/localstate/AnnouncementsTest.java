@@ -30,20 +30,20 @@ class AnnouncementsTest {
   private static final Settings SETTINGS =
       new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 7);
 
+  private SimulatedMachine m = duringARun();
+
   /** A machine during a run of the Puppet agent, which has just written the service's file. */
   private static SimulatedMachine duringARun() {
     SimulatedMachine m = SimulatedMachine.ready();
     m.puppetRuns = true;
     m.file("web.json", declares(WEB));
-    m.pass(SECOND);
-    m.commit();
+    m.passAndCommit(SECOND);
     return m;
   }
 
   private static void passAndCommit(SimulatedMachine m, long seconds) {
     for (long second = 0; second < seconds; second++) {
-      m.pass(SECOND);
-      m.commit();
+      m.passAndCommit(SECOND);
     }
   }
 
@@ -53,7 +53,7 @@ class AnnouncementsTest {
 
   @Test
   void aNewServiceIsRegisteredTogetherWithTheCheckThatHoldsItBack() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     m.file("web.json", declares(WEB));
     Command.Register command = (Command.Register) m.submitted.getFirst().command();
     assertEquals(List.of("web"), command.services().stream().map(Service::id).toList());
@@ -69,7 +69,6 @@ class AnnouncementsTest {
 
   @Test
   void aNewServiceIsAnnouncedAtTheEndOfTheRun() {
-    SimulatedMachine m = duringARun();
     m.finds("web_tcp", CheckStatus.CRITICAL, "refused");
     passAndCommit(m, 120);
     assertTrue(m.heldBack("web"));
@@ -85,7 +84,6 @@ class AnnouncementsTest {
 
   @Test
   void aRunThatHangsHoldsBackAServiceForAtMostFiveMinutes() {
-    SimulatedMachine m = duringARun();
     passAndCommit(m, 298);
     assertTrue(m.heldBack("web"));
     passAndCommit(m, 1);
@@ -96,7 +94,7 @@ class AnnouncementsTest {
 
   @Test
   void withoutARunANewServiceWaitsForTheSettleTime() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     m.file("web.json", declares(WEB));
     passAndCommit(m, 9);
     assertTrue(m.heldBack("web"));
@@ -110,7 +108,7 @@ class AnnouncementsTest {
 
   @Test
   void aNewServiceWaitsForARunThatStartsWithinTheSettleTime() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     m.file("web.json", declares(WEB));
     passAndCommit(m, 9);
     m.puppetRuns = true;
@@ -126,7 +124,7 @@ class AnnouncementsTest {
   void withASettleTimeOfZeroANewServiceStillWaitsForARunInProgress() {
     Settings atOnce =
         new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, Duration.ZERO, 7);
-    SimulatedMachine m = new SimulatedMachine(atOnce);
+    m = new SimulatedMachine(atOnce);
     m.boot();
     m.puppetRuns = true;
     m.file("web.json", declares(WEB));
@@ -142,64 +140,51 @@ class AnnouncementsTest {
 
   @Test
   void withoutReportsAboutRunsTheMaximumWaitStillApplies() {
-    SimulatedMachine m = SimulatedMachine.ready();
-    m.file("web.json", declares(WEB));
-    m.commit();
+    m = SimulatedMachine.ready();
+    m.declare("web.json", declares(WEB));
     m.now = m.now + 299 * SECOND;
-    m.take(new Input.TimePassed());
-    m.commit();
+    m.handle(new Input.TimePassed());
     assertTrue(m.heldBack("web"));
     m.now = m.now + SECOND;
-    m.take(new Input.TimePassed());
-    m.commit();
+    m.handle(new Input.TimePassed());
     assertTrue(m.announced("web"));
   }
 
   @Test
   void aServiceThatIsAlreadyAnsweredIsNeverHeldBack() {
-    SimulatedMachine m = duringARun();
     m.puppetRuns = false;
     passAndCommit(m, 1);
     m.puppetRuns = true;
-    m.file(
+    m.declare(
         "web.json",
         declares(afterRun(new ServiceDefinition(Service.of("web", "web", 81), List.of()))));
-    m.commit();
     assertTrue(m.announced("web"), "with another port and without its check");
     m.files.remove("web.json");
-    m.file("other.json", declares(WEB));
-    m.commit();
+    m.declare("other.json", declares(WEB));
     assertTrue(m.announced("web"), "in another file");
     m.restart(SETTINGS);
-    m.pass(SECOND);
-    m.commit();
+    m.passAndCommit(SECOND);
     assertTrue(m.announced("web"), "after a restart");
-    m.remove("other.json");
-    m.commit();
+    m.undeclare("other.json");
     passAndCommit(m, 3000);
-    m.file("web.json", declares(WEB));
-    m.commit();
+    m.declare("web.json", declares(WEB));
     assertTrue(m.announced("web"), "back after less than an hour");
     assertFalse(m.watchRun);
   }
 
   @Test
   void aServiceThatReturnsAfterAnHourIsNew() {
-    SimulatedMachine m = duringARun();
     m.puppetRuns = false;
     passAndCommit(m, 1);
-    m.remove("web.json");
-    m.commit();
-    m.pass(3600 * SECOND);
-    m.commit();
-    m.file("web.json", declares(WEB));
-    m.commit();
+    m.undeclare("web.json");
+    m.passAndCommit(3600 * SECOND);
+    m.declare("web.json", declares(WEB));
     assertTrue(m.heldBack("web"));
   }
 
   @Test
   void theNumberOfRememberedServicesIsLimited() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     for (int i = 0; i <= Announcements.MAX_REMEMBERED; i++) {
       m.files.put("one.json", declares(service("s" + i)));
       m.take(new Input.FilesInEffect(m.files));
@@ -213,7 +198,7 @@ class AnnouncementsTest {
 
   @Test
   void aChangedAnnouncePolicyAloneSendsNoCommand() {
-    SimulatedMachine m = LocalStateTest.passing();
+    m = LocalStateTest.passing();
     m.puppetRuns = true;
     m.commands = 0;
     m.file("web.json", declares(WEB));
@@ -225,16 +210,13 @@ class AnnouncementsTest {
 
   @Test
   void changingThePolicyToAtOnceEndsTheWait() {
-    SimulatedMachine m = duringARun();
-    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
-    m.commit();
+    m.declare("web.json", declares(service("web", tcp("web_tcp", "web"))));
     assertTrue(m.announced("web"));
     assertFalse(m.watchRun);
   }
 
   @Test
   void afterARestartTheWaitContinuesUntilItsMaximum() {
-    SimulatedMachine m = duringARun();
     passAndCommit(m, 200);
     m.restart(SETTINGS);
     passAndCommit(m, 80);
@@ -265,21 +247,16 @@ class AnnouncementsTest {
 
   @Test
   void aWaitingServiceIsRemovedCompletelyAndIsNewWhenItReturns() {
-    SimulatedMachine m = duringARun();
-    m.remove("web.json");
-    m.commit();
+    m.undeclare("web.json");
     assertFalse(m.hasService("web"));
     assertNull(m.inCatalog("announce:web"));
     assertTrue(m.view.checks().isEmpty());
     assertFalse(m.watchRun);
-    m.file("web.json", declares(WEB));
-    m.commit();
+    m.declare("web.json", declares(WEB));
     assertTrue(m.heldBack("web"));
-    m.take(new Input.DeregisterService(m.ticket(), "web"));
-    m.commit();
+    m.handle(new Input.DeregisterService(m.ticket(), "web"));
     assertFalse(m.hasService("web"));
-    m.take(new Input.Reloaded());
-    m.commit();
+    m.handle(new Input.Reloaded());
     assertTrue(m.heldBack("web"));
     m.puppetRuns = false;
     passAndCommit(m, 10);
@@ -288,7 +265,6 @@ class AnnouncementsTest {
 
   @Test
   void newServicesAreDeterminedByTheFirstViewOfTheCatalog() {
-    SimulatedMachine m = duringARun();
     m.puppetRuns = false;
     passAndCommit(m, 1);
     m.state = new LocalState(SETTINGS);
@@ -300,8 +276,7 @@ class AnnouncementsTest {
     m.pass(60 * SECOND);
     m.puppetRuns = true;
     m.observe();
-    m.pass(0);
-    m.commit();
+    m.passAndCommit(0);
     assertTrue(m.announced("web"));
     assertTrue(m.heldBack("db"));
     assertTrue(m.watchRun);
@@ -309,14 +284,13 @@ class AnnouncementsTest {
 
   @Test
   void aNewServiceWaitsForACheckAndForTheRunAtTheSameTime() {
-    SimulatedMachine m = SimulatedMachine.ready(Duration.ofSeconds(3));
+    m = SimulatedMachine.ready(Duration.ofSeconds(3));
     m.puppetRuns = true;
     m.file("web.json", declares(afterRun(service("web"))));
     passAndCommit(m, 2);
     assertFalse(m.hasService("web"));
     assertNotNull(m.view.checks().get("announce:web"), "the agent's own view shows the reason");
-    m.file("check.json", declares(tcp("web_tcp", "web")));
-    m.commit();
+    m.declare("check.json", declares(tcp("web_tcp", "web")));
     assertTrue(m.heldBack("web"));
     assertEquals(CheckStatus.CRITICAL, m.status("web_tcp"));
     m.file("db.json", declares(afterRun(service("db"))));
@@ -332,7 +306,6 @@ class AnnouncementsTest {
 
   @Test
   void aLateCheckIsRegisteredBeforeTheServiceIsAnnounced() {
-    SimulatedMachine m = duringARun();
     m.file("late.json", declares(ttl("web_late", "web")));
     m.puppetRuns = false;
     m.pass(SECOND);
@@ -348,7 +321,6 @@ class AnnouncementsTest {
 
   @Test
   void aWaitingServiceIsNeverAnsweredWhenAnotherClientRemovesItsEntries() {
-    SimulatedMachine m = duringARun();
     m.apply(new Command.DeregisterCheck(SimulatedMachine.NAME, "announce:web"));
     m.observe();
     m.apply(new Command.DeregisterService(SimulatedMachine.NAME, "web"));
@@ -368,7 +340,6 @@ class AnnouncementsTest {
 
   @Test
   void idsOfAnnouncementChecksAreReserved() {
-    SimulatedMachine m = duringARun();
     m.take(new Input.RegisterCheck(m.ticket(), ttl("announce:web", "web")));
     assertTrue(Objects.requireNonNull(m.refusal).message().contains("choose another"));
     m.take(new Input.Register(m.ticket(), service("x", ttl("announce:x", "x")), false));
@@ -386,10 +357,9 @@ class AnnouncementsTest {
 
   @Test
   void servicesThatAreRegisteredOverTheApiAreAnnouncedAtOnce() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     m.puppetRuns = true;
-    m.take(new Input.Register(m.ticket(), WEB, false));
-    m.commit();
+    m.handle(new Input.Register(m.ticket(), WEB, false));
     assertTrue(m.announced("web"));
     assertFalse(m.watchRun);
   }

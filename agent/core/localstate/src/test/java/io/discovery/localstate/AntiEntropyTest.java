@@ -77,8 +77,7 @@ class AntiEntropyTest {
     assertTrue(m.warnings.getLast().contains("]: invalid; the agent retries"));
     m.commit();
     assertEquals(1, requireNonNull(m.entry()).services().size());
-    m.pass(29 * SECOND);
-    m.commit();
+    m.passAndCommit(29 * SECOND);
     assertFalse(m.hasService(refused));
     m.pass(SECOND);
     assertEquals(List.of(List.of(refused)), batches());
@@ -87,8 +86,7 @@ class AntiEntropyTest {
   @Test
   void aServiceWhoseChangeAReservationRefusesCanStillBecomeCritical() {
     m.file("web.json", declares(service("web", ttl("a", "web"))));
-    m.take(new Input.Report(m.ticket(), "a", PASSING, ""));
-    m.commit();
+    m.handle(new Input.Report(m.ticket(), "a", PASSING, ""));
     m.file(
         "web.json",
         declares(new ServiceDefinition(Service.of("web", "web", 81), List.of(tcp("a", "web")))));
@@ -103,13 +101,11 @@ class AntiEntropyTest {
 
   @Test
   void aRefusedCheckIsRetriedAsSoonAsItsServiceChangesInTheCatalog() {
-    m.file("web.json", declares(service("web")));
-    m.commit();
+    m.declare("web.json", declares(service("web")));
     m.file("check.json", declares(ttl("a", "web")));
     answer(new CommandOutcome.Refused("unknown service"));
     assertEquals(List.of(), batches());
-    m.file("web.json", declares(new ServiceDefinition(Service.of("web", "web", 81), List.of())));
-    m.commit();
+    m.declare("web.json", declares(new ServiceDefinition(Service.of("web", "web", 81), List.of())));
     assertEquals(CRITICAL, m.status("a"));
   }
 
@@ -128,8 +124,7 @@ class AntiEntropyTest {
 
   @Test
   void aDeniedServiceIsOneWarningAndDoesNotHoldBackTheHealthOfOthers() {
-    m.file("web.json", declares(service("web", ttl("a", "web"))));
-    m.commit();
+    m.declare("web.json", declares(service("web", ttl("a", "web"))));
     m.file("db.json", declares(service("db", ttl("b", "db"))));
     denyServicesFor(20);
     m.take(new Input.Report(m.ticket(), "a", PASSING, ""));
@@ -138,15 +133,13 @@ class AntiEntropyTest {
     denyServicesFor(60);
     assertEquals(1, m.warnings.stream().filter(it -> it.contains("Permission denied")).count());
     assertEquals(1, m.logged("cannot update the catalog").size());
-    m.pass(5 * SECOND);
-    m.commit();
+    m.passAndCommit(5 * SECOND);
     assertTrue(m.hasService("db"));
   }
 
   @Test
   void manyDeniedServicesDoNotHoldBackARemoval() {
-    m.file("web.json", declares(service("web")));
-    m.commit();
+    m.declare("web.json", declares(service("web")));
     declareServices(AntiEntropy.MAX_IN_FLIGHT);
     denyServicesFor(20);
     m.file("web.json", new Declaration(List.of(), List.of()));

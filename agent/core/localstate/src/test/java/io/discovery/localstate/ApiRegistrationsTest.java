@@ -28,8 +28,7 @@ class ApiRegistrationsTest {
   private final SimulatedMachine m = SimulatedMachine.ready();
 
   private void register(ServiceDefinition given) {
-    m.take(new Input.Register(m.ticket(), given, false));
-    m.commit();
+    m.handle(new Input.Register(m.ticket(), given, false));
   }
 
   private static Output.Storing put(ServiceDefinition given) {
@@ -39,8 +38,7 @@ class ApiRegistrationsTest {
   @Test
   void aSeparateCheckIsStoredUntilItIsDeregistered() {
     m.take(new Input.RegisterCheck(m.ticket(), ttl("job", "")));
-    m.take(new Input.DeregisterCheck(m.ticket(), "job"));
-    m.commit();
+    m.handle(new Input.DeregisterCheck(m.ticket(), "job"));
     assertEquals(
         List.of(new Output.Storing.PutCheck(ttl("job", "")), new Output.Storing.DropCheck("job")),
         m.stored);
@@ -88,8 +86,7 @@ class ApiRegistrationsTest {
     register(service("db", ttl("a", "db")));
     assertEquals(List.of(put(service("web")), put(service("db", ttl("a", "db")))), m.stored);
     m.stored.clear();
-    m.take(new Input.RegisterCheck(m.ticket(), ttl("a", "")));
-    m.commit();
+    m.handle(new Input.RegisterCheck(m.ticket(), ttl("a", "")));
     assertEquals(List.of(put(service("db")), new Output.Storing.PutCheck(ttl("a", ""))), m.stored);
     assertEquals("", requireNonNull(m.inCatalog("a")).serviceId());
   }

@@ -34,8 +34,7 @@ class ChecksTest {
   private final SimulatedMachine m = SimulatedMachine.ready();
 
   private void declare(CheckDefinition given) {
-    m.file("web.json", declares(service("web", given)));
-    m.commit();
+    m.declare("web.json", declares(service("web", given)));
   }
 
   /** A check that becomes critical at the second failure and is retried after a second. */
@@ -62,8 +61,7 @@ class ChecksTest {
   }
 
   private void report(String output) {
-    m.take(new Input.Report(m.ticket(), "a", PASSING, output));
-    m.commit();
+    m.handle(new Input.Report(m.ticket(), "a", PASSING, output));
   }
 
   private String output(String id) {
@@ -87,8 +85,7 @@ class ChecksTest {
     declare(tcp("a", "web"));
     long earlier = m.run("a").orElseThrow().number();
     assertEquals(discard ? 1 : 0, m.take(new Input.RunChecks("web", discard)).start().size());
-    m.take(new Input.Finished(earlier, PASSING, ""));
-    m.commit();
+    m.handle(new Input.Finished(earlier, PASSING, ""));
     assertEquals(discard ? CRITICAL : PASSING, m.status("a"));
   }
 
@@ -117,8 +114,7 @@ class ChecksTest {
     declare(port(600, before));
     m.finds("a", CRITICAL, "");
     declare(port(600, after));
-    m.pass(60 * SECOND);
-    m.commit();
+    m.passAndCommit(60 * SECOND);
     assertEquals(stays, m.hasService("web"));
     assertEquals(!stays, m.warnings.stream().anyMatch(line -> line.contains("id=web check=a")));
   }
@@ -130,8 +126,7 @@ class ChecksTest {
     m.take(new Input.RunChecks("web", false));
     m.finds("a", CRITICAL, "an output that is not written yet");
     declare(ttl("b", "web"));
-    m.pass(60 * SECOND);
-    m.commit();
+    m.passAndCommit(60 * SECOND);
     assertTrue(m.hasService("web"));
   }
 
@@ -164,11 +159,9 @@ class ChecksTest {
     declare(check("a", "web", new CheckKind.Ttl(Duration.ofHours(1))));
     report("first");
     report("second");
-    m.pass(29 * SECOND);
-    m.commit();
+    m.passAndCommit(29 * SECOND);
     assertEquals("first", output("a"));
-    m.pass(SECOND);
-    m.commit();
+    m.passAndCommit(SECOND);
     assertEquals("second", output("a"));
   }
 

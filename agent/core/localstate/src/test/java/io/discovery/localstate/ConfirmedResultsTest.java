@@ -30,25 +30,15 @@ class ConfirmedResultsTest {
     machine.take(new Input.Report(machine.ticket(), "job", CheckStatus.PASSING, "done"));
 
     CheckKind longer = new CheckKind.Ttl(Duration.ofMinutes(5));
-    machine.take(
+    machine.handle(
         new Input.RegisterCheck(machine.ticket(), SimulatedMachine.check("job", "", longer)));
-    machine.commit();
 
     assertEquals(CheckStatus.PASSING, Objects.requireNonNull(machine.inCatalog("job")).status());
     assertEquals("done", Objects.requireNonNull(machine.inCatalog("job")).output());
   }
 
   private static CheckDefinition with(CheckDefinition check, ResultHandling handling) {
-    return new CheckDefinition(
-        check.id(),
-        check.name(),
-        check.notes(),
-        check.serviceId(),
-        check.initialStatus(),
-        check.kind(),
-        check.interval(),
-        check.timeout(),
-        handling);
+    return SimulatedMachine.with(check, handling);
   }
 
   private static ResultHandling rows(int successes, int warning, int critical) {
@@ -58,8 +48,7 @@ class ConfirmedResultsTest {
 
   private void declare(ResultHandling handling) {
     CheckDefinition check = with(SimulatedMachine.tcp("port", "web"), handling);
-    machine.file("web.json", SimulatedMachine.declares(SimulatedMachine.service("web", check)));
-    machine.commit();
+    machine.declare("web.json", SimulatedMachine.declares(SimulatedMachine.service("web", check)));
   }
 
   /** Ends the next run of the check with this status. */
@@ -144,17 +133,13 @@ class ConfirmedResultsTest {
     machine.pass(60 * SimulatedMachine.SECOND);
     then(CheckStatus.PASSING);
     then(CheckStatus.CRITICAL);
-    machine.pass(100 * SimulatedMachine.SECOND);
-    machine.commit();
+    machine.passAndCommit(100 * SimulatedMachine.SECOND);
     assertTrue(machine.hasService("web"), "a good result must reset the time");
-    machine.pass(21 * SimulatedMachine.SECOND);
-    machine.commit();
+    machine.passAndCommit(21 * SimulatedMachine.SECOND);
     assertFalse(machine.hasService("web"));
-    machine.pass(3600 * SimulatedMachine.SECOND);
-    machine.commit();
+    machine.passAndCommit(3600 * SimulatedMachine.SECOND);
     assertFalse(machine.hasService("web"), "it must not return by itself");
-    machine.file("web.json", SimulatedMachine.declares(SimulatedMachine.service("web")));
-    machine.commit();
+    machine.declare("web.json", SimulatedMachine.declares(SimulatedMachine.service("web")));
     assertTrue(machine.hasService("web"));
   }
 
@@ -164,11 +149,9 @@ class ConfirmedResultsTest {
         new ResultHandling(
             0, 0, 0, Duration.ZERO, Duration.ofMinutes(1), 4096, ResultHandling.Flaps.DEFAULT);
     CheckDefinition check = with(SimulatedMachine.ttl("port", "web"), handling);
-    machine.take(
+    machine.handle(
         new Input.Register(machine.ticket(), SimulatedMachine.service("web", check), false));
-    machine.commit();
-    machine.pass(81 * SimulatedMachine.SECOND);
-    machine.commit();
+    machine.passAndCommit(81 * SimulatedMachine.SECOND);
     assertFalse(machine.hasService("web"));
     assertTrue(machine.stored.contains(new Output.Storing.DropService("web")));
   }

@@ -24,19 +24,8 @@ class FlappingTest {
         new ResultHandling(
             0, failures, failures, Duration.ZERO, Duration.ZERO, ResultHandling.MAX_OUTPUT, flaps);
     CheckDefinition plain = SimulatedMachine.tcp("port", "web");
-    CheckDefinition check =
-        new CheckDefinition(
-            plain.id(),
-            plain.name(),
-            plain.notes(),
-            plain.serviceId(),
-            plain.initialStatus(),
-            plain.kind(),
-            plain.interval(),
-            plain.timeout(),
-            handling);
-    machine.file("web.json", SimulatedMachine.declares(SimulatedMachine.service("web", check)));
-    machine.commit();
+    CheckDefinition check = SimulatedMachine.with(plain, handling);
+    machine.declare("web.json", SimulatedMachine.declares(SimulatedMachine.service("web", check)));
   }
 
   private void then(CheckStatus... found) {
@@ -133,8 +122,7 @@ class FlappingTest {
     assertEquals(Set.of("port"), machine.view.flapping());
     then(PASSING);
     assertEquals(CRITICAL, machine.status("port"));
-    machine.remove("web.json");
-    machine.commit();
+    machine.undeclare("web.json");
     assertEquals(Set.of(), machine.view.flapping());
   }
 

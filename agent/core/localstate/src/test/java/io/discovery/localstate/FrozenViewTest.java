@@ -36,8 +36,7 @@ class FrozenViewTest {
 
   @Test
   void aReturnToTheStatusOfTheViewIsWritten() {
-    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
-    m.commit();
+    m.declare("web.json", declares(service("web", tcp("web_tcp", "web"))));
     m.finds("web_tcp", CheckStatus.PASSING, "output");
     m.commit();
     assertEquals(CheckStatus.CRITICAL, inCatalogAfterResults(CheckStatus.CRITICAL));
@@ -46,8 +45,7 @@ class FrozenViewTest {
 
   @Test
   void whatTheViewNeverHadIsRemovedAgain() {
-    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
-    m.commit();
+    m.declare("web.json", declares(service("web", tcp("web_tcp", "web"))));
     m.file(
         "more.json",
         new Declaration(List.of(service("db")), List.of(SimulatedMachine.ttl("disk", ""))));

@@ -38,10 +38,11 @@ class InterventionsTest {
   private static final Intervention.Key WEIGHT =
       new Intervention.Key(Intervention.Kind.WEIGHT, "web");
 
+  private SimulatedMachine m = serving();
+
   private static SimulatedMachine serving() {
     SimulatedMachine m = SimulatedMachine.ready();
-    m.file("web.json", declares(service("web")));
-    m.commit();
+    m.declare("web.json", declares(service("web")));
     return m;
   }
 
@@ -51,8 +52,7 @@ class InterventionsTest {
   }
 
   private static void begin(SimulatedMachine m, Intervention given) {
-    m.take(new Input.Intervene(m.ticket(), given));
-    m.commit();
+    m.handle(new Input.Intervene(m.ticket(), given));
   }
 
   private static Check checkOf(SimulatedMachine m, Intervention.Key key) {
@@ -89,8 +89,7 @@ class InterventionsTest {
         List.copyOf(m.submitted),
         "no command may be sent before the stored interventions are read");
     m.take(new Input.Restored(List.of(), List.of(), stored(m), wallClock));
-    m.take(new Input.TimePassed());
-    m.commit();
+    m.handle(new Input.TimePassed());
   }
 
   @Test
@@ -108,7 +107,6 @@ class InterventionsTest {
 
   @Test
   void maintenanceHasAReasonAnAuthorAndAnEnd() {
-    SimulatedMachine m = serving();
     begin(m, maintenance(WEB, 30));
     Check check = checkOf(m, WEB);
     assertEquals("_service_maintenance:web", check.id());
@@ -117,11 +115,9 @@ class InterventionsTest {
     assertEquals("under maintenance by alice until 2026-12-17T13:30:00Z", check.output());
     assertEquals(check.withDecision(check.decided()), m.view.checks().get(check.id()));
     assertEquals(List.of(maintenance(WEB, 30)), m.view.interventions());
-    m.pass(30 * 60 * SECOND - 1);
-    m.commit();
+    m.passAndCommit(30 * 60 * SECOND - 1);
     assertNotNull(m.inCatalog(WEB.checkId()));
-    m.pass(1);
-    m.commit();
+    m.passAndCommit(1);
     assertNull(m.inCatalog(WEB.checkId()));
     assertEquals(List.of(), m.view.interventions());
     assertEquals(List.of(), stored(m));
@@ -129,7 +125,6 @@ class InterventionsTest {
 
   @Test
   void callersWaitUntilTheCatalogShowsTheirIntervention() {
-    SimulatedMachine m = serving();
     long begun = m.ticket();
     m.take(new Input.Intervene(begun, maintenance(WEB, 30)));
     assertFalse(m.finished.contains(begun));
@@ -145,33 +140,27 @@ class InterventionsTest {
 
   @Test
   void maintenanceOfANodeWithoutAnEndLastsUntilItIsEnded() {
-    SimulatedMachine m = serving();
     begin(m, new Intervention(NODE, 0, "", "", ONE_O_CLOCK, Intervention.NO_EXPIRY));
     assertEquals("no reason given", checkOf(m, NODE).notes());
     assertEquals("under maintenance until it is ended", checkOf(m, NODE).output());
     assertEquals("", checkOf(m, NODE).serviceId());
-    m.pass(24 * 3600 * SECOND);
-    m.commit();
+    m.passAndCommit(24 * 3600 * SECOND);
     assertNotNull(m.inCatalog("_node_maintenance"));
-    m.take(new Input.EndIntervention(m.ticket(), NODE));
-    m.commit();
+    m.handle(new Input.EndIntervention(m.ticket(), NODE));
     assertNull(m.inCatalog("_node_maintenance"));
   }
 
   @Test
   void anInterventionContinuesAfterARestartAndEndsOnTime() {
-    SimulatedMachine m = serving();
     begin(m, maintenance(WEB, 30));
     restart(m, ONE_O_CLOCK + 20 * MINUTE);
     assertEquals(CheckStatus.CRITICAL, checkOf(m, WEB).status());
-    m.pass(10 * 60 * SECOND);
-    m.commit();
+    m.passAndCommit(10 * 60 * SECOND);
     assertNull(m.inCatalog(WEB.checkId()));
   }
 
   @Test
   void anInterventionAlsoExpiresWhileTheAgentIsStopped() {
-    SimulatedMachine m = serving();
     begin(m, maintenance(WEB, 30));
     restart(m, ONE_O_CLOCK + 40 * MINUTE);
     assertNull(m.inCatalog(WEB.checkId()));
@@ -180,10 +169,8 @@ class InterventionsTest {
 
   @Test
   void aServiceThatIsRemovedAndDeclaredAgainIsStillUnderMaintenance() {
-    SimulatedMachine m = serving();
     begin(m, maintenance(WEB, 600));
-    m.remove("web.json");
-    m.commit();
+    m.undeclare("web.json");
     assertNull(m.inCatalog(WEB.checkId()));
     m.pass(59 * 60 * SECOND);
     m.file("web.json", declares(service("web")));
@@ -192,22 +179,19 @@ class InterventionsTest {
         back.checks().stream().anyMatch(check -> check.id().equals(WEB.checkId())),
         "the service must not be answered at any time");
     m.commit();
-    m.pass(60 * 60 * SECOND);
-    m.commit();
+    m.passAndCommit(60 * 60 * SECOND);
     assertNotNull(m.inCatalog(WEB.checkId()));
   }
 
   @Test
   void aServiceThatIsDeregisteredAndRegisteredAgainIsNotUnderMaintenance() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     m.take(new Input.Register(m.ticket(), service("web"), false));
     begin(m, maintenance(WEB, 600));
     assertNotNull(m.inCatalog(WEB.checkId()));
 
-    m.take(new Input.DeregisterService(m.ticket(), "web"));
-    m.commit();
-    m.take(new Input.Register(m.ticket(), service("web"), false));
-    m.commit();
+    m.handle(new Input.DeregisterService(m.ticket(), "web"));
+    m.handle(new Input.Register(m.ticket(), service("web"), false));
 
     assertNull(m.inCatalog(WEB.checkId()));
     assertEquals(List.of(), stored(m));
@@ -215,7 +199,6 @@ class InterventionsTest {
 
   @Test
   void interventionsOfAServiceEndAnHourAfterItsRemoval() {
-    SimulatedMachine m = serving();
     begin(m, maintenance(WEB, 600));
     m.remove("web.json");
     m.pass(60 * 60 * SECOND);
@@ -225,7 +208,6 @@ class InterventionsTest {
 
   @Test
   void aChangedWeightIsShownAsAPassingCheck() {
-    SimulatedMachine m = serving();
     begin(m, new Intervention(WEIGHT, 0, "", "bob", ONE_O_CLOCK, ONE_O_CLOCK + 5 * MINUTE));
     assertEquals(new Weights(0, 0), web(m).weights());
     assertEquals(CheckStatus.PASSING, checkOf(m, WEIGHT).status());
@@ -234,15 +216,13 @@ class InterventionsTest {
     assertEquals(new Weights(7, 1), web(m).weights(), "the weight for warnings must not increase");
     restart(m, ONE_O_CLOCK);
     assertEquals(new Weights(7, 1), web(m).weights());
-    m.pass(5 * 60 * SECOND);
-    m.commit();
+    m.passAndCommit(5 * 60 * SECOND);
     assertEquals(Weights.DEFAULT, web(m).weights());
     assertNull(m.inCatalog(WEIGHT.checkId()));
   }
 
   @Test
   void invalidRequestsAreRefusedWithARemedy() {
-    SimulatedMachine m = serving();
     m.take(
         new Input.Intervene(
             m.ticket(),
@@ -264,7 +244,6 @@ class InterventionsTest {
 
   @Test
   void maintenanceWithoutAnEndOutlastsTheOneThatItReplaces() {
-    SimulatedMachine m = serving();
     begin(m, maintenance(WEB, 1));
     Intervention endless = new Intervention(WEB, 0, "", "bob", ONE_O_CLOCK, Intervention.NO_EXPIRY);
     begin(m, endless);
@@ -275,7 +254,6 @@ class InterventionsTest {
 
   @Test
   void maintenanceOfARemovedServiceCanBeEndedOnce() {
-    SimulatedMachine m = serving();
     begin(m, maintenance(WEB, 30));
     m.remove("web.json");
     m.take(new Input.EndIntervention(m.ticket(), WEB));
@@ -287,7 +265,6 @@ class InterventionsTest {
 
   @Test
   void maintenanceOfAServiceThatIsMissingAfterARestartEndsAnHourLater() {
-    SimulatedMachine m = serving();
     begin(m, maintenance(WEB, 600));
     m.files.clear();
     restart(m, ONE_O_CLOCK);

@@ -25,9 +25,12 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class LocalStateTest {
+
+  private SimulatedMachine m = passing();
+
   @Test
   void aServiceIsRegisteredTogetherWithItsCheckWhichRunsAtOnce() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     m.commands = 0;
     m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
     assertEquals(1, m.commands);
@@ -41,7 +44,6 @@ class LocalStateTest {
 
   @Test
   void anUnchangedResultSendsNoCommand() {
-    SimulatedMachine m = passing();
     m.commands = 0;
     m.pass(13 * SECOND);
     m.finds("web_tcp", CheckStatus.PASSING, "ok");
@@ -50,7 +52,6 @@ class LocalStateTest {
 
   @Test
   void aServiceWhoseFileIsRemovedIsDeregisteredWithItsChecks() {
-    SimulatedMachine m = passing();
     m.pass(13 * SECOND);
     assertTrue(m.run("web_tcp").isPresent());
     m.remove("web.json");
@@ -64,9 +65,8 @@ class LocalStateTest {
 
   @Test
   void aCheckWithoutItsServiceIsPending() {
-    SimulatedMachine m = SimulatedMachine.ready();
-    m.file("check.json", declares(tcp("web_tcp", "web")));
-    m.commit();
+    m = SimulatedMachine.ready();
+    m.declare("check.json", declares(tcp("web_tcp", "web")));
     assertFalse(m.run("web_tcp").isPresent());
     assertNull(m.status("web_tcp"));
     assertEquals(Map.of("web_tcp", "web"), m.view.pending());
@@ -75,8 +75,7 @@ class LocalStateTest {
     m.commit();
     assertEquals(CheckStatus.CRITICAL, m.status("web_tcp"));
     assertTrue(m.view.pending().isEmpty());
-    m.remove("web.json");
-    m.commit();
+    m.undeclare("web.json");
     assertEquals(Map.of("web_tcp", "web"), m.view.pending());
     assertNull(m.status("web_tcp"));
     assertFalse(m.run("web_tcp").isPresent());
@@ -85,11 +84,9 @@ class LocalStateTest {
 
   @Test
   void anUnchangedCheckKeepsStateAndTimerOverAReload() {
-    SimulatedMachine m = passing();
     long due = m.wakeAt;
     m.file("other.json", declares(service("other")));
-    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
-    m.commit();
+    m.declare("web.json", declares(service("web", tcp("web_tcp", "web"))));
     assertFalse(m.run("web_tcp").isPresent());
     assertEquals(CheckStatus.PASSING, m.status("web_tcp"));
     assertEquals(due, m.wakeAt);
@@ -97,7 +94,6 @@ class LocalStateTest {
 
   @Test
   void aChangedCheckGetsItsInitialStatusAndRunsAtOnce() {
-    SimulatedMachine m = passing();
     m.file("web.json", declares(service("web", script("web_tcp", "web"))));
     assertTrue(m.run("web_tcp").isPresent());
     m.commit();
@@ -107,21 +103,18 @@ class LocalStateTest {
 
   @Test
   void aCheckWithAChangedIntervalKeepsItsStatusAndRunsAtOnce() {
-    SimulatedMachine m = passing();
     CheckDefinition was = tcp("web_tcp", "web");
     Duration interval = was.interval().plusSeconds(5);
     CheckDefinition is =
         new CheckDefinition(
             "web_tcp", was.name(), "", "web", was.initialStatus(), was.kind(), interval, interval);
-    m.file("web.json", declares(service("web", is)));
-    m.commit();
+    m.declare("web.json", declares(service("web", is)));
     assertEquals(CheckStatus.PASSING, m.status("web_tcp"));
     assertTrue(m.run("web_tcp").isPresent());
   }
 
   @Test
   void aCheckKeepsItsStatusOverARestartAndRunsAtOnce() {
-    SimulatedMachine m = passing();
     m.restart(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 8));
     assertEquals(CheckStatus.PASSING, m.status("web_tcp"));
     assertEquals("ok", Objects.requireNonNull(m.view.checks().get("web_tcp")).output());
@@ -130,7 +123,6 @@ class LocalStateTest {
 
   @Test
   void aCheckKeepsItsStatusIfTheCatalogIsReadAfterTheFiles() {
-    SimulatedMachine m = passing();
     m.state =
         new LocalState(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 8));
     m.running.clear();
@@ -147,22 +139,18 @@ class LocalStateTest {
 
   @Test
   void nothingIsDeregisteredBeforeFilesAndStoreAreRead() {
-    SimulatedMachine m = passing();
     m.state =
         new LocalState(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 8));
     m.observe();
     m.take(new Input.Restored(List.of(), List.of()));
-    m.pass(120 * SECOND);
-    m.commit();
+    m.passAndCommit(120 * SECOND);
     assertTrue(m.hasService("web"));
-    m.remove("web.json");
-    m.commit();
+    m.undeclare("web.json");
     assertFalse(m.hasService("web"));
   }
 
   @Test
   void theClustersOwnCheckIsNeverChanged() {
-    SimulatedMachine m = passing();
     Check serf =
         new Check(
             Check.SERF_HEALTH,
@@ -177,48 +165,40 @@ class LocalStateTest {
             0);
     m.apply(new Command.Register(SimulatedMachine.NODE, true, List.of(), List.of(serf)));
     m.observe();
-    m.pass(120 * SECOND);
-    m.commit();
+    m.passAndCommit(120 * SECOND);
     assertEquals(serf, m.inCatalog(Check.SERF_HEALTH));
-    m.file("serf.json", declares(tcp(Check.SERF_HEALTH, "")));
-    m.commit();
+    m.declare("serf.json", declares(tcp(Check.SERF_HEALTH, "")));
     assertEquals(serf, m.inCatalog(Check.SERF_HEALTH));
     assertTrue(m.notices.getLast().contains("choose another"), m.notices.toString());
   }
 
   @Test
   void entriesThatAnotherClientRemovedAreRegisteredAgain() {
-    SimulatedMachine m = passing();
     m.apply(new Command.DeregisterService(SimulatedMachine.NAME, "web"));
     m.observe();
     m.commit();
-    m.pass(SECOND);
-    m.commit();
+    m.passAndCommit(SECOND);
     assertTrue(m.hasService("web"));
     assertEquals(CheckStatus.PASSING, m.status("web_tcp"));
     m.apply(new Command.DeregisterNode(SimulatedMachine.NAME));
     m.observe();
-    m.pass(SECOND);
-    m.commit();
+    m.passAndCommit(SECOND);
     assertEquals(CheckStatus.PASSING, m.status("web_tcp"));
     assertNotNull(m.entry());
   }
 
   @Test
   void aConflictingWriterIsCorrectedOnlyOnceASecond() {
-    SimulatedMachine m = passing();
     m.pass(SECOND);
     m.commands = 0;
     for (int i = 0; i < 1000; i++) {
       Service other = Service.of("web", "web", 4711);
       m.apply(new Command.Register(SimulatedMachine.NODE, true, List.of(other), List.of()));
       m.observe();
-      m.pass(SECOND / 100);
-      m.commit();
+      m.passAndCommit(SECOND / 100);
     }
     assertTrue(m.commands >= 9 && m.commands <= 11, m.commands + " commands in 10 seconds");
-    m.pass(SECOND);
-    m.commit();
+    m.passAndCommit(SECOND);
     assertEquals(
         List.of(80),
         Objects.requireNonNull(m.entry()).services().values().stream()
@@ -228,36 +208,30 @@ class LocalStateTest {
 
   @Test
   void aNewServiceWithoutACheckIsRegisteredAfterTheSettleTime() {
-    SimulatedMachine m = SimulatedMachine.ready(Duration.ofSeconds(3));
-    m.file("web.json", declares(service("web")));
-    m.commit();
-    m.pass(2 * SECOND);
-    m.commit();
+    m = SimulatedMachine.ready(Duration.ofSeconds(3));
+    m.declare("web.json", declares(service("web")));
+    m.passAndCommit(2 * SECOND);
     assertFalse(m.hasService("web"));
-    m.pass(SECOND);
-    m.commit();
+    m.passAndCommit(SECOND);
     assertTrue(m.hasService("web"));
   }
 
   @Test
   void aSettlingServiceIsRegisteredTogetherWithItsFirstCheck() {
-    SimulatedMachine m = SimulatedMachine.ready(Duration.ofSeconds(3));
+    m = SimulatedMachine.ready(Duration.ofSeconds(3));
     m.file("web.json", declares(service("web")));
     m.pass(SECOND);
-    m.file("check.json", declares(tcp("web_tcp", "web")));
-    m.commit();
+    m.declare("check.json", declares(tcp("web_tcp", "web")));
     assertTrue(m.hasService("web"));
     assertEquals(CheckStatus.CRITICAL, m.status("web_tcp"));
   }
 
   @Test
   void servicesWithChecksOrInTheCatalogDoNotSettle() {
-    SimulatedMachine m = SimulatedMachine.ready(Duration.ofSeconds(3));
-    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
-    m.commit();
+    m = SimulatedMachine.ready(Duration.ofSeconds(3));
+    m.declare("web.json", declares(service("web", tcp("web_tcp", "web"))));
     assertTrue(m.hasService("web"));
-    m.file("web.json", declares(service("web")));
-    m.commit();
+    m.declare("web.json", declares(service("web")));
     m.restart(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ofSeconds(3), 1));
     assertTrue(m.hasService("web"));
     assertNull(m.status("web_tcp"));
@@ -265,18 +239,14 @@ class LocalStateTest {
 
   @Test
   void aTtlCheckWithoutAReportBecomesCriticalAndKeepsItsLastOutput() {
-    SimulatedMachine m = SimulatedMachine.ready();
-    m.file("web.json", declares(service("web", ttl("web_ttl", "web"))));
-    m.commit();
+    m = SimulatedMachine.ready();
+    m.declare("web.json", declares(service("web", ttl("web_ttl", "web"))));
     assertTrue(m.running.isEmpty());
-    m.take(new Input.Report(m.ticket(), "web_ttl", CheckStatus.PASSING, "fine"));
-    m.commit();
+    m.handle(new Input.Report(m.ticket(), "web_ttl", CheckStatus.PASSING, "fine"));
     assertEquals(CheckStatus.PASSING, m.status("web_ttl"));
-    m.pass(19 * SECOND);
-    m.commit();
+    m.passAndCommit(19 * SECOND);
     assertEquals(CheckStatus.PASSING, m.status("web_ttl"));
-    m.pass(SECOND);
-    m.commit();
+    m.passAndCommit(SECOND);
     assertEquals(CheckStatus.CRITICAL, m.status("web_ttl"));
     assertEquals(
         "TTL expired (last output before timeout follows): fine",
@@ -285,7 +255,6 @@ class LocalStateTest {
 
   @Test
   void otherReportsAreRefusedWithTheMessageThatClientsRecognise() {
-    SimulatedMachine m = passing();
     m.take(new Input.Report(m.ticket(), "nope", CheckStatus.PASSING, ""));
     assertEquals(
         new Output.Refusal(true, "CheckID \"nope\" does not have associated TTL"), m.refusal);
@@ -296,13 +265,11 @@ class LocalStateTest {
 
   @Test
   void aChangingOutputIsWrittenToTheCatalogAtMostEveryThirtySeconds() {
-    SimulatedMachine m = passing();
     m.commands = 0;
     m.pass(13 * SECOND);
     for (int i = 0; i < 60; i++) {
       m.finds("web_tcp", CheckStatus.PASSING, "it is " + m.now);
-      m.pass(10 * SECOND);
-      m.commit();
+      m.passAndCommit(10 * SECOND);
     }
     assertTrue(m.commands >= 19 && m.commands <= 21, m.commands + " commands in 10 minutes");
     String here = Objects.requireNonNull(m.view.checks().get("web_tcp")).output();
@@ -314,7 +281,7 @@ class LocalStateTest {
 
   @Test
   void aSlowRunIsNotStartedTwiceAndDoesNotDelayOthers() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     CheckDefinition slow = script("slow", "");
     m.file("checks.json", declares(slow, script("quick", "")));
     long first = m.run("slow").orElseThrow().number();
@@ -332,13 +299,12 @@ class LocalStateTest {
 
   @Test
   void aRunWithoutAResultIsCancelledAndCountsAsCritical() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     m.file("check.json", declares(script("lost", "")));
     long first = m.run("lost").orElseThrow().number();
     m.pass(15 * SECOND);
     assertFalse(m.running.containsKey(first));
-    m.take(new Input.Finished(first, CheckStatus.PASSING, "late"));
-    m.commit();
+    m.handle(new Input.Finished(first, CheckStatus.PASSING, "late"));
     assertEquals(CheckStatus.CRITICAL, m.status("lost"));
     assertTrue(
         Objects.requireNonNull(m.inCatalog("lost"))
@@ -348,7 +314,7 @@ class LocalStateTest {
 
   @Test
   void theNumberOfConcurrentScriptsIsLimited() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     CheckDefinition[] checks = new CheckDefinition[100];
     for (int i = 0; i < checks.length; i++) {
       checks[i] = script("check" + i, "");
@@ -366,7 +332,7 @@ class LocalStateTest {
 
   @Test
   void runsOfChecksDeclaredTogetherAreSpreadOverTheInterval() {
-    SimulatedMachine m = SimulatedMachine.ready();
+    m = SimulatedMachine.ready();
     CheckDefinition[] checks = new CheckDefinition[200];
     for (int i = 0; i < checks.length; i++) {
       checks[i] = tcp("check" + i, "");
@@ -393,8 +359,7 @@ class LocalStateTest {
   /** A machine with one service whose check passes. */
   static SimulatedMachine passing() {
     SimulatedMachine m = SimulatedMachine.ready();
-    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
-    m.commit();
+    m.declare("web.json", declares(service("web", tcp("web_tcp", "web"))));
     m.finds("web_tcp", CheckStatus.PASSING, "ok");
     m.notices.clear();
     return m;

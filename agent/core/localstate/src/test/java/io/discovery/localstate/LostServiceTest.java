@@ -25,11 +25,9 @@ class LostServiceTest {
 
   @BeforeEach
   void aServiceDisappearsWhileAResultIsInFlight() {
-    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
-    m.commit();
+    m.declare("web.json", declares(service("web", tcp("web_tcp", "web"))));
     m.finds("web_tcp", CheckStatus.PASSING, "well");
-    m.pass(10 * SECOND);
-    m.commit();
+    m.passAndCommit(10 * SECOND);
     m.ends("web_tcp", CheckStatus.CRITICAL, "ill");
     result = m.submitted.remove();
     m.apply(new Command.DeregisterService(SimulatedMachine.NAME, "web"));

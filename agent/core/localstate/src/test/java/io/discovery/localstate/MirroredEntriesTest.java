@@ -29,8 +29,7 @@ class MirroredEntriesTest {
     mirrored();
     m.boot();
     for (long passed = 0; passed < 3 * FullComparison.INTERVAL; passed += SECOND) {
-      m.pass(SECOND);
-      m.commit();
+      m.passAndCommit(SECOND);
     }
     assertTrue(m.hasService("web"));
     assertEquals(CheckStatus.PASSING, m.status("web_tcp"));
@@ -43,8 +42,7 @@ class MirroredEntriesTest {
     mirrored();
     m.observe();
     m.commit();
-    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
-    m.commit();
+    m.declare("web.json", declares(service("web", tcp("web_tcp", "web"))));
     assertEquals(CheckStatus.PASSING, m.status("web_tcp"));
     assertNull(m.status(Mirrored.markerId("web")));
     assertNull(m.status("only_in_consul"));
@@ -55,8 +53,7 @@ class MirroredEntriesTest {
     mirrored();
     m.files.put("web.json", declares(service("web", tcp("web_tcp", "web"))));
     m.boot();
-    m.remove("web.json");
-    m.commit();
+    m.undeclare("web.json");
     assertFalse(m.hasService("web"));
   }
 

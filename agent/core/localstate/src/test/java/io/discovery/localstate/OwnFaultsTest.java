@@ -56,8 +56,7 @@ class OwnFaultsTest {
     m.take(new Input.Restored(List.of(), List.of()));
     m.observe();
     m.file("web.json", declares(service("web", SimulatedMachine.ttl("beat", "web"))));
-    m.take(new Input.Report(1, "beat", CheckStatus.PASSING, ""));
-    m.commit();
+    m.handle(new Input.Report(1, "beat", CheckStatus.PASSING, ""));
     m.pass(50 * SECOND);
     assertEquals(CheckStatus.PASSING, inCatalog());
     accepts.set(true);
@@ -73,8 +72,7 @@ class OwnFaultsTest {
 
   @Test
   void aMachineWithTheNameOfAnotherRemovesNothingUntilItIsAccepted() {
-    m.file("web.json", declares(service("web")));
-    m.commit();
+    m.declare("web.json", declares(service("web")));
     m.files.clear();
     startAs(Node.ofAgent(SimulatedMachine.NAME, "id-2", "10.0.0.2"), Duration.ZERO);
     m.observe();
@@ -109,8 +107,7 @@ class OwnFaultsTest {
 
   @Test
   void aCheckThatALateCommandHasWrittenIsCorrectedAfterTheWriteOfItsService() {
-    m.file("web.json", declares(service("web")));
-    m.commit();
+    m.declare("web.json", declares(service("web")));
     Service moved = Service.of("web", "web", 81);
     m.file("web.json", declares(new ServiceDefinition(moved, List.of())));
     Check late =

@@ -19,9 +19,11 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class OwnershipTest {
+
+  private SimulatedMachine m = SimulatedMachine.ready();
+
   @Test
   void aRegistrationOverTheApiIsStoredAndItsCallerWaitsForTheCatalog() {
-    SimulatedMachine m = SimulatedMachine.ready();
     long ticket = m.ticket();
     m.take(new Input.Register(ticket, service("api", ttl("api_ttl", "api")), false));
     assertEquals(
@@ -34,7 +36,6 @@ class OwnershipTest {
 
   @Test
   void callersDoNotWaitForAnUnreachableCatalog() {
-    SimulatedMachine m = SimulatedMachine.ready();
     long ticket = m.ticket();
     m.take(new Input.Register(ticket, service("api"), false));
     m.take(
@@ -51,7 +52,6 @@ class OwnershipTest {
 
   @Test
   void idsThatAFileDeclaresCannotBeRegisteredOverTheApi() {
-    SimulatedMachine m = SimulatedMachine.ready();
     m.file("/etc/web.json", declares(service("web", tcp("web_tcp", "web"))));
     m.take(new Input.Register(m.ticket(), service("web"), false));
     assertTrue(Objects.requireNonNull(m.refusal).message().contains("/etc/web.json"));
@@ -64,54 +64,40 @@ class OwnershipTest {
 
   @Test
   void aFilePermanentlyTakesOverAnIdOfTheApi() {
-    SimulatedMachine m = SimulatedMachine.ready();
-    m.take(new Input.Register(m.ticket(), service("web", ttl("old", "web")), false));
-    m.commit();
-    m.file("web.json", declares(service("web", tcp("new", "web"))));
-    m.commit();
+    m.handle(new Input.Register(m.ticket(), service("web", ttl("old", "web")), false));
+    m.declare("web.json", declares(service("web", tcp("new", "web"))));
     assertEquals(1, m.logged("service taken over id=web file=web.json").size());
     assertEquals(new Output.Storing.DropService("web"), m.stored.getLast());
     assertNull(m.status("old"));
     assertNotNull(m.status("new"));
-    m.remove("web.json");
-    m.commit();
+    m.undeclare("web.json");
     assertFalse(m.hasService("web"), "the old registration must not return");
   }
 
   @Test
   void aServiceOfAFileCanBeDeregisteredUntilAReloadOrAChange() {
-    SimulatedMachine m = SimulatedMachine.ready();
-    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
-    m.commit();
-    m.take(new Input.DeregisterService(m.ticket(), "web"));
-    m.commit();
+    m.declare("web.json", declares(service("web", tcp("web_tcp", "web"))));
+    m.handle(new Input.DeregisterService(m.ticket(), "web"));
     assertFalse(m.hasService("web"));
     m.file("other.json", declares(service("other")));
-    m.pass(120 * SECOND);
-    m.commit();
+    m.passAndCommit(120 * SECOND);
     assertFalse(m.hasService("web"), "it must not return while its file is unchanged");
-    m.take(new Input.Reloaded());
-    m.commit();
+    m.handle(new Input.Reloaded());
     assertTrue(m.hasService("web"));
     assertNotNull(m.status("web_tcp"));
-    m.take(new Input.DeregisterCheck(m.ticket(), "web_tcp"));
-    m.commit();
+    m.handle(new Input.DeregisterCheck(m.ticket(), "web_tcp"));
     assertNull(m.status("web_tcp"));
-    m.file("web.json", declares(service("web", ttl("web_tcp", "web"))));
-    m.commit();
+    m.declare("web.json", declares(service("web", ttl("web_tcp", "web"))));
     assertNotNull(m.status("web_tcp"));
   }
 
   @Test
   void aServiceOfTheApiIsDeregisteredWithItsChecks() {
-    SimulatedMachine m = SimulatedMachine.ready();
     m.take(new Input.Register(m.ticket(), service("api", ttl("in", "api")), false));
     m.take(new Input.RegisterCheck(m.ticket(), ttl("beside", "api")));
-    m.file("check.json", declares(tcp("filed", "api")));
-    m.commit();
+    m.declare("check.json", declares(tcp("filed", "api")));
     assertNotNull(m.status("filed"));
-    m.take(new Input.DeregisterService(m.ticket(), "api"));
-    m.commit();
+    m.handle(new Input.DeregisterService(m.ticket(), "api"));
     assertFalse(m.hasService("api"));
     assertTrue(m.stored.contains(new Output.Storing.DropService("api")));
     assertTrue(m.stored.contains(new Output.Storing.DropCheck("beside")));
@@ -124,17 +110,14 @@ class OwnershipTest {
 
   @Test
   void anotherRegistrationKeepsExistingChecksUnlessTheyAreReplaced() {
-    SimulatedMachine m = SimulatedMachine.ready();
     m.take(new Input.Register(m.ticket(), service("api", ttl("a", "api")), false));
     m.take(new Input.RegisterCheck(m.ticket(), ttl("c", "api")));
     m.take(new Input.Report(m.ticket(), "a", CheckStatus.PASSING, ""));
-    m.take(new Input.Register(m.ticket(), service("api", ttl("b", "api")), false));
-    m.commit();
+    m.handle(new Input.Register(m.ticket(), service("api", ttl("b", "api")), false));
     assertEquals(CheckStatus.PASSING, m.status("a"));
     assertNotNull(m.status("b"));
     assertNotNull(m.status("c"));
-    m.take(new Input.Register(m.ticket(), service("api", ttl("b", "api")), true));
-    m.commit();
+    m.handle(new Input.Register(m.ticket(), service("api", ttl("b", "api")), true));
     assertNull(m.status("a"));
     assertNotNull(m.status("b"));
     assertNull(m.status("c"));
@@ -142,7 +125,6 @@ class OwnershipTest {
 
   @Test
   void aCheckForAnUnknownServiceIsRefused() {
-    SimulatedMachine m = SimulatedMachine.ready();
     m.take(new Input.RegisterCheck(m.ticket(), ttl("t", "nope")));
     assertTrue(Objects.requireNonNull(m.refusal).unknown());
     assertTrue(m.refusal.message().contains("\"nope\""));
@@ -150,19 +132,16 @@ class OwnershipTest {
 
   @Test
   void registrationsOfTheApiAreRestoredUnlessAFileDeclaresTheirId() {
-    SimulatedMachine m = SimulatedMachine.ready();
     m.take(new Input.Register(m.ticket(), service("api", ttl("t", "api")), false));
-    m.take(new Input.Report(m.ticket(), "t", CheckStatus.PASSING, "good"));
-    m.commit();
+    m.handle(new Input.Report(m.ticket(), "t", CheckStatus.PASSING, "good"));
     m.state =
         new LocalState(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 3));
     m.stored.clear();
     m.file("web.json", declares(service("web")));
     m.observe();
-    m.take(
+    m.handle(
         new Input.Restored(
             List.of(service("api", ttl("t", "api")), service("web", ttl("w", "web"))), List.of()));
-    m.commit();
     assertEquals(CheckStatus.PASSING, m.status("t"));
     assertNull(m.status("w"));
     assertEquals(List.of(new Output.Storing.DropService("web")), m.stored);
@@ -170,7 +149,7 @@ class OwnershipTest {
 
   @Test
   void theAgentsOwnServiceCannotBeChangedOverTheApi() {
-    SimulatedMachine m =
+    m =
         new SimulatedMachine(
             new Settings(
                 SimulatedMachine.NODE, declares(service("consul")), Duration.ofSeconds(9), 3));
@@ -184,15 +163,12 @@ class OwnershipTest {
 
   @Test
   void ofTwoFilesWithTheSameIdTheFirstIsInEffect() {
-    SimulatedMachine m = SimulatedMachine.ready();
     m.file("a.json", declares(service("web", tcp("a", "web"))));
-    m.file("b.json", declares(service("web", tcp("b", "web"))));
-    m.commit();
+    m.declare("b.json", declares(service("web", tcp("b", "web"))));
     assertTrue(m.warnings.getLast().contains("in a.json and ignores the one in b.json"));
     assertNotNull(m.status("a"));
     assertNull(m.status("b"));
-    m.remove("a.json");
-    m.commit();
+    m.undeclare("a.json");
     assertNull(m.status("a"));
     assertNotNull(m.status("b"));
   }

@@ -32,8 +32,7 @@ class ServiceReporterTest {
         new Input.Settled(m.submitted.remove().number(), new CommandOutcome.Failed("no leader")));
     assertEquals(SyncStatus.KEPT, web().syncStatus());
     assertEquals("no leader", web().problem());
-    m.pass(SECOND);
-    m.commit();
+    m.passAndCommit(SECOND);
     assertEquals(SyncStatus.REGISTERED, web().syncStatus());
     assertEquals("", web().problem());
   }
@@ -77,8 +76,7 @@ class ServiceReporterTest {
   @Test
   void aRefusedChangeIsReportedBetweenItsAttempts_untilOneSucceeds() {
     m.file("web.json", declares(service("web")));
-    m.pass(2 * SECOND);
-    m.commit();
+    m.passAndCommit(2 * SECOND);
     m.take(new Input.RegisterCheck(m.ticket(), ttl("c", "web")));
     var denied = new CommandOutcome.Failed("ACL not found", true);
     m.take(new Input.Settled(m.submitted.remove().number(), denied));

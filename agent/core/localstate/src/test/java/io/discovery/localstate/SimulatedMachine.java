@@ -16,6 +16,7 @@ import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.ResultHandling;
 import io.discovery.localstate.definition.ServiceDefinition;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -136,6 +137,19 @@ final class SimulatedMachine {
         Duration.ofSeconds(5));
   }
 
+  static CheckDefinition with(CheckDefinition c, ResultHandling handling) {
+    return new CheckDefinition(
+        c.id(),
+        c.name(),
+        c.notes(),
+        c.serviceId(),
+        c.initialStatus(),
+        c.kind(),
+        c.interval(),
+        c.timeout(),
+        handling);
+  }
+
   static CheckDefinition tcp(String id, String serviceId) {
     return check(id, serviceId, new CheckKind.Tcp("localhost", 8140));
   }
@@ -174,6 +188,30 @@ final class SimulatedMachine {
   void remove(String path) {
     files.remove(path);
     drop();
+  }
+
+  /** Creates or changes a file, and applies the resulting commands. */
+  void declare(String path, Declaration declaration) {
+    file(path, declaration);
+    commit();
+  }
+
+  /** Removes a file, and applies the resulting commands. */
+  void undeclare(String path) {
+    remove(path);
+    commit();
+  }
+
+  /** Takes an input, and applies the resulting commands. */
+  void handle(Input input) {
+    take(input);
+    commit();
+  }
+
+  /** Lets time pass, and then applies the resulting commands. */
+  void passAndCommit(long nanos) {
+    pass(nanos);
+    commit();
   }
 
   private void drop() {

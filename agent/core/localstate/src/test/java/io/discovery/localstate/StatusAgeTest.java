@@ -30,11 +30,10 @@ class StatusAgeTest {
 
   @Test
   void aStatusFromBeforeAnUpgradeIsOlderThanItsFirstResult() {
-    machine.file(
+    machine.declare(
         "web.json",
         SimulatedMachine.declares(
             SimulatedMachine.service("web", SimulatedMachine.tcp("port", "web"))));
-    machine.commit();
     assertFalse(after(CRITICAL).inherited());
     machine.stop(true, true, Duration.ZERO);
     machine.start(

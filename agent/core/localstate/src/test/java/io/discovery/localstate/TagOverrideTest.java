@@ -32,8 +32,7 @@ class TagOverrideTest {
     SimulatedMachine m = SimulatedMachine.ready();
     register(m, "blue");
     changeInCatalog(m, "green");
-    m.pass(2 * FullComparison.INTERVAL * 2);
-    m.commit();
+    m.passAndCommit(2 * FullComparison.INTERVAL * 2);
     assertEquals(List.of("green"), tags(m));
     register(m, "blue");
     assertEquals(List.of("blue"), tags(m));
@@ -42,19 +41,16 @@ class TagOverrideTest {
   @Test
   void aFileSetsTheTagsWhenTheyChangeButNotAfterARestart() {
     SimulatedMachine m = SimulatedMachine.ready();
-    m.file("web.json", new Declaration(List.of(tagged("blue")), List.of()));
-    m.commit();
+    m.declare("web.json", new Declaration(List.of(tagged("blue")), List.of()));
     changeInCatalog(m, "green");
     m.restart(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 7));
     assertEquals(List.of("green"), tags(m));
-    m.file("web.json", new Declaration(List.of(tagged("red")), List.of()));
-    m.commit();
+    m.declare("web.json", new Declaration(List.of(tagged("red")), List.of()));
     assertEquals(List.of("red"), tags(m));
   }
 
   private static void register(SimulatedMachine m, String tag) {
-    m.take(new Input.Register(m.ticket(), tagged(tag), false));
-    m.commit();
+    m.handle(new Input.Register(m.ticket(), tagged(tag), false));
   }
 
   private static void changeInCatalog(SimulatedMachine m, String tag) {

@@ -1,5 +1,6 @@
 package io.discovery.localstate;
 
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static io.discovery.localstate.SimulatedMachine.SECOND;
 import static io.discovery.localstate.SimulatedMachine.declares;
 import static io.discovery.localstate.SimulatedMachine.service;
@@ -41,8 +42,7 @@ class UndeclaredEntriesTest {
 
   private void pass(long nanos) {
     for (long passed = 0; passed < nanos; passed += SECOND) {
-      m.pass(SECOND);
-      m.commit();
+      m.passAndCommit(SECOND);
     }
   }
 
@@ -110,8 +110,7 @@ class UndeclaredEntriesTest {
 
   @Test
   void aRemovedServiceIsDeregisteredAtOnceButNotALaterOneWithTheSameId() {
-    m.remove("web.json");
-    m.commit();
+    m.undeclare("web.json");
     assertFalse(m.hasService("web"));
     registerInCatalog(List.of(Service.of("web", "web", 1)), List.of());
     pass(SECOND);
@@ -123,11 +122,9 @@ class UndeclaredEntriesTest {
     m.file("db.json", declares(service("db")));
     Output.Submission late = m.submitted.remove();
     m.take(new Input.Settled(late.number(), new CommandOutcome.Failed("no answer")));
-    m.pass(SECOND);
-    m.commit();
+    m.passAndCommit(SECOND);
     assertTrue(m.hasService("db"));
-    m.remove("db.json");
-    m.commit();
+    m.undeclare("db.json");
     assertFalse(m.hasService("db"));
     m.apply(late.command());
     m.observe();
@@ -139,8 +136,7 @@ class UndeclaredEntriesTest {
   @Test
   void aServiceWhoseFileWasRemovedDuringADowntimeIsDeregisteredAtTheStart() {
     Snapshot old = m.catalog;
-    m.file("db.json", declares(service("db")));
-    m.commit();
+    m.declare("db.json", declares(service("db")));
     Snapshot now = m.catalog;
     m.files.remove("db.json");
     m.state =
@@ -196,14 +192,10 @@ class UndeclaredEntriesTest {
 
   @Test
   void registrationsAndDeregistrationsAreLoggedWithTheirSource() {
-    m.file("db.json", declares(service("db", tcp("db_tcp", "db"))));
-    m.commit();
-    m.file("db.json", declares(service("db")));
-    m.commit();
-    m.remove("db.json");
-    m.commit();
-    m.take(new Input.Register(m.ticket(), service("my db"), true));
-    m.commit();
+    m.declare("db.json", declares(service("db", tcp("db_tcp", "db"))));
+    m.declare("db.json", declares(service("db")));
+    m.undeclare("db.json");
+    m.handle(new Input.Register(m.ticket(), service("my db"), true));
     assertEquals(
         List.of(
             "service registered id=db name=db source=db.json",
@@ -236,16 +228,12 @@ class UndeclaredEntriesTest {
       many[i] = service("s" + i);
     }
     m.notices.clear();
-    m.file("many.json", declares(many));
-    m.commit();
+    m.declare("many.json", declares(many));
     assertEquals(SyncNotices.MAX_LINES + 1, m.notices.size());
-    assertTrue(
-        m.notices
-            .getLast()
-            .startsWith(
-                "too many of this node's catalog entries changed to log each one; not logged:"
-                    + " services=1950 checks=0"),
-        m.notices.getLast());
+    assertStartsWith(
+        m.notices.getLast(),
+        "too many of this node's catalog entries changed to log each one; not logged:"
+            + " services=1950 checks=0");
   }
 
   @Test

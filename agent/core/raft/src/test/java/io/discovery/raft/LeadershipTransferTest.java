@@ -11,13 +11,14 @@ import org.junit.jupiter.api.Test;
 class LeadershipTransferTest {
   private final Cluster cluster = new Cluster(3, 11);
 
+  private final Server leader = cluster.elect();
+
   private Server other(Server than) {
     return cluster.servers.values().stream().filter(each -> each != than).findFirst().orElseThrow();
   }
 
   @Test
   void leadershipIsTransferredToTheGivenVoterFasterThanATimeout() {
-    Server leader = cluster.elect();
     Server target = other(leader);
     leader.step(new Input.Transfer(target.id));
     long refused = cluster.propose(leader);
@@ -29,7 +30,6 @@ class LeadershipTransferTest {
 
   @Test
   void aTransferLeavesNoOutcomeUnknown() {
-    Server leader = cluster.elect();
     Server target = other(leader);
     cluster.servers.values().forEach(each -> each.stuck = each != target);
     long write = cluster.propose(leader);
@@ -43,7 +43,6 @@ class LeadershipTransferTest {
 
   @Test
   void aLeaderThatRemovesItselfSendsWritesToItsSuccessor() {
-    Server leader = cluster.elect();
     leader.step(new Input.Change(1_000, new MemberChange.Remove(leader.id)));
     long write = cluster.propose(leader);
     assertInstanceOf(Outcome.NotLeader.class, leader.outcomes.get(write));
@@ -51,7 +50,6 @@ class LeadershipTransferTest {
 
   @Test
   void aLeaderAcceptsWritesAgainWhenTheTransferFails() {
-    Server leader = cluster.elect();
     Server target = other(leader);
     target.crash();
     leader.step(new Input.Transfer(target.id));
@@ -63,7 +61,6 @@ class LeadershipTransferTest {
 
   @Test
   void aFollowerRequestsOneReadIndexForSeveralReads() {
-    Server leader = cluster.elect();
     Server follower = other(leader);
     cluster.propose(leader);
     cluster.run(10 * Cluster.MILLI);
@@ -81,7 +78,6 @@ class LeadershipTransferTest {
 
   @Test
   void aSlowDiskOfTheLeaderDoesNotDelayItsFollowers() {
-    Server leader = cluster.elect();
     leader.stuck = true;
     long write = cluster.propose(leader);
     cluster.run(10 * Cluster.MILLI);

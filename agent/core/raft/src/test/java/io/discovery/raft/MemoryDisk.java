@@ -7,6 +7,7 @@ import io.discovery.raft.persistent.Persist;
 import io.discovery.raft.persistent.RestoredState;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -130,6 +131,17 @@ final class MemoryDisk {
       entries.removeFirst();
       base++;
     }
+  }
+
+  Input read(Output.ChunkWanted wanted) {
+    if (image.index() != wanted.index()) {
+      return new Input.ChunkUnreadable(wanted.to(), wanted.index());
+    }
+    byte[] all = image.bytes();
+    int end = (int) Math.min(all.length, wanted.offset() + wanted.bytes());
+    byte[] bytes = Arrays.copyOfRange(all, (int) wanted.offset(), end);
+    return new Input.ChunkRead(
+        wanted.to(), wanted.index(), wanted.offset(), bytes, end == all.length);
   }
 
   void store(Output.ChunkToStore chunk) {

@@ -5,7 +5,6 @@ import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.Persist;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -184,7 +183,9 @@ final class Server {
     }
     waiting.add(output.waiting());
     send(output.messages());
-    output.chunks().forEach(wanted -> cluster.world.after(0, inThisRun(() -> read(wanted))));
+    output
+        .chunks()
+        .forEach(wanted -> cluster.world.after(0, inThisRun(() -> step(disk.read(wanted)))));
     if (output.restored() != Output.NOTHING_RESTORED) {
       restore(output.restored());
     }
@@ -256,20 +257,6 @@ final class Server {
                 step(new Input.SnapshotTaken(image.index(), image.bytes().length));
               }
             }));
-  }
-
-  private void read(Output.ChunkWanted wanted) {
-    MemoryDisk.Image image = disk.image();
-    if (image.index() != wanted.index()) {
-      step(new Input.ChunkUnreadable(wanted.to(), wanted.index()));
-      return;
-    }
-    byte[] all = image.bytes();
-    int end = (int) Math.min(all.length, wanted.offset() + wanted.bytes());
-    byte[] bytes = Arrays.copyOfRange(all, (int) wanted.offset(), end);
-    step(
-        new Input.ChunkRead(
-            wanted.to(), wanted.index(), wanted.offset(), bytes, end == all.length));
   }
 
   private void wake(long when) {

@@ -47,7 +47,7 @@ final class TranscriptCluster {
   private final Deque<Message> inFlight = new ArrayDeque<>();
   private final Set<String> cut = new HashSet<>();
   private final List<String> lines;
-  private boolean quiet;
+
   private long now;
   private long nextId = 1;
 
@@ -67,9 +67,8 @@ final class TranscriptCluster {
   void play(String[] words) {
     switch (words[0]) {
       case "quietly" -> {
-        quiet = true;
         play(Arrays.copyOfRange(words, 1, words.length));
-        quiet = false;
+        lines.clear();
       }
       case "servers" -> servers(Arrays.copyOfRange(words, 1, words.length));
       case "joins" -> start(words[1], Configuration.NONE, 0);
@@ -82,7 +81,7 @@ final class TranscriptCluster {
       case "crash" -> node(words[1]).core = null;
       case "tear" -> {
         node(words[1]).core = null;
-        line(
+        lines.add(
             "cut entries="
                 + words[2]
                 + " torn="
@@ -181,7 +180,7 @@ final class TranscriptCluster {
       String link = name(message.from()) + ">" + name(message.to());
       Node to = nodes.get(name(message.to()));
       boolean lost = cut.contains(link) || to == null || to.core == null;
-      line(link + " " + Format.of(message) + (lost ? "  (lost)" : ""));
+      lines.add(link + " " + Format.of(message) + (lost ? "  (lost)" : ""));
       if (!lost && to != null) {
         step(to, new Input.Received(message));
       }
@@ -231,18 +230,7 @@ final class TranscriptCluster {
       node.disk.save(image);
       step(node, new Input.SnapshotTaken(wanted.index(), image.bytes().length));
     }
-    for (Output.ChunkWanted chunk : output.chunks()) {
-      byte[] all = node.disk.image().bytes();
-      int end = (int) Math.min(all.length, chunk.offset() + chunk.bytes());
-      step(
-          node,
-          new Input.ChunkRead(
-              chunk.to(),
-              chunk.index(),
-              chunk.offset(),
-              Arrays.copyOfRange(all, (int) chunk.offset(), end),
-              end == all.length));
-    }
+    output.chunks().forEach(chunk -> step(node, node.disk.read(chunk)));
   }
 
   /** Prints everything that has changed. */
@@ -254,36 +242,28 @@ final class TranscriptCluster {
         || before.term() != status.term()
         || before.role() != status.role()
         || !before.configuration().equals(status.configuration())) {
-      line(
-          prefix
-              + status.role()
-              + " term="
-              + status.term()
-              + " "
-              + Format.of(status.configuration()));
+      String members = Format.of(status.configuration());
+      lines.add(prefix + status.role() + " term=" + status.term() + " " + members);
     }
     node.status = status;
     if (output.restored() != Output.NOTHING_RESTORED) {
-      line(prefix + "installs the snapshot of entry " + output.restored());
+      lines.add(prefix + "installs the snapshot of entry " + output.restored());
     }
     if (!output.apply().isEmpty()) {
-      line(prefix + "applies" + Format.of(output.apply()));
+      lines.add(prefix + "applies" + Format.of(output.apply()));
     }
     if (output.snapshot() != null) {
-      line(prefix + "takes a snapshot of entry " + output.snapshot().index());
+      lines.add(prefix + "takes a snapshot of entry " + output.snapshot().index());
     }
-    output.outcomes().forEach(each -> line(prefix + each.id() + " " + Format.of(each.outcome())));
+    output
+        .outcomes()
+        .forEach(each -> lines.add(prefix + each.id() + " " + Format.of(each.outcome())));
     output
         .reads()
         .forEach(
             each ->
-                line(prefix + "read " + each.id() + " is answered after entry " + each.index()));
-  }
-
-  private void line(String line) {
-    if (!quiet) {
-      lines.add(line);
-    }
+                lines.add(
+                    prefix + "read " + each.id() + " is answered after entry " + each.index()));
   }
 
   /** The text of messages and state changes. */
@@ -297,39 +277,18 @@ final class TranscriptCluster {
             "Vote" + term + last(m.lastIndex(), m.lastTerm()) + (m.transfer() ? " transfer" : "");
         case Message.VoteReply m -> "VoteReply" + term + granted(m.granted(), m.tailCut());
         case Message.Append m ->
-            "Append"
-                + term
-                + " after="
-                + m.prevIndex()
-                + "@"
-                + m.prevTerm()
-                + of(m.entries())
-                + " commit="
-                + m.commit();
+            "Append%s after=%d@%d%s commit=%d"
+                .formatted(term, m.prevIndex(), m.prevTerm(), of(m.entries()), m.commit());
         case Message.Appended m -> "Appended" + term + " match=" + m.match();
         case Message.AppendRefused m ->
-            "AppendRefused"
-                + term
-                + " after="
-                + m.prevIndex()
-                + " hint="
-                + m.hintIndex()
-                + "@"
-                + m.hintTerm();
+            "AppendRefused%s after=%d hint=%d@%d"
+                .formatted(term, m.prevIndex(), m.hintIndex(), m.hintTerm());
         case Message.Heartbeat m ->
             "Heartbeat" + term + " round=" + m.round() + " commit=" + m.commit();
         case Message.HeartbeatReply m -> "HeartbeatReply" + term + " round=" + m.round();
         case Message.InstallSnapshot m ->
-            "InstallSnapshot"
-                + term
-                + " entry="
-                + m.index()
-                + "@"
-                + m.snapshotTerm()
-                + " bytes="
-                + m.offset()
-                + "+"
-                + m.bytes().length
+            "InstallSnapshot%s entry=%d@%d bytes=%d+%d"
+                    .formatted(term, m.index(), m.snapshotTerm(), m.offset(), m.bytes().length)
                 + (m.last() ? " last" : "");
         case Message.SnapshotReply m ->
             "SnapshotReply" + term + " entry=" + m.index() + " next=" + m.offset();

@@ -1,5 +1,6 @@
 package io.discovery.expected;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -59,7 +60,7 @@ class ExpectedFeatureTest {
       assertEquals("[]", agent.get(WEB).strip());
       assertTrue(agent.get(WEB + "?include-absent").contains("Absent: the machine is shut down"));
       assertEquals("[]", agent.get(WEB + "?include-absent&tag=other").strip());
-      assertEquals(400, agent.api.send("GET", WEB + "?include-absent&passing", "").statusCode());
+      assertStatus(400, agent.api.send("GET", WEB + "?include-absent&passing", ""));
       assertEquals(Map.of("web", 1.0), agent.metric(ExpectedFeature.ABSENT));
       assertTrue(run(agent, "retire -list").succeeds().contains("web1"));
 
@@ -108,7 +109,7 @@ class ExpectedFeatureTest {
           assertTrue(body.contains("web1") && !body.contains("hidden"), body);
         }
       }
-      assertEquals(403, agent.api.send("PUT", "/v1/expected/retire/web1", "", token).statusCode());
+      assertStatus(403, agent.api.send("PUT", "/v1/expected/retire/web1", "", token));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.external;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -122,7 +123,7 @@ class ExternalFeatureTest {
       assertEquals(List.of(), server.feature().faults().getFirst().names());
       String shown = external("-format=json").succeeds() + server.get("/v1/health/service/db");
       assertLacks(shown, "s3cr3t");
-      assertEquals(403, server.api.get("/v1/external/runner/" + RunningApi.NODE).statusCode());
+      assertStatus(403, server.api.get("/v1/external/runner/" + RunningApi.NODE));
       status.set(500);
       awaitInstances("db", "db1.example.lan critical");
       server.removeFile("db.json");

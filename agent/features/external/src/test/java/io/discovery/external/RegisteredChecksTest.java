@@ -1,5 +1,6 @@
 package io.discovery.external;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -7,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.discovery.api.RunningApi;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +29,7 @@ class RegisteredChecksTest {
     String body =
         "{'Node': '%s', 'Address': '192.0.2.1', 'Check': {'Name': '%s', 'Definition': {%s}}}"
             .formatted(node, id, definition);
-    HttpResponse<String> response = api.put("/v1/catalog/register", body.replace('\'', '"'));
-    assertEquals(200, response.statusCode(), response::body);
+    assertStatus(200, api.put("/v1/catalog/register", body.replace('\'', '"')));
   }
 
   private List<CheckDefinition> found() {

@@ -1,5 +1,6 @@
 package io.discovery.fleet;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -73,7 +74,7 @@ class ConsumersTest extends Site {
   })
   void programsAreConsumers_andPeopleWhoLookAreNot(String target, String program, String expected) {
     agent.api.send("GET", WEB, "", "User-Agent", "Mozilla/5.0 fills the cache");
-    assertEquals(200, agent.api.send("GET", target, "", "User-Agent", program).statusCode());
+    assertStatus(200, agent.api.send("GET", target, "", "User-Agent", program));
     assertEquals(expected, consumers());
   }
 
@@ -166,7 +167,7 @@ class ConsumersTest extends Site {
     note("web", "", "closed");
     assertEquals("closed[dns] open[dns]", consumers());
 
-    assertEquals(403, agent.api.send("GET", PATH, "").statusCode());
+    assertStatus(403, agent.api.send("GET", PATH, ""));
     String token = agent.token("service 'web' { policy = 'read' } node 'open' { policy = 'read' }");
     String body = agent.api.send("GET", PATH, "", "X-Consul-Token", token).body();
     assertContains(body, "\"open\"", "node:read");

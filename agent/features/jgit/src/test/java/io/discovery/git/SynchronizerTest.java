@@ -1,6 +1,7 @@
 package io.discovery.git;
 
 import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -52,8 +53,7 @@ class SynchronizerTest extends SyncFixture {
     origin.files.remove("d");
     String first = origin.commit();
     assertFalse(sync(""));
-    assertTrue(
-        problem().text().startsWith("the commit deletes 1 of 4 keys (p/d)"), problem().text());
+    assertStartsWith(problem().text(), "the commit deletes 1 of 4 keys (p/d)");
     origin.files.remove("c");
     String second = origin.commit();
     assertFalse(sync(first));

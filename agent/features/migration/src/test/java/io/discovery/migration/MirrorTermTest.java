@@ -1,5 +1,6 @@
 package io.discovery.migration;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -120,7 +121,7 @@ class MirrorTermTest {
   @Test
   void aMirroredEntryThatIsRemovedByHandReturns() {
     round();
-    assertEquals(200, ours.put("/v1/catalog/deregister", "{\"Node\": \"a\"}").statusCode());
+    assertStatus(200, ours.put("/v1/catalog/deregister", "{\"Node\": \"a\"}"));
     assertEquals(List.of(), instances("web"));
     round();
     assertEquals(List.of("a passing"), instances("web"));

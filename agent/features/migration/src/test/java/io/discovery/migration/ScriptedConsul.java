@@ -1,6 +1,6 @@
 package io.discovery.migration;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static io.discovery.api.Responses.assertStatus;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -44,9 +44,7 @@ public final class ScriptedConsul implements AutoCloseable {
 
   /** Writes to its state; {@code '} stands for {@code "}. Returns the answer. */
   public String put(String target, String json) {
-    HttpResponse<String> response = api.put(target, json.replace('\'', '"'));
-    assertEquals(200, response.statusCode(), response::body);
-    return response.body();
+    return assertStatus(200, api.put(target, json.replace('\'', '"')));
   }
 
   /** Sets the answer for a path, with any query; {@code '} stands for {@code "}. */

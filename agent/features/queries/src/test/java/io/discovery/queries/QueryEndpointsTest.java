@@ -1,5 +1,6 @@
 package io.discovery.queries;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,15 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.RunningApi;
 import io.discovery.backend.RecentLookups;
-import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.telemetry.log.Logging;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
@@ -38,16 +36,7 @@ class QueryEndpointsTest {
   @AutoClose
   private final RunningApi api =
       new RunningApi(
-          new AccessConfig(
-              true,
-              Set.of(),
-              List.of(),
-              Set.of(),
-              Set.of(),
-              Set.of(),
-              AccessConfig.MAX_STALE,
-              new AccessConfig.Acl(true, false, false, false, "", Map.of(), false),
-              null),
+          RunningApi.DENYING,
           (parts, _) -> {
             lookups.complete(parts.lookups());
             return List.of(QueriesFeature.routes(parts));
@@ -55,21 +44,21 @@ class QueryEndpointsTest {
 
   @BeforeEach
   void twoTokensAndAService() {
-    expect(200, api.put("/v1/acl/bootstrap", "{\"BootstrapSecret\": \"" + ADMIN + "\"}"));
+    assertStatus(200, api.put("/v1/acl/bootstrap", "{\"BootstrapSecret\": \"" + ADMIN + "\"}"));
     token(TEAM, "team", "query_prefix \\'team-\\' { policy = \\'write\\' }");
     token(
         READER,
         "reader",
         "service \\'db\\' { policy = \\'read\\' } node_prefix \\'\\' { policy = \\'read\\' }");
     String node = "{'Node': 'n', 'Address': '10.0.0.9', 'Service': {'Service': 'db'}}";
-    expect(200, send(ADMIN, "PUT", "catalog/register", node));
+    assertStatus(200, send(ADMIN, "PUT", "catalog/register", node));
   }
 
   private void token(String secret, String name, String rules) {
     String policy = "{'Name': '%s', 'Rules': '%s'}".formatted(name, rules);
-    expect(200, send(ADMIN, "PUT", "acl/policy", policy));
+    assertStatus(200, send(ADMIN, "PUT", "acl/policy", policy));
     String token = "{'SecretID': '%s', 'Policies': [{'Name': '%s'}]}".formatted(secret, name);
-    expect(200, send(ADMIN, "PUT", "acl/token", token));
+    assertStatus(200, send(ADMIN, "PUT", "acl/token", token));
   }
 
   private HttpResponse<String> send(String token, String method, String path, String body) {
@@ -80,22 +69,17 @@ class QueryEndpointsTest {
     return send(token, "GET", path, "");
   }
 
-  private static String expect(int status, HttpResponse<String> response) {
-    assertEquals(status, response.statusCode(), response::body);
-    return response.body();
-  }
-
   private static String query(String name, String token) {
     return "{'Name': '%s', 'Token': '%s', 'Service': {'Service': 'db'}}".formatted(name, token);
   }
 
   private boolean finds(String token, String name) {
-    return expect(200, get(token, "query/" + name + "/execute")).contains("10.0.0.9");
+    return assertStatus(200, get(token, "query/" + name + "/execute")).contains("10.0.0.9");
   }
 
   @Test
   void aPermittedExecutionIsALookupOfTheService() {
-    expect(200, send(ADMIN, "POST", "query", query("q", "")));
+    assertStatus(200, send(ADMIN, "POST", "query", query("q", "")));
     List<ServiceLookup> noted = new ArrayList<>();
     for (String token : List.of(NOBODY, READER)) {
       assertEquals(token.equals(READER), finds(token, "q"));
@@ -106,50 +90,50 @@ class QueryEndpointsTest {
 
   @Test
   void aChangeNeedsThePermissionForTheOldAndTheNewName() {
-    expect(200, send(TEAM, "POST", "query", query("team-db", "")));
-    expect(403, send(TEAM, "POST", "query", query("db", "")));
-    expect(200, send(ADMIN, "PUT", ONE + "?create", query("db", "")));
-    expect(403, send(TEAM, "PUT", ONE, query("team-other", "")));
-    expect(403, send(TEAM, "DELETE", ONE, ""));
-    expect(200, send(ADMIN, "PUT", ONE, query("team-other", "")));
-    expect(403, send(TEAM, "PUT", ONE, query("db", "")));
-    expect(200, send(TEAM, "DELETE", ONE, ""));
-    expect(403, send(TEAM, "PUT", ONE + "?create", query("team-other", "")));
+    assertStatus(200, send(TEAM, "POST", "query", query("team-db", "")));
+    assertStatus(403, send(TEAM, "POST", "query", query("db", "")));
+    assertStatus(200, send(ADMIN, "PUT", ONE + "?create", query("db", "")));
+    assertStatus(403, send(TEAM, "PUT", ONE, query("team-other", "")));
+    assertStatus(403, send(TEAM, "DELETE", ONE, ""));
+    assertStatus(200, send(ADMIN, "PUT", ONE, query("team-other", "")));
+    assertStatus(403, send(TEAM, "PUT", ONE, query("db", "")));
+    assertStatus(200, send(TEAM, "DELETE", ONE, ""));
+    assertStatus(403, send(TEAM, "PUT", ONE + "?create", query("team-other", "")));
   }
 
   @Test
   void definitionsAreShownOnlyToTheirReaders() {
-    expect(200, send(ADMIN, "PUT", ONE + "?create", query("db", "")));
-    expect(200, send(TEAM, "POST", "query", query("team-db", "")));
-    assertTrue(expect(200, get(ADMIN, "query")).contains(ID));
-    assertTrue(expect(200, get(TEAM, "query")).contains("team-db"));
-    assertFalse(expect(200, get(TEAM, "query")).contains(ID));
-    assertEquals("[]", expect(200, get(NOBODY, "query")));
-    expect(200, get(ADMIN, ONE));
-    expect(403, get(TEAM, ONE));
-    expect(403, get(TEAM, "query/db/explain"));
-    expect(200, get(TEAM, "query/team-db/explain"));
+    assertStatus(200, send(ADMIN, "PUT", ONE + "?create", query("db", "")));
+    assertStatus(200, send(TEAM, "POST", "query", query("team-db", "")));
+    assertTrue(assertStatus(200, get(ADMIN, "query")).contains(ID));
+    assertTrue(assertStatus(200, get(TEAM, "query")).contains("team-db"));
+    assertFalse(assertStatus(200, get(TEAM, "query")).contains(ID));
+    assertEquals("[]", assertStatus(200, get(NOBODY, "query")));
+    assertStatus(200, get(ADMIN, ONE));
+    assertStatus(403, get(TEAM, ONE));
+    assertStatus(403, get(TEAM, "query/db/explain"));
+    assertStatus(200, get(TEAM, "query/team-db/explain"));
   }
 
   @Test
   void aQueryWithoutANameIsShownToWhoeverKnowsItsId() {
     String created =
-        expect(200, send(ADMIN, "PUT", "session/create", "{'Node': 'n', 'NodeChecks': []}"));
+        assertStatus(200, send(ADMIN, "PUT", "session/create", "{'Node': 'n', 'NodeChecks': []}"));
     String body = created.replace("ID", "Session").replace("}", ", 'Service': {'Service': 'db'}}");
-    expect(403, send(TEAM, "POST", "query", body));
-    expect(200, send(ADMIN, "PUT", ONE + "?create", body));
-    assertTrue(expect(200, get(ADMIN, "query")).contains(ID));
-    assertEquals("[]", expect(200, get(TEAM, "query")));
-    expect(200, get(NOBODY, ONE));
+    assertStatus(403, send(TEAM, "POST", "query", body));
+    assertStatus(200, send(ADMIN, "PUT", ONE + "?create", body));
+    assertTrue(assertStatus(200, get(ADMIN, "query")).contains(ID));
+    assertEquals("[]", assertStatus(200, get(TEAM, "query")));
+    assertStatus(200, get(NOBODY, ONE));
     assertTrue(finds(READER, ID));
   }
 
   @Test
   void theTokenOfAQueryReplacesThatOfTheClient() {
-    expect(200, send(ADMIN, "POST", "query", query("plain", "")));
-    expect(200, send(ADMIN, "POST", "query", query("open", READER)));
-    expect(200, send(ADMIN, "POST", "query", query("closed", TEAM)));
-    expect(200, send(ADMIN, "POST", "query", query("revoked", ID)));
+    assertStatus(200, send(ADMIN, "POST", "query", query("plain", "")));
+    assertStatus(200, send(ADMIN, "POST", "query", query("open", READER)));
+    assertStatus(200, send(ADMIN, "POST", "query", query("closed", TEAM)));
+    assertStatus(200, send(ADMIN, "POST", "query", query("revoked", ID)));
     assertTrue(finds(READER, "plain"));
     assertFalse(finds(NOBODY, "plain"));
     assertTrue(finds(NOBODY, "open"));
@@ -159,15 +143,15 @@ class QueryEndpointsTest {
     assertFalse(finds(ADMIN, "closed"));
     end.run();
     assertContains(log.toString(), AccessControl.QUERY);
-    assertEquals("ACL not found", expect(403, get(ADMIN, "query/revoked/execute")));
-    assertFalse(expect(200, get(ADMIN, "query")).contains(READER));
+    assertEquals("ACL not found", assertStatus(403, get(ADMIN, "query/revoked/execute")));
+    assertFalse(assertStatus(200, get(ADMIN, "query")).contains(READER));
   }
 
   @Test
   void onlyAManagementTokenKeepsAHiddenToken() {
-    expect(200, send(ADMIN, "PUT", ONE + "?create", query("team-db", READER)));
-    expect(500, send(TEAM, "PUT", ONE, query("team-db", "<hidden>")));
-    expect(200, send(ADMIN, "PUT", ONE, query("team-new", "<hidden>")));
+    assertStatus(200, send(ADMIN, "PUT", ONE + "?create", query("team-db", READER)));
+    assertStatus(500, send(TEAM, "PUT", ONE, query("team-db", "<hidden>")));
+    assertStatus(200, send(ADMIN, "PUT", ONE, query("team-new", "<hidden>")));
     assertTrue(finds(NOBODY, "team-new"));
   }
 
@@ -175,17 +159,17 @@ class QueryEndpointsTest {
   void aBlockingListEndsWithAChange() {
     String index = get(ADMIN, "query").headers().firstValue("X-Consul-Index").orElseThrow();
     var waiting = api.sendAsync("GET", "/v1/query?index=" + index, "", "X-Consul-Token", ADMIN);
-    expect(200, send(ADMIN, "POST", "query", query("db", "")));
-    assertTrue(expect(200, waiting.join()).contains("\"db\""));
+    assertStatus(200, send(ADMIN, "POST", "query", query("db", "")));
+    assertTrue(assertStatus(200, waiting.join()).contains("\"db\""));
   }
 
   @Test
   void keysOfNewerVersionsAreAcceptedIfTheyAreEmpty() {
     String body =
         "{'Name': 'q', 'Service': {'Service': 'db', 'Peer': '', 'Failover': {'Targets': %s}}}";
-    expect(400, send(ADMIN, "POST", "query", body.formatted("[{'Peer': 'other'}]")));
-    expect(200, send(ADMIN, "POST", "query", body.formatted("null")));
-    expect(
+    assertStatus(400, send(ADMIN, "POST", "query", body.formatted("[{'Peer': 'other'}]")));
+    assertStatus(200, send(ADMIN, "POST", "query", body.formatted("null")));
+    assertStatus(
         400,
         send(ADMIN, "POST", "query", "{'Name': 'r', 'Service': {'Service': 'db', 'Tag': 'a'}}"));
   }
@@ -201,7 +185,7 @@ class QueryEndpointsTest {
           'OnlyPassing': false, 'Tags': null, 'Peer': '', 'NodeMeta': null, 'ServiceMeta': null, 'Connect': false},
          'DNS': {'TTL': ''}, 'Template': {'Type': '', 'Regexp': '', 'RemoveEmptyTags': false}}
         """;
-    expect(200, send(ADMIN, "POST", "query", body));
+    assertStatus(200, send(ADMIN, "POST", "query", body));
     assertTrue(finds(READER, "q"));
   }
 
@@ -211,9 +195,10 @@ class QueryEndpointsTest {
     String failover =
         "{'NearestN':%d,'Datacenters':[],'Targets':[{'Peer':'','Datacenter':'paris'}]}";
     String body = "{'Name': 'q', 'Service': {'Service': 'db', 'Failover': " + failover + "}}";
-    expect(500, send(ADMIN, "POST", "query", body.formatted(1)));
-    expect(200, send(ADMIN, "PUT", ONE + "?create", body.formatted(0)));
-    assertTrue(expect(200, get(ADMIN, ONE)).contains(failover.formatted(0).replace('\'', '"')));
+    assertStatus(500, send(ADMIN, "POST", "query", body.formatted(1)));
+    assertStatus(200, send(ADMIN, "PUT", ONE + "?create", body.formatted(0)));
+    assertTrue(
+        assertStatus(200, get(ADMIN, ONE)).contains(failover.formatted(0).replace('\'', '"')));
     assertEquals(
         List.of("paris"),
         api.catalog
@@ -238,33 +223,34 @@ class QueryEndpointsTest {
         "service_prefix \\'\\' { policy = \\'read\\' } node_prefix \\'\\' { policy = \\'read\\' }"
             + " agent_prefix \\'\\' { policy = \\'read\\' } query \\'team-db\\' { policy ="
             + " \\'read\\' }");
-    expect(200, send(ADMIN, "POST", "query", query("team-db", "")));
-    expect(200, send(ADMIN, "POST", "query", query("team-dc", "")));
-    expect(200, get(all, "agent/why/team-db.query.consul"));
-    expect(403, get(all, "agent/why/team-dc.query.consul"));
+    assertStatus(200, send(ADMIN, "POST", "query", query("team-db", "")));
+    assertStatus(200, send(ADMIN, "POST", "query", query("team-dc", "")));
+    assertStatus(200, get(all, "agent/why/team-db.query.consul"));
+    assertStatus(403, get(all, "agent/why/team-dc.query.consul"));
     assertTrue(
-        expect(200, get(all, "agent/why/team-da.query.consul")).contains("did you mean team-db?"));
+        assertStatus(200, get(all, "agent/why/team-da.query.consul"))
+            .contains("did you mean team-db?"));
   }
 
   @Test
   void whyNamesTheTokenThatHidesAnInstanceFromDns() {
-    expect(200, send(ADMIN, "POST", "query", query("plain", "")));
-    expect(200, send(ADMIN, "POST", "query", query("open", READER)));
-    expect(200, send(ADMIN, "POST", "query", query("closed", TEAM)));
+    assertStatus(200, send(ADMIN, "POST", "query", query("plain", "")));
+    assertStatus(200, send(ADMIN, "POST", "query", query("open", READER)));
+    assertStatus(200, send(ADMIN, "POST", "query", query("closed", TEAM)));
     for (String name : List.of("db", "plain.query.consul")) {
       assertTrue(
-          expect(200, get(ADMIN, "agent/why/" + name))
+          assertStatus(200, get(ADMIN, "agent/why/" + name))
               .contains("the DNS token may not read the service"));
     }
-    assertFalse(expect(200, get(ADMIN, "agent/why/open.query.consul")).contains("stops"));
+    assertFalse(assertStatus(200, get(ADMIN, "agent/why/open.query.consul")).contains("stops"));
     assertTrue(
-        expect(200, get(ADMIN, "agent/why/closed.query.consul"))
+        assertStatus(200, get(ADMIN, "agent/why/closed.query.consul"))
             .contains("the prepared query's token may not read the node"));
   }
 
   @Test
   void mergeAtTheWrongPlaceIsNotIgnored() {
     String body = "{'Name': 'q', 'Merge': true, 'Service': {'Service': 'db'}}";
-    assertTrue(expect(400, send(ADMIN, "POST", "query", body)).contains("service.failover"));
+    assertTrue(assertStatus(400, send(ADMIN, "POST", "query", body)).contains("service.failover"));
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.queries;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -63,8 +64,7 @@ class WhyOfQueriesTest {
   }
 
   private static void put(RunningApi at, String path, String body) {
-    HttpResponse<String> answer = at.put("/v1/" + path, body.replace('\'', '"'));
-    assertEquals(200, answer.statusCode(), answer::body);
+    assertStatus(200, at.put("/v1/" + path, body.replace('\'', '"')));
   }
 
   private static void register(
@@ -86,7 +86,7 @@ class WhyOfQueriesTest {
 
   private ExplanationJson why(String labels) {
     HttpResponse<String> answer = api.get("/v1/agent/why/" + labels + ".query.consul");
-    assertEquals(200, answer.statusCode(), answer::body);
+    assertStatus(200, answer);
     return Json.read(answer.body().getBytes(StandardCharsets.UTF_8), ExplanationJson.class);
   }
 
@@ -157,7 +157,7 @@ class WhyOfQueriesTest {
     assertFalse(why("sit").answered());
     assertSays("no template matches it; did you mean site?", why("sit"));
     assertTrue(api.get("/v1/agent/why/site.query.work.consul").body().contains("not for \\\"work"));
-    assertEquals(400, api.get("/v1/agent/why/site.query.consul?tag=old").statusCode());
+    assertStatus(400, api.get("/v1/agent/why/site.query.consul?tag=old"));
   }
 
   /** Rome is the nearest datacenter, and unreachable. */

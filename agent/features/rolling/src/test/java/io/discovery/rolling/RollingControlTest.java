@@ -1,5 +1,6 @@
 package io.discovery.rolling;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.fixtures.Texts.assertLacks;
 import static io.discovery.rolling.part.Turn.State.DONE;
@@ -182,9 +183,9 @@ class RollingControlTest {
   @Test
   void aMachineAsksOnlyForItsOwnPermit() {
     String query = "?turn=t&token=" + agent.token("node 'web1' { policy = 'write' }");
-    assertEquals(200, agent.api.put("/v1/rolling/permit/web1" + query, "").statusCode());
+    assertStatus(200, agent.api.put("/v1/rolling/permit/web1" + query, ""));
     var denied = agent.api.put("/v1/rolling/permit/web2" + query, "");
-    assertEquals(403, denied.statusCode());
+    assertStatus(403, denied);
     assertEquals(List.of("permission-denied"), denied.headers().allValues("X-Discovery-Refusal"));
   }
 
@@ -229,8 +230,8 @@ class RollingControlTest {
     assertTrue(agent.get(target).contains("web1 restarts"));
     String token = "&token=" + agent.token("node 'web2' { policy = 'write' }");
     HttpResponse<String> own = agent.api.get(target + token);
-    assertEquals(200, own.statusCode());
+    assertStatus(200, own);
     assertLacks(own.body(), "web1");
-    assertEquals(403, agent.api.get("/v1/rolling/node/web1?explain" + token).statusCode());
+    assertStatus(403, agent.api.get("/v1/rolling/node/web1?explain" + token));
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.rolling;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -260,7 +261,7 @@ class TurnEndpointsTest {
     refused(403, "begin?reboot" + TIMES + web, "Permission denied");
     String id = running("service=web" + TIMES);
     refused(403, "turn/" + id + "?step=succeed" + db, "Permission denied");
-    assertEquals(200, agent.api.put(ROUTES + "turn/" + id + "?step=await" + web, "").statusCode());
+    assertStatus(200, agent.api.put(ROUTES + "turn/" + id + "?step=await" + web, ""));
   }
 
   @Test
@@ -272,7 +273,7 @@ class TurnEndpointsTest {
           "{'Node': 'web2', 'Address': '127.0.0.1', 'Service': {'Service': 'web', 'Port': %d}}"
               .formatted(program.getLocalPort()));
       new OtherMachines(agent).declare("web2", Turn.State.PENDING);
-      assertEquals(404, agent.api.send("GET", connect, "").statusCode());
+      assertStatus(404, agent.api.send("GET", connect, ""));
       new OtherMachines(agent).declare("web2", Turn.State.WAITING);
       assertTrue(agent.get(connect).contains("\"Failure\":\"\""), () -> agent.get(connect));
     }

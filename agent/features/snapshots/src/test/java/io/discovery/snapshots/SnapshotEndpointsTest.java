@@ -1,6 +1,7 @@
 package io.discovery.snapshots;
 
 import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -304,9 +305,8 @@ public class SnapshotEndpointsTest {
     ArchiveWriter.write(state, 1, List.of(), "", newer);
     HttpResponse<String> refused = put("/v1/snapshot", newer.toByteArray());
     assertEquals(500, refused.statusCode());
-    assertTrue(
-        refused.body().startsWith("Raft error when restoring snapshot: the snapshot needs feature"),
-        refused.body());
+    assertStartsWith(
+        refused.body(), "Raft error when restoring snapshot: the snapshot needs feature");
     assertEquals(null, api.catalog.published().snapshot().restoring());
   }
 

@@ -1,6 +1,7 @@
 package io.discovery.snapshots;
 
 import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -137,8 +138,7 @@ class SnapshotVerbsTest extends FakeAgent {
     archive[archive.length / 2] ^= 1;
     Files.writeString(file("backup.snap"), "an older one");
     assertEquals(1, ask("save", file("backup.snap").toString()));
-    assertTrue(
-        err.toString().startsWith("Error verifying snapshot file: failed to "), err::toString);
+    assertStartsWith(err.toString(), "Error verifying snapshot file: failed to ");
     assertEquals("an older one", Files.readString(file("backup.snap")));
     assertEquals(List.of("backup.snap"), names());
   }
@@ -162,8 +162,7 @@ class SnapshotVerbsTest extends FakeAgent {
   @Test
   void anUnwritableTargetIsReported() {
     assertEquals(1, ask("save", file("none").resolve("backup.snap").toString()));
-    assertTrue(
-        err.toString().startsWith("Error writing unverified snapshot file: "), err::toString);
+    assertStartsWith(err.toString(), "Error writing unverified snapshot file: ");
     assertContains(err.toString(), "no such file or directory");
   }
 

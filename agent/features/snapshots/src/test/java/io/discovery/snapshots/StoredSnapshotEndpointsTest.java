@@ -1,5 +1,6 @@
 package io.discovery.snapshots;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -22,7 +23,6 @@ import io.discovery.runtime.Scheduler;
 import io.discovery.snapshots.archive.ArchiveWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,7 +142,7 @@ class StoredSnapshotEndpointsTest {
   @Test
   void aSnapshotOfThisClusterIsRestoredWithItsSessions() throws IOException {
     keep(ThreeServers.CLUSTER);
-    assertEquals(200, api.put("/v1/snapshot/restore/" + NAME, "").statusCode());
+    assertStatus(200, api.put("/v1/snapshot/restore/" + NAME, ""));
     assertEquals(1, sessions());
     assertEquals("s", holder());
   }
@@ -151,7 +151,7 @@ class StoredSnapshotEndpointsTest {
   void sessionsInASnapshotOfAnotherClusterEnd() throws IOException {
     keep("6b1c1d2e-0000-4000-8000-00000000dead");
     assertTrue(api.get("/v1/snapshot/list?local").body().contains("\"Current\":false"));
-    assertEquals(200, api.put("/v1/snapshot/restore/" + NAME, "").statusCode());
+    assertStatus(200, api.put("/v1/snapshot/restore/" + NAME, ""));
     assertEquals(0, sessions());
     assertEquals("", holder());
     assertTrue(api.catalog.published().snapshot().kv().get("a").isPresent());
@@ -165,7 +165,7 @@ class StoredSnapshotEndpointsTest {
           requests.add(request);
           return CompletableFuture.completedStage(answered(200, ""));
         };
-    assertEquals(200, api.put("/v1/snapshot/restore/" + NAME, "").statusCode());
+    assertStatus(200, api.put("/v1/snapshot/restore/" + NAME, ""));
     assertEquals("PUT", requests.getFirst().method());
     assertEquals("/v1/snapshot/restore/" + NAME + "?local", requests.getFirst().target());
   }
@@ -182,12 +182,11 @@ class StoredSnapshotEndpointsTest {
 
   @Test
   void anUnknownSnapshotIsRefusedWithARemedy() {
-    HttpResponse<String> refused = api.put("/v1/snapshot/restore/" + NAME, "");
-    assertEquals(404, refused.statusCode());
-    assertContains(
-        refused.body(),
+    assertStatus(
+        404,
+        api.put("/v1/snapshot/restore/" + NAME, ""),
         "list the snapshots with \"discovery snapshot list\"",
         "server2 does not answer: no answer");
-    assertEquals(404, api.put("/v1/snapshot/restore/node-id?local", "").statusCode());
+    assertStatus(404, api.put("/v1/snapshot/restore/node-id?local", ""));
   }
 }

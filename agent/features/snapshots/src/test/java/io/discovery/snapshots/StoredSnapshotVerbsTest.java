@@ -1,7 +1,7 @@
 package io.discovery.snapshots;
 
+import static io.discovery.fixtures.Texts.assertStartsWith;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
@@ -114,10 +114,8 @@ class StoredSnapshotVerbsTest extends FakeAgent {
     answer =
         "no server has a snapshot \"x.snap\"; list the snapshots with \"discovery snapshot list\"";
     assertEquals(1, run("snapshot", "restore", "x.snap"));
-    assertTrue(
-        err.toString()
-            .startsWith(
-                "Error restoring snapshot: there is no file x.snap here, and no server has"),
-        err::toString);
+    assertStartsWith(
+        err.toString(),
+        "Error restoring snapshot: there is no file x.snap here, and no server has");
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.web;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -38,8 +39,7 @@ class OverviewTest {
   }
 
   private void register(String body) {
-    HttpResponse<String> answer = api.put("/v1/catalog/register", body.replace('\'', '"'));
-    assertEquals(200, answer.statusCode(), answer::body);
+    assertStatus(200, api.put("/v1/catalog/register", body.replace('\'', '"')));
   }
 
   private List<String> listed(String target) {
@@ -80,7 +80,7 @@ class OverviewTest {
     assertEquals(List.of("c passing"), listed("/nodes?only=empty"));
     String body = api.get("/v1/overview/services?only=failing").body();
     assertContains(body, "{\"failing\":1,\"maintenance\":1,\"single\":3,\"unchecked\":1}");
-    assertEquals(400, api.get("/v1/overview/nodes?only=single").statusCode());
+    assertStatus(400, api.get("/v1/overview/nodes?only=single"));
   }
 
   @Test

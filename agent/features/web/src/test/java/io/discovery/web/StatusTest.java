@@ -1,5 +1,6 @@
 package io.discovery.web;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -33,7 +34,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -182,7 +182,7 @@ class StatusTest {
     apply(
         new AlertCommands.Delivery(
             "m", "chat", false, new AlertState.Failure("chat", "refused", 1)));
-    assertEquals(200, api.put("/v1/kv/discovery/expected/b", "mail").statusCode());
+    assertStatus(200, api.put("/v1/kv/discovery/expected/b", "mail"));
     assertList(
         1,
         "WARNING: 4 problems need attention",

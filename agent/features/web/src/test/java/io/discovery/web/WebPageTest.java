@@ -1,5 +1,6 @@
 package io.discovery.web;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,8 +72,8 @@ class WebPageTest {
   @Test
   void anUnchangedFileIsNotSentAgain() {
     String tag = api.get("/ui/").headers().firstValue("ETag").orElseThrow();
-    assertEquals(304, api.send("GET", "/ui/", "", "If-None-Match", tag).statusCode());
-    assertEquals(200, api.send("GET", "/ui/app.js", "", "If-None-Match", tag).statusCode());
+    assertStatus(304, api.send("GET", "/ui/", "", "If-None-Match", tag));
+    assertStatus(200, api.send("GET", "/ui/app.js", "", "If-None-Match", tag));
   }
 
   @Test
@@ -84,8 +85,8 @@ class WebPageTest {
   void onlyBrowsersAreSentFromTheRootToThePage() {
     HttpResponse<String> browser =
         api.send("GET", "/", "", "Accept", "text/html,application/xhtml+xml");
-    assertEquals(302, browser.statusCode());
+    assertStatus(302, browser);
     assertEquals("ui/", browser.headers().firstValue("Location").orElseThrow());
-    assertEquals(200, api.send("GET", "/", "", "Accept", "text/html, */*").statusCode());
+    assertStatus(200, api.send("GET", "/", "", "Accept", "text/html, */*"));
   }
 }

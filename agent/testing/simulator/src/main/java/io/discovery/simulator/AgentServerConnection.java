@@ -36,18 +36,18 @@ final class AgentServerConnection implements ServerConnection {
   AgentServerConnection(int slot, Cluster cluster) {
     this.slot = slot;
     this.cluster = cluster;
-    random = cluster.world().random();
+    random = cluster.world.random();
     target = cluster.anyServer(random);
-    cluster.clientNetwork().join(slot, (_, answer) -> receive(answer));
+    cluster.clientNetwork.join(slot, (_, answer) -> receive(answer));
   }
 
   private boolean isCut() {
-    return cluster.world().now() < cutUntil;
+    return cluster.world.now() < cutUntil;
   }
 
   @Override
   public void cut(long nanos) {
-    cutUntil = cluster.world().now() + nanos;
+    cutUntil = cluster.world.now() + nanos;
   }
 
   @Override
@@ -55,16 +55,15 @@ final class AgentServerConnection implements ServerConnection {
     long call = nextCall++;
     callbacks.put(call, callback);
     if (!isCut()) {
-      cluster.clientNetwork().send(slot, target, new Call.Write(call, command));
+      cluster.clientNetwork.send(slot, target, new Call.Write(call, command));
     }
-    cluster
-        .world()
-        .after(TIMEOUT_NANOS, () -> complete(call, new CommandOutcome.Failed("no answer")));
+    cluster.world.after(
+        TIMEOUT_NANOS, () -> complete(call, new CommandOutcome.Failed("no answer")));
   }
 
   @Override
   public @Nullable Snapshot publishedState() {
-    ServerProcess process = isCut() ? null : cluster.servers().get(target).running();
+    ServerProcess process = isCut() ? null : cluster.servers.get(target).running();
     if (process == null || random.oneIn(ONE_IN_CHANGES_SERVER)) {
       changeServer();
     }
@@ -73,7 +72,7 @@ final class AgentServerConnection implements ServerConnection {
 
   private void changeServer() {
     target = cluster.anyServer(random);
-    cluster.world().log(() -> "place " + slot + " uses s" + target);
+    cluster.world.log(() -> "place " + slot + " uses s" + target);
   }
 
   private void complete(long call, CommandOutcome outcome) {

@@ -62,7 +62,7 @@ final class CheckedCatalog implements Applier {
     server.coverage().add(Coverage.Counter.APPLIED);
     Entry entry = committed.get(Math.toIntExact(at - committed.getFirst().index()));
     index = at;
-    return server.checks().history().applied(server.slot(), term, before, entry).outcome();
+    return server.checks().history().applied(server.slot, term, before, entry).outcome();
   }
 
   @Override

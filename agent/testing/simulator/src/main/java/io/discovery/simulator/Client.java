@@ -45,7 +45,7 @@ final class Client {
   /** No request is pending. */
   private static final long NONE = Long.MIN_VALUE;
 
-  private final int slot;
+  final int slot;
   private final World world;
   private final RandomSource random;
   private final Cluster cluster;
@@ -92,13 +92,9 @@ final class Client {
     this.cluster = cluster;
     this.history = history;
     this.values = values;
-    world = cluster.world();
+    world = cluster.world;
     random = world.random();
-    cluster.clientNetwork().join(slot, (_, message) -> receive(message));
-  }
-
-  int slot() {
-    return slot;
+    cluster.clientNetwork.join(slot, (_, message) -> receive(message));
   }
 
   /** When a write was last applied, even if it ended with a conflict. */
@@ -204,9 +200,9 @@ final class Client {
   }
 
   private int randomServer() {
-    return cluster.kind().forwards()
+    return cluster.kind.forwards()
         ? cluster.anyServer(random)
-        : random.below(cluster.servers().size());
+        : random.below(cluster.servers.size());
   }
 
   private void send(Operation.Action act, int server, LongFunction<Call> call) {
@@ -216,7 +212,7 @@ final class Client {
 
   private void send(int server, Call call) {
     lastServer = server;
-    cluster.clientNetwork().send(slot, server, call);
+    cluster.clientNetwork.send(slot, server, call);
   }
 
   private void read(int server) {
@@ -287,7 +283,7 @@ final class Client {
   /** Sends many writes at once and ignores the answers. */
   void writeMany(int server, int writes) {
     for (int i = 0; i < writes; i++) {
-      cluster.clientNetwork().send(slot, server, new Call.Write(--registrations, registration()));
+      cluster.clientNetwork.send(slot, server, new Call.Write(--registrations, registration()));
     }
   }
 
@@ -333,7 +329,7 @@ final class Client {
     switch (result) {
       case Command.Result.Done _ -> {
         if (!restoreCalls.isEmpty()) {
-          cluster.coverage().add(Coverage.Counter.RESTORES);
+          cluster.coverage.add(Coverage.Counter.RESTORES);
         }
         end(new Operation.Answer.Done());
       }
@@ -359,7 +355,7 @@ final class Client {
     clearPending();
     Server leader = hint == null ? null : cluster.find(hint);
     if (world.now() >= workloadUntil) {
-      target = leader == null ? randomServer() : leader.slot();
+      target = leader == null ? randomServer() : leader.slot;
     }
     long most = leader == null ? MAX_RETRY_NANOS : MAX_PAUSE_NANOS;
     world.after(random.between(0, most), this::act);
@@ -370,7 +366,7 @@ final class Client {
   }
 
   private void giveUp() {
-    cluster.coverage().add(Coverage.Counter.UNANSWERED);
+    cluster.coverage.add(Coverage.Counter.UNANSWERED);
     calls().forEach(history::abandon);
     clearPending();
     if (world.now() >= workloadUntil) {

@@ -23,9 +23,9 @@ record ClientRequests(Server server, ServerProcess process, int client) {
    * the thread of the core is paused. Returns whether the read was answered.
    */
   boolean readAtOnce(Call.Read read) {
-    boolean current = process.catalog().isCurrent(read.guarantee());
+    boolean current = process.catalog.isCurrent(read.guarantee());
     if (current) {
-      server.checker().publishedRead(process.log().status(), process.published().index());
+      server.checker.publishedRead(process.log().status(), process.published().index());
       show(read, server.checks().writes().known());
     }
     return current;
@@ -68,11 +68,11 @@ record ClientRequests(Server server, ServerProcess process, int client) {
 
   /** Runs without forwarding have no lock delays, and give the core proposals in every state. */
   private CompletionStage<CatalogAccess.Applied> submit(Command command) {
-    if (server.cluster().kind().forwards()) {
-      return process.catalog().submit(command);
+    if (server.cluster.kind.forwards()) {
+      return process.catalog.submit(command);
     }
-    if (process.status().leads() && !server.random().oneIn(ONE_IN_IS_PROPOSED_DIRECTLY)) {
-      return process.catalog().proposeFor(CommandCodec.encode(0, command)).thenApply(this::visible);
+    if (process.status().leads() && !server.random.oneIn(ONE_IN_IS_PROPOSED_DIRECTLY)) {
+      return process.catalog.proposeFor(CommandCodec.encode(0, command)).thenApply(this::visible);
     }
     CompletionStage<ProposalResult<Command.Result>> proposed =
         process.log().propose(CommandCodec.encode(process.published().clusterTime(), command));
@@ -88,7 +88,7 @@ record ClientRequests(Server server, ServerProcess process, int client) {
 
   void renew(Call.Renew renew) {
     process.when(
-        process.renewals().renew(renew.session()),
+        process.renewals.renew(renew.session()),
         (session, failure) -> {
           if (session == null) {
             failed(renew, failure);
@@ -122,6 +122,6 @@ record ClientRequests(Server server, ServerProcess process, int client) {
   }
 
   private void answer(Call call) {
-    server.cluster().call(server.slot(), client, call);
+    server.cluster.call(server.slot, client, call);
   }
 }

@@ -48,17 +48,27 @@ final class Cluster implements CommittedHistory.Watcher {
   /** Machines that are not members at first. */
   static final int SPARES = 2;
 
-  private final World world;
+  final World world;
   private final RandomSource random;
-  private final BugSeams seams;
-  private final Coverage coverage;
-  private final Network<Message> network;
-  private final Network<Call> clientNetwork;
-  private final UUID identity;
-  private final InvariantChecks checks;
-  private final Kind kind;
-  private final LockChecker locks = new LockChecker();
-  private final List<Server> servers = new ArrayList<>();
+  final BugSeams seams;
+  final Coverage coverage;
+
+  /** Between servers. */
+  final Network<Message> network;
+
+  /** Between clients and servers. */
+  final Network<Call> clientNetwork;
+
+  final UUID identity;
+  final InvariantChecks checks;
+
+  /** The kind of this run. */
+  final Kind kind;
+
+  /** Checks locks and sessions. */
+  final LockChecker locks = new LockChecker();
+
+  final List<Server> servers = new ArrayList<>();
   private final Map<UUID, Server> byId = new HashMap<>();
   private boolean fragile;
   private long operatorPausedUntil;
@@ -114,38 +124,6 @@ final class Cluster implements CommittedHistory.Watcher {
     byId.put(id, server);
   }
 
-  World world() {
-    return world;
-  }
-
-  BugSeams seams() {
-    return seams;
-  }
-
-  Coverage coverage() {
-    return coverage;
-  }
-
-  /** Between servers. */
-  Network<Message> network() {
-    return network;
-  }
-
-  /** Between clients and servers. */
-  Network<Call> clientNetwork() {
-    return clientNetwork;
-  }
-
-  /** The kind of this run. */
-  Kind kind() {
-    return kind;
-  }
-
-  /** Checks locks and sessions. */
-  LockChecker locks() {
-    return locks;
-  }
-
   /** Sends a message from a server to a client, or to another server if the network allows it. */
   void call(int from, int to, Call call) {
     if (network.reaches(from, to)) {
@@ -175,18 +153,6 @@ final class Cluster implements CommittedHistory.Watcher {
   /** The state that was saved last. */
   Snapshot saved() {
     return saved;
-  }
-
-  UUID identity() {
-    return identity;
-  }
-
-  InvariantChecks checks() {
-    return checks;
-  }
-
-  List<Server> servers() {
-    return servers;
   }
 
   /** The machine that has, or had, this server id. */
@@ -266,7 +232,7 @@ final class Cluster implements CommittedHistory.Watcher {
    * election.
    */
   boolean mayNeed(UUID id) {
-    return servers.stream().anyMatch(each -> each.checker().logModel().mayNeed(id));
+    return servers.stream().anyMatch(each -> each.checker.logModel.mayNeed(id));
   }
 
   /** The operator does nothing for this time. */
@@ -307,7 +273,7 @@ final class Cluster implements CommittedHistory.Watcher {
       if (server == null
           || process == null
           || !server.id().equals(each.id())
-          || server.checker().isTailCut()
+          || server.checker.isTailCut()
           || !alike.test(process.configuration(), committed)) {
         return false;
       }
@@ -319,7 +285,7 @@ final class Cluster implements CommittedHistory.Watcher {
     Server to = byId.get(message.to());
     Violation.unless(to != null, () -> "a message to an unknown server: " + message);
     if (to != null) {
-      network.send(from, to.slot(), message);
+      network.send(from, to.slot, message);
     }
   }
 
@@ -352,7 +318,7 @@ final class Cluster implements CommittedHistory.Watcher {
    */
   int anyServer(RandomSource source) {
     List<Server> voters = voters();
-    return source.of(voters.isEmpty() || source.oneIn(8) ? servers : voters).slot();
+    return source.of(voters.isEmpty() || source.oneIn(8) ? servers : voters).slot;
   }
 
   /** Why the members are not in the same state yet; empty if they are. */
@@ -373,14 +339,14 @@ final class Cluster implements CommittedHistory.Watcher {
       }
       ServerProcess process = server.running();
       if (process == null) {
-        return "s%d is down".formatted(server.slot());
+        return "s%d is down".formatted(server.slot);
       }
-      if (server.checker().isTailCut()) {
-        return "s%d has not caught up after its log was cut".formatted(server.slot());
+      if (server.checker.isTailCut()) {
+        return "s%d has not caught up after its log was cut".formatted(server.slot);
       }
       long behind = leading.published().index() - process.published().index();
       if (behind > MAX_BEHIND) {
-        return "s%d is %d entries behind".formatted(server.slot(), behind);
+        return "s%d is %d entries behind".formatted(server.slot, behind);
       }
     }
     return "";

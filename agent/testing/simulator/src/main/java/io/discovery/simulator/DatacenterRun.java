@@ -52,8 +52,8 @@ final class DatacenterRun {
     SimulationRun first = new SimulationRun(Kind.AGENTS, world, BugSeams.SOUND, FaultMix.ALL);
     SimulationRun second = new SimulationRun(Kind.AGENTS, world, BugSeams.SOUND, FaultMix.ALL);
     WanLine line = new WanLine(world);
-    Site paris = new Site("paris", first.cluster(), line, bug);
-    Site rome = new Site("rome", second.cluster(), line, bug);
+    Site paris = new Site("paris", first.cluster, line, bug);
+    Site rome = new Site("rome", second.cluster, line, bug);
     first.begin();
     second.begin();
     paris.start(rome);

@@ -39,8 +39,13 @@ final class DurableLogModel {
   private final LogMatchingChecker logMatching;
   private final CommittedHistory history;
   private final Watcher watcher;
-  private final LogTerms requested;
-  private final LogTerms durable;
+
+  /** The log as the core has requested it. */
+  final LogTerms requested;
+
+  /** The log that is at least on disk. */
+  final LogTerms durable;
+
   private final Deque<IndexedConfiguration> configurations = new ArrayDeque<>();
   private final Deque<Persist> inFlight = new ArrayDeque<>();
   private HardState durableState = HardState.INITIAL;
@@ -57,16 +62,6 @@ final class DurableLogModel {
     this.watcher = watcher;
     requested = new LogTerms(history::term);
     durable = new LogTerms(history::term);
-  }
-
-  /** The log as the core has requested it. */
-  LogTerms requested() {
-    return requested;
-  }
-
-  /** The log that is at least on disk. */
-  LogTerms durable() {
-    return durable;
   }
 
   /**

@@ -103,11 +103,11 @@ final class ElectionChecker {
                 .formatted(term));
     int bound = 0;
     for (UUID id : voters) {
-      Server voter = leader.cluster().find(id);
+      Server voter = leader.cluster.find(id);
       if (voter == leader
           || voter == null
           || !voter.id().equals(id)
-          || voter.checker().lease().holds(term)) {
+          || voter.checker.lease.holds(term)) {
         bound++;
       }
     }
@@ -162,9 +162,9 @@ final class ElectionChecker {
       Server server = cluster.find(id);
       if (server != null
           && (!server.id().equals(id)
-              || server.checker().isTailCut()
-              || server.checker().wasReverted()
-              || server.checker().logModel().durable().term(index) == term)) {
+              || server.checker.isTailCut()
+              || server.checker.wasReverted()
+              || server.checker.logModel.durable.term(index) == term)) {
         count++;
       }
     }

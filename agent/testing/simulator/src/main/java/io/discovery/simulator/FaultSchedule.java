@@ -82,7 +82,7 @@ final class FaultSchedule {
   FaultSchedule(Cluster cluster, List<Client> clients, FaultMix mix) {
     this.cluster = cluster;
     this.clients = clients;
-    world = cluster.world();
+    world = cluster.world;
     random = world.random();
     partitions = new Partitions(cluster);
     scripted = new ScriptedFaults(cluster, clients, partitions, mix.scripts());
@@ -116,14 +116,14 @@ final class FaultSchedule {
     stopped = true;
     scripted.stop();
     partitions.endFaults();
-    cluster.servers().forEach(Server::endFaults);
+    cluster.servers.forEach(Server::endFaults);
   }
 
   private void act() {
     if (stopped) {
       return;
     }
-    Server server = random.of(cluster.servers());
+    Server server = random.of(cluster.servers);
     if (!server.isUp() && random.oneIn(3)) {
       // Starts are interrupted, too.
       server.endAfter(random.below(MAX_EFFECTS));
@@ -161,8 +161,8 @@ final class FaultSchedule {
       case STALL_DISK -> stall(random.oneIn(3) ? any : leaderOr(any));
       case FLIP_BIT -> any.flip(random.nextBoolean());
       case CLOCK_JUMP -> {
-        cluster.coverage().add(Coverage.Counter.CLOCK_JUMPS);
-        any.machine().shiftWallClock(random.between(-MAX_JUMP_MILLIS, MAX_JUMP_MILLIS));
+        cluster.coverage.add(Coverage.Counter.CLOCK_JUMPS);
+        any.machine.shiftWallClock(random.between(-MAX_JUMP_MILLIS, MAX_JUMP_MILLIS));
       }
       case BAD_NETWORK -> partitions.badConditions(partitionNanos());
       case ISOLATE -> partitions.isolate(any, partitionNanos());
@@ -172,7 +172,7 @@ final class FaultSchedule {
       case ONE_WAY ->
           partitions.oneWay(random.nextBoolean() ? leaderOr(any) : any, partitionNanos());
       case CLIENT_CONNECTION ->
-          partitions.clientConnection(random.of(clients).slot(), any, partitionNanos());
+          partitions.clientConnection(random.of(clients).slot, any, partitionNanos());
       case SCRIPTED -> {}
     }
   }
@@ -197,7 +197,7 @@ final class FaultSchedule {
   }
 
   private void powerLossOfSeveral() {
-    for (Server each : cluster.servers()) {
+    for (Server each : cluster.servers) {
       if (random.nextBoolean()) {
         kill(each, true);
       }
@@ -205,34 +205,34 @@ final class FaultSchedule {
   }
 
   private void powerLossOfAll() {
-    cluster.coverage().add(Coverage.Counter.POWER_LOSSES_OF_ALL);
-    cluster.servers().forEach(each -> kill(each, true));
+    cluster.coverage.add(Coverage.Counter.POWER_LOSSES_OF_ALL);
+    cluster.servers.forEach(each -> kill(each, true));
   }
 
   private void failSync(Server server) {
     server.log(() -> "the next sync fails");
-    cluster.coverage().add(Coverage.Counter.FAILED_SYNCS);
+    cluster.coverage.add(Coverage.Counter.FAILED_SYNCS);
     server.disk().failNextSync();
   }
 
   private void fill(Server server) {
     long freeBytes = random.between(0, MAX_FREE_BYTES);
     server.log(() -> "disk becomes full, free bytes=" + freeBytes);
-    cluster.coverage().add(Coverage.Counter.FULL_DISKS);
+    cluster.coverage.add(Coverage.Counter.FULL_DISKS);
     long nanos = random.between(MAX_FULL_NANOS / 10, MAX_FULL_NANOS);
-    server.machine().fill(server.disk(), freeBytes, nanos);
+    server.machine.fill(server.disk(), freeBytes, nanos);
   }
 
   private void stall(Server server) {
     server.log(() -> "disk stalls");
-    server.machine().block(random.between(MAX_SLOW_NANOS / 10, MAX_SLOW_NANOS));
+    server.machine.block(random.between(MAX_SLOW_NANOS / 10, MAX_SLOW_NANOS));
   }
 
   private void slow(Server server) {
     server.log(() -> "slow disk");
-    cluster.coverage().add(Coverage.Counter.SLOW_DISKS);
-    server.machine().slow(true);
+    cluster.coverage.add(Coverage.Counter.SLOW_DISKS);
+    server.machine.slow(true);
     world.after(
-        random.between(MAX_SLOW_NANOS / 10, MAX_SLOW_NANOS), () -> server.machine().slow(false));
+        random.between(MAX_SLOW_NANOS / 10, MAX_SLOW_NANOS), () -> server.machine.slow(false));
   }
 }

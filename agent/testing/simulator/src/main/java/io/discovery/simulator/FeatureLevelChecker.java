@@ -34,7 +34,7 @@ final class FeatureLevelChecker {
     }
     if (level > highest) {
       highest = level;
-      cluster.coverage().add(Coverage.Counter.LEVELS_RAISED);
+      cluster.coverage.add(Coverage.Counter.LEVELS_RAISED);
     }
   }
 

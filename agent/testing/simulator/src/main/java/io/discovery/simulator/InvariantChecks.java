@@ -18,15 +18,15 @@ record InvariantChecks(
   static InvariantChecks of(Cluster cluster, Configuration initial) {
     AcknowledgedWrites writes = new AcknowledgedWrites();
     CommittedHistory history =
-        new CommittedHistory(cluster.seams(), writes, initial, cluster, cluster.world()::now);
+        new CommittedHistory(cluster.seams, writes, initial, cluster, cluster.world::now);
     FeatureLevelChecker levels = new FeatureLevelChecker(cluster, initial.featureLevel());
     return new InvariantChecks(
         writes,
         history,
-        new ElectionChecker(history, cluster.coverage()),
+        new ElectionChecker(history, cluster.coverage),
         levels,
         new MembershipChecker(cluster),
-        new ClusterTimeChecker(cluster.kind().lockClients() > 0),
+        new ClusterTimeChecker(cluster.kind.lockClients > 0),
         new LogMatchingChecker(levels::appended));
   }
 }

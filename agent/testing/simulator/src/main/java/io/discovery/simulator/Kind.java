@@ -22,10 +22,15 @@ enum Kind {
 
   private static final long NANOS = 1_000_000_000;
 
-  private final long firstSeed;
-  private final int clients;
-  private final int lockClients;
-  private final int agents;
+  /** The smallest seed of this kind. */
+  final long firstSeed;
+
+  final int clients;
+  final int lockClients;
+
+  /** The number of machines with an agent. */
+  final int agents;
+
   private final long seconds;
 
   Kind(long firstSeed, int clients, int lockClients, int agents, long seconds) {
@@ -42,24 +47,6 @@ enum Kind {
       return REGISTERS;
     }
     return seed < AGENTS.firstSeed ? LOCKS : AGENTS;
-  }
-
-  /** The smallest seed of this kind. */
-  long firstSeed() {
-    return firstSeed;
-  }
-
-  int clients() {
-    return clients;
-  }
-
-  int lockClients() {
-    return lockClients;
-  }
-
-  /** The number of machines with an agent. */
-  int agents() {
-    return agents;
   }
 
   /** How long faults occur, ns. */

@@ -57,7 +57,7 @@ final class Lease {
     switch (received.message()) {
       case Message.Heartbeat m -> {
         if (m.term() == now.term() && m.to().equals(server.id())) {
-          heartbeats.add(new PendingHeartbeat(m.term(), m.round(), server.world().now()));
+          heartbeats.add(new PendingHeartbeat(m.term(), m.round(), server.world.now()));
         }
       }
       case Message.Vote m -> {
@@ -122,7 +122,7 @@ final class Lease {
             || terms.hasTransferredSince(grantedTerm),
         () ->
             "votes %d ms after it answered a heartbeat"
-                .formatted((server.world().now() - grantedAt) / 1_000_000));
+                .formatted((server.world.now() - grantedAt) / 1_000_000));
   }
 
   /** The server answers a heartbeat. The lease begins when the heartbeat was received. */
@@ -145,7 +145,7 @@ final class Lease {
 
   /** Whether the lease for the leader of that term is certainly still in effect. */
   boolean holds(long term) {
-    return grantedTerm == term && server.world().now() - grantedAt < MIN_NANOS;
+    return grantedTerm == term && server.world.now() - grantedAt < MIN_NANOS;
   }
 
   /** The machine has a new server id. */

@@ -25,9 +25,9 @@ final class LockServerConnection implements LockConnection {
   LockServerConnection(int slot, Cluster cluster) {
     this.slot = slot;
     this.cluster = cluster;
-    random = cluster.world().random();
+    random = cluster.world.random();
     target = cluster.anyServer(random);
-    cluster.clientNetwork().join(slot, (_, answer) -> receive(answer));
+    cluster.clientNetwork.join(slot, (_, answer) -> receive(answer));
   }
 
   @Override
@@ -43,8 +43,8 @@ final class LockServerConnection implements LockConnection {
   private void send(Call call, Consumer<Answer> callback) {
     nextCall++;
     callbacks.put(call.number(), callback);
-    cluster.clientNetwork().send(slot, target, call);
-    cluster.world().after(TIMEOUT_NANOS, () -> complete(call.number(), Answer.UNKNOWN));
+    cluster.clientNetwork.send(slot, target, call);
+    cluster.world.after(TIMEOUT_NANOS, () -> complete(call.number(), Answer.UNKNOWN));
   }
 
   private void complete(long call, Answer answer) {

@@ -39,7 +39,7 @@ final class MembershipChecker implements DurableLogModel.Watcher {
       Entry entry, Configuration now, LogTerms log, long before, Configuration then) {
     if (entry.index() == 1) {
       Violation.unless(
-          now.equals(cluster.checks().history().configuration(0)),
+          now.equals(cluster.checks.history().configuration(0)),
           () -> "entry 1 is not the configuration with which the cluster was formed");
       return;
     }
@@ -73,7 +73,7 @@ final class MembershipChecker implements DurableLogModel.Watcher {
   }
 
   private boolean isCommitted(long index, long term, Configuration by) {
-    return cluster.checks().history().term(index) == term
+    return cluster.checks.history().term(index) == term
         || ElectionChecker.isOnMajority(cluster, index, term, by);
   }
 
@@ -94,8 +94,8 @@ final class MembershipChecker implements DurableLogModel.Watcher {
           server == null
               || !server.id().equals(now.id())
               // Its disk has lost synced data that the leader relied on.
-              || server.checker().isTailCut()
-              || server.checker().logModel().durable().last() >= since,
+              || server.checker.isTailCut()
+              || server.checker.logModel.durable.last() >= since,
           () ->
               "entry %d makes a server a voter that lacks even entry %d, which added it"
                   .formatted(entryId.index(), since));

@@ -21,7 +21,7 @@ final class MembershipFaults {
     this.cluster = cluster;
     this.clients = clients;
     this.partitions = partitions;
-    world = cluster.world();
+    world = cluster.world;
     random = world.random();
   }
 
@@ -44,7 +44,7 @@ final class MembershipFaults {
     } else {
       later(random.between(0, 3 * MILLI), () -> partitions.isolate(leader, takes));
     }
-    leader.endpoint().change(new MemberChange.Remove(leader.id()));
+    leader.endpoint.change(new MemberChange.Remove(leader.id()));
     return takes;
   }
 
@@ -60,7 +60,7 @@ final class MembershipFaults {
     log("removal of the successor");
     long takes = 10 * ELECTION;
     cluster.pauseOperator(takes);
-    clients.forEach(each -> each.behave(Client.Workload.SLEEP, paused.slot(), takes / 2));
+    clients.forEach(each -> each.behave(Client.Workload.SLEEP, paused.slot, takes / 2));
     partitions.isolate(paused, takes / 2);
     paused.pause(takes / 2);
     awaitSuccessor(paused, others, world.now() + takes / 2);
@@ -69,7 +69,7 @@ final class MembershipFaults {
 
   private void awaitSuccessor(Server paused, List<Server> others, long until) {
     Server successor = cluster.leader();
-    CommittedHistory history = cluster.checks().history();
+    CommittedHistory history = cluster.checks.history();
     if (successor != null
         && successor != paused
         && history.term(history.lastIndex()) == successor.term()) {
@@ -77,9 +77,9 @@ final class MembershipFaults {
       boolean leaves = random.nextBoolean();
       partitions.isolate(successor, leaves ? 2 * ELECTION : 8 * ELECTION);
       if (leaves) {
-        successor.endpoint().change(new MemberChange.Remove(successor.id()));
+        successor.endpoint.change(new MemberChange.Remove(successor.id()));
       }
-      paused.endpoint().change(new MemberChange.Remove(successor.id()));
+      paused.endpoint.change(new MemberChange.Remove(successor.id()));
     } else if (world.now() < until) {
       later(MILLI, () -> awaitSuccessor(paused, others, until));
     }
@@ -97,16 +97,15 @@ final class MembershipFaults {
     long takes = 6 * ELECTION;
     Server learner = others.getFirst();
     cluster.pauseOperator(takes);
-    clients.forEach(each -> each.behave(Client.Workload.SLEEP, leader.slot(), 2 * ELECTION));
-    leader.endpoint().change(new MemberChange.Remove(learner.id()));
+    clients.forEach(each -> each.behave(Client.Workload.SLEEP, leader.slot, 2 * ELECTION));
+    leader.endpoint.change(new MemberChange.Remove(learner.id()));
     later(
-        ELECTION / 4,
-        () -> leader.endpoint().change(new MemberChange.Add(learner.id(), "", false)));
+        ELECTION / 4, () -> leader.endpoint.change(new MemberChange.Add(learner.id(), "", false)));
     later(
         ELECTION,
         () -> {
           partitions.isolate(others.getLast(), ELECTION / 2);
-          leader.endpoint().change(new MemberChange.Promote(learner.id()));
+          leader.endpoint.change(new MemberChange.Promote(learner.id()));
           awaitPromotion(leader, learner, world.now() + ELECTION / 2);
         });
     return takes;

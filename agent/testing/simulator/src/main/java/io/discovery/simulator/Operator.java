@@ -41,7 +41,7 @@ final class Operator {
     this.maxVoters = maxVoters;
     this.cluster = cluster;
     this.preferred = preferred;
-    world = cluster.world();
+    world = cluster.world;
     random = world.random();
   }
 
@@ -74,7 +74,7 @@ final class Operator {
   /** A server that considers itself leader; it may have been deposed. */
   private @Nullable Server someLeader() {
     List<Server> leaders = new ArrayList<>();
-    for (Server each : cluster.servers()) {
+    for (Server each : cluster.servers) {
       if (each.leads()) {
         leaders.add(each);
       }
@@ -95,7 +95,7 @@ final class Operator {
             ? addition(configuration)
             : removal(configuration, leader);
     if (change != null) {
-      leader.endpoint().change(change);
+      leader.endpoint.change(change);
     }
   }
 
@@ -111,7 +111,7 @@ final class Operator {
       return new MemberChange.Promote(random.of(learners).id());
     }
     List<Server> spares = new ArrayList<>();
-    for (Server each : cluster.servers()) {
+    for (Server each : cluster.servers) {
       if (configuration.find(each.id()) == null) {
         spares.add(each);
       }
@@ -137,12 +137,12 @@ final class Operator {
   private void transfer() {
     Server leader = someLeader();
     if (leader != null) {
-      leader.endpoint().transfer(random.of(cluster.servers()).id());
+      leader.endpoint.transfer(random.of(cluster.servers).id());
     }
   }
 
   private void upgrade() {
-    Server server = random.of(cluster.servers());
+    Server server = random.of(cluster.servers);
     if (server.features() < Cluster.FIRST_LEVEL + NEW_LEVELS) {
       server.upgrade();
     }
@@ -150,7 +150,7 @@ final class Operator {
 
   /** Deletes the data of a machine that is not a member. */
   private void wipeSpare() {
-    for (Server each : cluster.servers()) {
+    for (Server each : cluster.servers) {
       if (isUnknown(each.id()) && random.nextBoolean()) {
         each.wipe();
         each.restartNow();
@@ -186,10 +186,10 @@ final class Operator {
     }
     Server leader = cluster.leader();
     if (leader != null) {
-      for (UUID id : cluster.checks().history().configuration().voters()) {
+      for (UUID id : cluster.checks.history().configuration().voters()) {
         Server server = cluster.find(id);
         if (server == null || !server.id().equals(id)) {
-          leader.endpoint().change(new MemberChange.Remove(id));
+          leader.endpoint.change(new MemberChange.Remove(id));
         }
       }
     }

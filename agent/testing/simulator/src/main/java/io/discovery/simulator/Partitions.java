@@ -22,9 +22,9 @@ final class Partitions {
 
   Partitions(Cluster cluster) {
     this.cluster = cluster;
-    world = cluster.world();
+    world = cluster.world;
     random = world.random();
-    network = cluster.network();
+    network = cluster.network;
   }
 
   /** Ends all faults between servers. */
@@ -37,7 +37,7 @@ final class Partitions {
   /** Ends the current fault and begins another one for this time. */
   private void begin(String what, long nanos) {
     heal();
-    cluster.coverage().add(Coverage.Counter.PARTITIONS);
+    cluster.coverage.add(Coverage.Counter.PARTITIONS);
     world.log(() -> "network: %s for %d ms".formatted(what, nanos / 1_000_000));
     long mine = made;
     world.after(
@@ -52,19 +52,19 @@ final class Partitions {
 
   /** Cuts a server off from all others, in both directions. */
   void isolate(Server server, long nanos) {
-    begin("s" + server.slot() + " isolated", nanos);
+    begin("s" + server.slot + " isolated", nanos);
     if (server.leads()) {
-      cluster.coverage().add(Coverage.Counter.ISOLATED_LEADERS);
+      cluster.coverage.add(Coverage.Counter.ISOLATED_LEADERS);
     }
-    network.isolate(Set.of(server.slot()));
+    network.isolate(Set.of(server.slot));
   }
 
   /** Divides the servers into two random sides. */
   void twoSides(long nanos) {
     Set<Integer> side = new HashSet<>();
-    for (Server each : cluster.servers()) {
+    for (Server each : cluster.servers) {
       if (random.nextBoolean()) {
-        side.add(each.slot());
+        side.add(each.slot);
       }
     }
     begin("side " + side, nanos);
@@ -73,14 +73,14 @@ final class Partitions {
 
   /** Divides the servers into two sides, except for one server that is connected to both. */
   void bridge(long nanos) {
-    List<Server> all = cluster.servers();
-    int middle = random.of(all).slot();
+    List<Server> all = cluster.servers;
+    int middle = random.of(all).slot;
     begin("bridge s" + middle, nanos);
     List<Integer> one = new ArrayList<>();
     List<Integer> other = new ArrayList<>();
     for (Server each : all) {
-      if (each.slot() != middle) {
-        (random.nextBoolean() ? one : other).add(each.slot());
+      if (each.slot != middle) {
+        (random.nextBoolean() ? one : other).add(each.slot);
       }
     }
     for (int a : one) {
@@ -92,9 +92,9 @@ final class Partitions {
 
   /** Cuts the connections between one server and some others. */
   void cutSome(Server one, List<Server> others, long nanos) {
-    begin("s" + one.slot() + " cut off from some servers", nanos);
+    begin("s" + one.slot + " cut off from some servers", nanos);
     for (Server each : others) {
-      cut(one.slot(), each.slot());
+      cut(one.slot, each.slot);
     }
   }
 
@@ -106,13 +106,13 @@ final class Partitions {
   /** Cuts the connections of a server in one direction. */
   void oneWay(Server server, long nanos) {
     boolean inbound = random.nextBoolean();
-    begin("s" + server.slot() + (inbound ? " receives little" : " reaches few"), nanos);
-    for (Server each : cluster.servers()) {
+    begin("s" + server.slot + (inbound ? " receives little" : " reaches few"), nanos);
+    for (Server each : cluster.servers) {
       if (each != server && !random.oneIn(4)) {
         if (inbound) {
-          network.cut(each.slot(), server.slot());
+          network.cut(each.slot, server.slot);
         } else {
-          network.cut(server.slot(), each.slot());
+          network.cut(server.slot, each.slot);
         }
       }
     }
@@ -134,17 +134,17 @@ final class Partitions {
 
   /** Cuts the connection between a client and a server in one or both directions. */
   void clientConnection(int client, Server server, long nanos) {
-    cluster.coverage().add(Coverage.Counter.CUTS);
-    Network<Call> clientNetwork = cluster.clientNetwork();
+    cluster.coverage.add(Coverage.Counter.CUTS);
+    Network<Call> clientNetwork = cluster.clientNetwork;
     if (random.oneIn(3)) {
       clientNetwork.conditions(NetworkConditions.BAD.ofConnections());
     }
     boolean out = random.nextBoolean();
     if (out) {
-      clientNetwork.cut(client, server.slot());
+      clientNetwork.cut(client, server.slot);
     }
     if (!out || random.nextBoolean()) {
-      clientNetwork.cut(server.slot(), client);
+      clientNetwork.cut(server.slot, client);
     }
     world.after(
         nanos,
@@ -156,7 +156,7 @@ final class Partitions {
 
   void endFaults() {
     heal();
-    cluster.clientNetwork().heal();
-    cluster.clientNetwork().conditions(NetworkConditions.GOOD);
+    cluster.clientNetwork.heal();
+    cluster.clientNetwork.conditions(NetworkConditions.GOOD);
   }
 }

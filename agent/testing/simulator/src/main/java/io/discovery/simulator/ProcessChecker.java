@@ -47,12 +47,12 @@ final class ProcessChecker implements ConsensusObserver, Transport {
 
   @Override
   public void proposed(byte[] payload) {
-    if (server.cluster().kind() == Kind.LOCKS) {
+    if (server.cluster.kind == Kind.LOCKS) {
       long stamp = CommandCodec.decode(payload, CheckedCatalog.PARTS).clusterTime();
       long applied = process.published().clusterTime();
-      long now = server.world().now();
+      long now = server.world.now();
       // The caller is a stage of a future, which would hide a violation.
-      server.world().after(0, () -> server.checks().stamps().stamped(stamp, applied, now));
+      server.world.after(0, () -> server.checks().stamps().stamped(stamp, applied, now));
     }
   }
 
@@ -61,22 +61,22 @@ final class ProcessChecker implements ConsensusObserver, Transport {
     delayable = input instanceof Input.Persisted && now < wakeAt && core.delaysPersisted();
     if (input instanceof Input.NotPersisted) {
       // Not when the writer reports it: until this step the core builds on the refused entries.
-      server.checker().logModel().refused();
+      server.checker.logModel.refused();
     }
   }
 
   @Override
   public void stepped(Input input, Output output) {
     if (delayable) {
-      server.checker().delayable(status, output);
+      server.checker.delayable(status, output);
     }
-    if (server.world().isTraced()) {
+    if (server.world.isTraced()) {
       server.log(() -> Trace.of(input) + " > " + Trace.of(output));
     }
     Status before = status;
     status = output.status();
     wakeAt = output.wakeAt();
-    server.checker().stepped(process, input, before, output);
+    server.checker.stepped(process, input, before, output);
     catalog.expect(status.term(), output);
     if (status.leads() && !before.leads()) {
       process.elected();
@@ -86,17 +86,17 @@ final class ProcessChecker implements ConsensusObserver, Transport {
       Violation.unless(
           !(input instanceof Input.Received(Message.Heartbeat beat))
               || persist.term() <= beat.term()
-              || server.checker().wasReverted()
+              || server.checker.wasReverted()
               || !Objects.requireNonNullElse(persist.hardState(), HardState.INITIAL).tailCut()
               || status.role() != Role.FOLLOWER,
-          () -> "s%d lacks entries on which its leader counts".formatted(server.slot()));
-      server.checker().logModel().requested(persist, status.leads(), catalog.index());
+          () -> "s%d lacks entries on which its leader counts".formatted(server.slot));
+      server.checker.logModel.requested(persist, status.leads(), catalog.index());
     }
     Output.ChunkToStore chunk = output.store();
     if (chunk != null) {
       storing.add(chunk);
       if (chunk.last()) {
-        server.checker().logModel().installing(chunk.index());
+        server.checker.logModel.installing(chunk.index());
       }
     }
     process.effect();
@@ -104,7 +104,7 @@ final class ProcessChecker implements ConsensusObserver, Transport {
 
   @Override
   public void logged(Input result) {
-    DurableLogModel model = server.checker().logModel();
+    DurableLogModel model = server.checker.logModel;
     switch (result) {
       case Input.Persisted done -> model.durable(done);
       case Input.ChunkStored _ -> {
@@ -152,8 +152,8 @@ final class ProcessChecker implements ConsensusObserver, Transport {
   public void send(List<Message> messages) {
     for (Message each : messages) {
       process.effect();
-      server.checker().sends(each, catalog.index());
-      server.cluster().send(server.slot(), each);
+      server.checker.sends(each, catalog.index());
+      server.cluster.send(server.slot, each);
     }
   }
 

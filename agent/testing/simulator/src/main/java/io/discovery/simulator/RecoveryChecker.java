@@ -49,8 +49,8 @@ final class RecoveryChecker {
 
   RecoveryChecker(Cluster cluster) {
     this.cluster = cluster;
-    history = cluster.checks().history();
-    random = cluster.world().random();
+    history = cluster.checks.history();
+    random = cluster.world.random();
   }
 
   /** Recovers a cluster from copies of some disks and checks the result. */
@@ -61,18 +61,18 @@ final class RecoveryChecker {
       try {
         SurvivingLog found = SurvivingLog.read(copy(each));
         logs.add(found);
-        survivors.add(found.survivor("s" + each.slot()));
+        survivors.add(found.survivor("s" + each.slot));
       } catch (IOException e) {
-        cluster.world().log(() -> "no usable data on s%d: %s".formatted(each.slot(), e));
+        cluster.world.log(() -> "no usable data on s%d: %s".formatted(each.slot, e));
       }
     }
     if (survivors.isEmpty()) {
       return;
     }
-    ClusterRecovery recovery = cluster.seams().recovery(survivors);
-    cluster.world().log(() -> "recovery: " + recovery);
-    cluster.coverage().add(Coverage.Counter.RECOVERIES);
-    cluster.coverage().add(Coverage.Counter.LOSSLESS_RECOVERIES, recovery.lossless() ? 1 : 0);
+    ClusterRecovery recovery = cluster.seams.recovery(survivors);
+    cluster.world.log(() -> "recovery: " + recovery);
+    cluster.coverage.add(Coverage.Counter.RECOVERIES);
+    cluster.coverage.add(Coverage.Counter.LOSSLESS_RECOVERIES, recovery.lossless() ? 1 : 0);
     try {
       List<String> slots = survivors.stream().map(SurvivingServer::place).toList();
       SurvivingLog best = logs.get(slots.indexOf(recovery.best().place()));
@@ -85,7 +85,7 @@ final class RecoveryChecker {
 
   /** The servers whose disks survive: random ones, or with preference those in the worst state. */
   private List<Server> survivingServers() {
-    List<Server> servers = random.shuffled(cluster.servers());
+    List<Server> servers = random.shuffled(cluster.servers);
     if (random.nextBoolean()) {
       servers.sort(Comparator.comparingInt(RecoveryChecker::condition));
     }
@@ -93,7 +93,7 @@ final class RecoveryChecker {
   }
 
   private static int condition(Server server) {
-    return server.leads() ? 2 : server.isUp() && !server.checker().isTailCut() ? 1 : 0;
+    return server.leads() ? 2 : server.isUp() && !server.checker.isTailCut() ? 1 : 0;
   }
 
   /**
@@ -107,7 +107,7 @@ final class RecoveryChecker {
       first.add(new Member(each.id(), each.id() + ":8300", each.suffrage()));
     }
     UUID self = server.id();
-    UUID identity = cluster.identity();
+    UUID identity = cluster.identity;
     BootstrapPlan plan = first.isEmpty() ? null : new BootstrapPlan(self, 1, identity, first);
     if (!copy.names().isEmpty()) {
       BootstrapFile.write(copy, new BootstrapState(self, identity, plan, Map.of()));
@@ -135,14 +135,14 @@ final class RecoveryChecker {
           kept >= there,
           () -> "a server has entry %d, but the recovered cluster only %d".formatted(there, kept));
     }
-    long known = cluster.checks().writes().known();
+    long known = cluster.checks.writes().known();
     Violation.unless(
         !recovery.lossless() || kept >= known,
         () ->
             "the recovery was reported to be lossless, but %d was acknowledged and only %d is kept"
                 .formatted(known, kept));
-    for (Server each : cluster.servers()) {
-      long issued = each.checker().logModel().requested().last();
+    for (Server each : cluster.servers) {
+      long issued = each.checker.logModel.requested.last();
       Violation.unless(
           recovery.index() > issued,
           () ->

@@ -53,7 +53,7 @@ final class ScriptedFaults {
     this.cluster = cluster;
     this.clients = clients;
     this.partitions = partitions;
-    world = cluster.world();
+    world = cluster.world;
     random = world.random();
     changes = new MembershipFaults(cluster, clients, partitions);
   }
@@ -117,9 +117,9 @@ final class ScriptedFaults {
   private void watch(Server server, Server other, long nanos) {
     for (int i = 0; i < clients.size(); i++) {
       if (i % 2 == 0) {
-        clients.get(i).behave(Client.Workload.WATCH, server.slot(), nanos);
+        clients.get(i).behave(Client.Workload.WATCH, server.slot, nanos);
       } else {
-        clients.get(i).behave(Client.Workload.ANYTHING, other.slot(), 0);
+        clients.get(i).behave(Client.Workload.ANYTHING, other.slot, 0);
       }
     }
   }
@@ -141,7 +141,7 @@ final class ScriptedFaults {
    */
   private long pausedLeader(Server leader, List<Server> others) {
     log("paused leader");
-    long most = cluster.kind().lockClients() > 0 ? 8 * ELECTION : 3 * ELECTION;
+    long most = cluster.kind.lockClients > 0 ? 8 * ELECTION : 3 * ELECTION;
     long takes = ELECTION + random.between(0, most);
     watch(leader, others.getFirst(), takes + ELECTION);
     later(random.between(0, ELECTION / 2), () -> leader.pauseAfter(random.below(12), takes));
@@ -165,7 +165,7 @@ final class ScriptedFaults {
     cluster.pauseOperator(takes);
     for (int i = 0; i < clients.size(); i++) {
       Client.Workload workload = i % 2 == 0 ? Client.Workload.WATCH : Client.Workload.SLEEP;
-      clients.get(i).behave(workload, leader.slot(), i % 2 == 0 ? takes : quiet);
+      clients.get(i).behave(workload, leader.slot, i % 2 == 0 ? takes : quiet);
     }
     later(settled, () -> partitions.cutSome(leader, List.of(candidate), takes));
     if (random.oneIn(3)) {
@@ -182,7 +182,7 @@ final class ScriptedFaults {
               each.restartNow();
             }
           }
-          clients.get(1).behave(Client.Workload.ANYTHING, candidate.slot(), 2 * ELECTION);
+          clients.get(1).behave(Client.Workload.ANYTHING, candidate.slot, 2 * ELECTION);
         });
     return takes;
   }
@@ -196,7 +196,7 @@ final class ScriptedFaults {
     log("diverging log");
     long takes = 5 * ELECTION;
     partitions.isolate(leader, takes);
-    clients.getFirst().writeMany(leader.slot(), 2 * MANY_WRITES);
+    clients.getFirst().writeMany(leader.slot, 2 * MANY_WRITES);
     if (random.nextBoolean()) {
       later(3 * ELECTION + ELECTION / 2, () -> writeManyAtLeader(others, MANY_WRITES));
       later(4 * ELECTION, () -> writeManyAtLeader(others, MANY_WRITES));
@@ -224,14 +224,14 @@ final class ScriptedFaults {
     log("blocked disk");
     long takes = 3 * ELECTION + random.between(0, ELECTION);
     partitions.isolate(leader, takes);
-    leader.machine().block(takes + random.between(0, ELECTION / 4));
-    clients.getFirst().writeMany(leader.slot(), MANY_WRITES);
+    leader.machine.block(takes + random.between(0, ELECTION / 4));
+    clients.getFirst().writeMany(leader.slot, MANY_WRITES);
     if (random.oneIn(3)) {
-      later(takes, () -> leader.machine().fill(leader.disk(), 0, ELECTION));
+      later(takes, () -> leader.machine.fill(leader.disk(), 0, ELECTION));
     } else {
-      leader.machine().slow(true);
+      leader.machine.slow(true);
       later(takes, () -> requireReturning(leader, others));
-      world.after(takes + ELECTION / 2, () -> leader.machine().slow(false));
+      world.after(takes + ELECTION / 2, () -> leader.machine.slow(false));
     }
     return takes + ELECTION / 2;
   }
@@ -247,14 +247,14 @@ final class ScriptedFaults {
       rest.remove(leader);
       int enough = Math.clamp(cluster.voters().size() / 2 - 1, 0, rest.size());
       partitions.cutSome(leader, rest.subList(enough, rest.size()), ELECTION / 2);
-      clients.forEach(each -> each.behave(Client.Workload.WRITE, leader.slot(), ELECTION / 2));
+      clients.forEach(each -> each.behave(Client.Workload.WRITE, leader.slot, ELECTION / 2));
     }
   }
 
   private void writeManyAtLeader(List<Server> among, int writes) {
     for (Server each : among) {
       if (each.leads()) {
-        clients.getFirst().writeMany(each.slot(), writes);
+        clients.getFirst().writeMany(each.slot, writes);
       }
     }
   }
@@ -268,7 +268,7 @@ final class ScriptedFaults {
     Server follower = others.getFirst();
     long away = ELECTION;
     partitions.isolate(follower, away);
-    clients.getLast().writeMany(leader.slot(), 2 * MANY_WRITES);
+    clients.getLast().writeMany(leader.slot, 2 * MANY_WRITES);
     later(
         away + random.between(0, ELECTION),
         () -> {
@@ -293,7 +293,7 @@ final class ScriptedFaults {
     } else {
       later(random.between(0, 20 * MILLI), () -> partitions.isolate(leader, takes));
     }
-    leader.endpoint().transfer(to.id());
+    leader.endpoint.transfer(to.id());
     watch(leader, to, takes);
     return takes;
   }
@@ -356,7 +356,7 @@ final class ScriptedFaults {
     Server away = others.get(0);
     Server victim = others.get(1);
     partitions.isolate(away, takes);
-    clients.getFirst().writeMany(leader.slot(), 5);
+    clients.getFirst().writeMany(leader.slot, 5);
     later(
         random.between(100 * MILLI, 400 * MILLI),
         () -> {

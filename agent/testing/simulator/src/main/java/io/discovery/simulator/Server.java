@@ -27,13 +27,20 @@ final class Server {
     void run() throws IOException;
   }
 
-  private final Cluster cluster;
-  private final World world;
-  private final RandomSource random;
-  private final int slot;
-  private final ServerChecker checker;
-  private final ServerEndpoint endpoint;
-  private final Machine machine;
+  final Cluster cluster;
+  final World world;
+  final RandomSource random;
+  final int slot;
+
+  /** Checks everything that the server does. */
+  final ServerChecker checker;
+
+  /** Receives the requests of other servers, clients and the operator. */
+  final ServerEndpoint endpoint;
+
+  /** Its clocks, and the state of its disk. */
+  final Machine machine;
+
   private UUID id;
   private Configuration initial;
   private int features;
@@ -55,29 +62,13 @@ final class Server {
     this.slot = slot;
     this.id = id;
     this.initial = initial;
-    world = cluster.world();
+    world = cluster.world;
     random = world.random();
     machine = new Machine(world, random);
     features = Cluster.FIRST_LEVEL + random.below(2);
     disk = new SimulatedDisk(world.random());
     checker = new ServerChecker(this);
     endpoint = new ServerEndpoint(this);
-  }
-
-  Cluster cluster() {
-    return cluster;
-  }
-
-  World world() {
-    return world;
-  }
-
-  RandomSource random() {
-    return random;
-  }
-
-  int slot() {
-    return slot;
   }
 
   UUID id() {
@@ -96,31 +87,16 @@ final class Server {
     return disk;
   }
 
-  /** Receives the requests of other servers, clients and the operator. */
-  ServerEndpoint endpoint() {
-    return endpoint;
-  }
-
-  /** Checks everything that the server does. */
-  ServerChecker checker() {
-    return checker;
-  }
-
-  /** Its clocks, and the state of its disk. */
-  Machine machine() {
-    return machine;
-  }
-
   BugSeams seams() {
-    return cluster.seams();
+    return cluster.seams;
   }
 
   InvariantChecks checks() {
-    return cluster.checks();
+    return cluster.checks;
   }
 
   Coverage coverage() {
-    return cluster.coverage();
+    return cluster.coverage;
   }
 
   void log(Supplier<String> line) {
@@ -267,7 +243,7 @@ final class Server {
    * voters were torn, the election would need every member, so an operator would have to intervene.
    */
   private boolean mayNeedLostMember() {
-    return running != null && cluster.lost().stream().anyMatch(checker.logModel()::mayNeed);
+    return running != null && cluster.lost().stream().anyMatch(checker.logModel::mayNeed);
   }
 
   /** Cuts the power, and loses data that the disk had confirmed: the tail of the log is torn. */
@@ -278,7 +254,7 @@ final class Server {
       coverage().add(Coverage.Counter.POWER_LOSSES);
       if (machine.loseSyncedData(disk)) {
         coverage().add(Coverage.Counter.LOST_SYNCED_DATA);
-        checker.logModel().mayHaveLostTail();
+        checker.logModel.mayHaveLostTail();
       }
       down();
       cluster.torn();

@@ -23,7 +23,7 @@ final class ServerCalls implements LeaderProxy.Peers {
     this.server = server;
     this.scheduler = scheduler;
     // Replies to an earlier process must not match a call of this one.
-    next = server.world().now();
+    next = server.world.now();
   }
 
   @Override
@@ -33,12 +33,12 @@ final class ServerCalls implements LeaderProxy.Peers {
 
   @Override
   public CompletionStage<Reply> call(String address, io.discovery.rpc.Call call) {
-    Server to = Objects.requireNonNull(server.cluster().find(UUID.fromString(address)));
+    Server to = Objects.requireNonNull(server.cluster.find(UUID.fromString(address)));
     long number = next++;
     CompletableFuture<Reply> reply = new CompletableFuture<>();
     waiting.put(number, reply);
     server.coverage().add(Coverage.Counter.FORWARDED);
-    server.cluster().call(server.slot(), to.slot(), new Call.Forwarded(number, call));
+    server.cluster.call(server.slot, to.slot, new Call.Forwarded(number, call));
     scheduler.after(
         Duration.ofMillis(call.timeoutMillis()),
         () -> {

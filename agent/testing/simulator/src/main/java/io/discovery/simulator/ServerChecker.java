@@ -19,8 +19,13 @@ final class ServerChecker {
   private final Server server;
   private final InvariantChecks checks;
   private final Coverage coverage;
-  private final DurableLogModel logModel;
-  private final Lease lease;
+
+  /** What its log must contain. */
+  final DurableLogModel logModel;
+
+  /** The leases that it has granted. */
+  final Lease lease;
+
   private boolean tailCut;
   private boolean reverted;
 
@@ -45,16 +50,6 @@ final class ServerChecker {
     coverage = server.coverage();
     logModel = new DurableLogModel(checks.logMatching(), checks.history(), checks.changes());
     lease = new Lease(server);
-  }
-
-  /** What its log must contain. */
-  DurableLogModel logModel() {
-    return logModel;
-  }
-
-  /** The leases that it has granted. */
-  Lease lease() {
-    return lease;
   }
 
   /**
@@ -127,7 +122,7 @@ final class ServerChecker {
         now.term() >= lastTerm, () -> "the term went back to %d".formatted(now.term()));
     lastTerm = now.term();
     Violation.unless(
-        now.writable() || server.world().now() < server.freeSpaceSince() + FULL_NANOS,
+        now.writable() || server.world.now() < server.freeSpaceSince() + FULL_NANOS,
         () -> "the disk has free space again, but the server has not noticed it");
     lease.stepped(input, before, output);
     if (input instanceof Input.Received(Message.PreVote request)
@@ -138,13 +133,13 @@ final class ServerChecker {
     }
     if (now.leads()) {
       if (!before.leads() || before.term() != now.term()) {
-        checks.terms().elected(process, server.id(), now.term(), logModel.requested());
+        checks.terms().elected(process, server.id(), now.term(), logModel.requested);
         coverage.add(Coverage.Counter.ELECTIONS);
         committable = 0;
         changedAt = 0;
       } else if (!now.configuration().equals(before.configuration())) {
         committable = newestOnMajority(now.term(), before.configuration());
-        changedAt = logModel.requested().last() + 1;
+        changedAt = logModel.requested.last() + 1;
       }
       if (!output.apply().isEmpty()) {
         committed(output.apply().getLast(), before, now);
@@ -169,7 +164,7 @@ final class ServerChecker {
    */
   private void consentsWithoutVote(Message.PreVote request) {
     CommittedHistory history = checks.history();
-    LogTerms log = logModel.durable();
+    LogTerms log = logModel.durable;
     for (long i = Math.min(log.last(), history.lastIndex()); i > 0; i--) {
       long index = i;
       long term = history.term(index);
@@ -184,9 +179,9 @@ final class ServerChecker {
   }
 
   private long newestOnMajority(long term, Configuration configuration) {
-    long index = logModel.requested().last();
+    long index = logModel.requested.last();
     while (index > checks.history().lastIndex()
-        && !ElectionChecker.isOnMajority(server.cluster(), index, term, configuration)) {
+        && !ElectionChecker.isOnMajority(server.cluster, index, term, configuration)) {
       index--;
     }
     return index;
@@ -198,14 +193,14 @@ final class ServerChecker {
           last.index() >= changedAt
               || !now.configuration().equals(before.configuration())
               || ElectionChecker.isOnMajority(
-                  server.cluster(), changedAt, now.term(), now.configuration()),
+                  server.cluster, changedAt, now.term(), now.configuration()),
           () ->
               "entry %d is committed by voters that lack their configuration"
                   .formatted(last.index()));
       checks
           .terms()
           .committed(
-              server.cluster(),
+              server.cluster,
               last.index(),
               last.term(),
               now.configuration(),
@@ -254,7 +249,7 @@ final class ServerChecker {
       checks.terms().transferStarted(m.term());
     } else if (message instanceof Message.Append m) {
       announced = Math.max(announced, m.commit());
-      checks.terms().announced(m.term(), m.commit(), logModel.requested().term(m.commit()));
+      checks.terms().announced(m.term(), m.commit(), logModel.requested.term(m.commit()));
     } else if (message instanceof Message.AppendRefused m) {
       Violation.unless(
           m.prevIndex() > applied,

@@ -18,9 +18,9 @@ final class ServerEndpoint {
   /** Connects the server to the networks. */
   ServerEndpoint(Server server) {
     this.server = server;
-    cluster = server.cluster();
-    cluster.network().join(server.slot(), (_, message) -> receive(message));
-    cluster.clientNetwork().join(server.slot(), this::called);
+    cluster = server.cluster;
+    cluster.network.join(server.slot, (_, message) -> receive(message));
+    cluster.clientNetwork.join(server.slot, this::called);
   }
 
   private void receive(Message message) {
@@ -49,7 +49,7 @@ final class ServerEndpoint {
             case Call.Write write -> requests.write(write);
             case Call.Renew renew -> requests.renew(renew);
             case Call.Forwarded forwarded -> forwarded(process, from, forwarded);
-            case Call.Replied replied -> process.calls().replied(replied.number(), replied.reply());
+            case Call.Replied replied -> process.calls.replied(replied.number(), replied.reply());
             default -> throw new Violation("a server gets the answer " + call);
           }
         });
@@ -59,11 +59,11 @@ final class ServerEndpoint {
     String why = "connection refused";
     if (call instanceof Call.Forwarded) {
       cluster.call(
-          server.slot(),
+          server.slot,
           from,
           new Call.Replied(call.number(), Reply.of(Reply.Status.NOT_LEADER, why)));
     } else if (!(call instanceof Call.Replied)) {
-      cluster.call(server.slot(), from, new Call.Refused(call.number(), why, null));
+      cluster.call(server.slot, from, new Call.Refused(call.number(), why, null));
     }
   }
 
@@ -71,15 +71,15 @@ final class ServerEndpoint {
     byte[] body = forwarded.call().body();
     CompletionStage<Reply> reply =
         switch (forwarded.call().method()) {
-          case SUBMIT -> process.catalog().proposeFor(body).handle(LeaderCalls::reply);
-          case RENEW -> SessionRenewals.renewed(process.sessions(), body);
+          case SUBMIT -> process.catalog.proposeFor(body).handle(LeaderCalls::reply);
+          case RENEW -> SessionRenewals.renewed(process.sessions, body);
           default -> throw new Violation("an unexpected " + forwarded.call());
         };
     process.when(
         reply,
         (done, _) ->
             cluster.call(
-                server.slot(),
+                server.slot,
                 from,
                 new Call.Replied(forwarded.number(), Objects.requireNonNull(done))));
   }

@@ -54,12 +54,12 @@ final class ServerProcess implements ProcessScheduler.Owner {
   private final RaftCore core;
   private final CheckedCatalog checkedCatalog;
   private final ProcessChecker checker;
-  private final ServerCalls calls;
+  final ServerCalls calls;
   private final LocalServer local;
   private final LeaderProxy leader;
-  private final ReplicatedCatalog catalog;
-  private final SessionKeeper sessions;
-  private final SessionRenewals renewals;
+  final ReplicatedCatalog catalog;
+  final SessionKeeper sessions;
+  final SessionRenewals renewals;
   private final List<byte[]> ownProposals;
   private @Nullable Consensus<Command.Result> log;
 
@@ -67,7 +67,7 @@ final class ServerProcess implements ProcessScheduler.Owner {
   ServerProcess(Server server) throws IOException {
     this.server = server;
     scheduler = new ProcessScheduler(this, server.newClock());
-    ServerIdentity ifNew = new ServerIdentity(server.id(), server.cluster().identity());
+    ServerIdentity ifNew = new ServerIdentity(server.id(), server.cluster.identity);
     store = LogStore.open(server.seams().disk(server.disk()), ifNew, SIZES);
     boolean torn = false;
     for (String notice : store.notices()) {
@@ -75,14 +75,14 @@ final class ServerProcess implements ProcessScheduler.Owner {
       torn |= notice.startsWith("torn tail");
     }
     RestoredState found = store.takeRestored();
-    server.checker().started(found, server.initial(), torn);
+    server.checker.started(found, server.initial(), torn);
     RestoredState restored = server.seams().restored(found, torn);
     ownProposals = new ArrayList<>(server.seams().proposedAtStart(restored));
     Settings settings =
         new Settings(
             store.identity().server(),
             server.initial(),
-            server.random().between(0, Long.MAX_VALUE - 1),
+            server.random.between(0, Long.MAX_VALUE - 1),
             Cluster.TIMING,
             Cluster.LIMITS,
             server.features(),
@@ -118,7 +118,7 @@ final class ServerProcess implements ProcessScheduler.Owner {
                     fatal));
     local.opened(started);
     log = started;
-    if (server.cluster().kind().forwards()) {
+    if (server.cluster.kind.forwards()) {
       sessions.start();
     }
   }
@@ -130,7 +130,7 @@ final class ServerProcess implements ProcessScheduler.Owner {
 
   @Override
   public RandomSource random() {
-    return server.random();
+    return server.random;
   }
 
   @Override
@@ -166,22 +166,6 @@ final class ServerProcess implements ProcessScheduler.Owner {
 
   Consensus<Command.Result> log() {
     return Objects.requireNonNull(log);
-  }
-
-  ReplicatedCatalog catalog() {
-    return catalog;
-  }
-
-  SessionKeeper sessions() {
-    return sessions;
-  }
-
-  SessionRenewals renewals() {
-    return renewals;
-  }
-
-  ServerCalls calls() {
-    return calls;
   }
 
   Status status() {

@@ -65,7 +65,7 @@ final class SimulationRun {
   private final World world;
   private final Coverage coverage = new Coverage();
   private final History history = new History();
-  private final Cluster cluster;
+  final Cluster cluster;
   private final Operator operator;
   private final FaultSchedule faults;
   private final SingleDiskFaults diskFaults;
@@ -86,26 +86,25 @@ final class SimulationRun {
     RandomSource random = world.random();
     int voters = random.of(mix.voters());
     cluster = new Cluster(kind, world, seams, coverage, voters);
-    for (int i = 0; i < kind.clients(); i++) {
+    for (int i = 0; i < kind.clients; i++) {
       clients.add(new Client(FIRST_CLIENT + i, cluster, history, () -> ++values));
     }
     operator = new Operator(cluster, Math.max(voters, 2), mix.maxVoters());
     faults = new FaultSchedule(cluster, clients, mix);
     diskFaults = new SingleDiskFaults(cluster);
-    for (int i = 0; i < kind.lockClients(); i++) {
+    for (int i = 0; i < kind.lockClients; i++) {
       LockServerConnection connection = new LockServerConnection(FIRST_LOCK_CLIENT + i, cluster);
-      lockClients.add(new LockClient("locker-" + i, world, connection, cluster.locks()));
+      lockClients.add(new LockClient("locker-" + i, world, connection, cluster.locks));
     }
-    agents = kind.agents() > 0 ? agents(seams) : null;
+    agents = kind.agents > 0 ? agents(seams) : null;
   }
 
   private Agents agents(BugSeams seams) {
     List<ServerConnection> connections = new ArrayList<>();
-    for (int i = 0; i < kind.agents(); i++) {
+    for (int i = 0; i < kind.agents; i++) {
       connections.add(new AgentServerConnection(FIRST_AGENT + i, cluster));
     }
-    ServerConnection toolConnection =
-        new AgentServerConnection(FIRST_AGENT + kind.agents(), cluster);
+    ServerConnection toolConnection = new AgentServerConnection(FIRST_AGENT + kind.agents, cluster);
     Agents all = new Agents(world, seams, connections, toolConnection);
     cluster.whenApplied(all::applied);
     return all;
@@ -126,14 +125,10 @@ final class SimulationRun {
     return finish();
   }
 
-  Cluster cluster() {
-    return cluster;
-  }
-
   /** Starts servers, clients and faults. */
   void begin() {
     coverage.add(Coverage.Counter.RUNS);
-    cluster.servers().forEach(Server::start);
+    cluster.servers.forEach(Server::start);
     clients.forEach(Client::scheduleNext);
     operator.scheduleNext();
     faults.scheduleNext();
@@ -169,7 +164,7 @@ final class SimulationRun {
       awaitAgreement(MAX_COMPARISON_NANOS, true);
     }
     world.log(() -> "final power loss of all machines");
-    cluster.servers().forEach(each -> each.crash(true));
+    cluster.servers.forEach(each -> each.crash(true));
     if (agents != null) {
       agents.restart();
     }
@@ -203,7 +198,7 @@ final class SimulationRun {
   private void awaitAgreement(long nanos, boolean compared) {
     Agents all = agents;
     if (all != null) {
-      within(nanos, () -> all.disagreement(cluster.checks().history().newest(), compared));
+      within(nanos, () -> all.disagreement(cluster.checks.history().newest(), compared));
     }
   }
 
@@ -227,16 +222,16 @@ final class SimulationRun {
         return "no write of a client was acknowledged";
       }
     }
-    if (!cluster.checks().history().newest().sessions().all().isEmpty()) {
+    if (!cluster.checks.history().newest().sessions().all().isEmpty()) {
       return "a session exists that no client renews";
     }
     return cluster.hasLostVoter() ? "a lost server is still a member" : cluster.disagreement();
   }
 
   private void checkHistories() {
-    cluster.locks().checkExclusivity();
-    coverage.add(Coverage.Counter.LOCKS_TAKEN, cluster.locks().acquired());
-    coverage.add(Coverage.Counter.SESSIONS_EXPIRED, cluster.locks().expiries());
+    cluster.locks.checkExclusivity();
+    coverage.add(Coverage.Counter.LOCKS_TAKEN, cluster.locks.acquired());
+    coverage.add(Coverage.Counter.SESSIONS_EXPIRED, cluster.locks.expiries());
     if (agents != null) {
       coverage.add(Coverage.Counter.AGENT_STARTS, agents.processes());
       coverage.add(Coverage.Counter.AGENT_COMMANDS, agents.submitted());

@@ -38,7 +38,7 @@ final class SingleDiskFaults {
 
   SingleDiskFaults(Cluster cluster) {
     this.cluster = cluster;
-    world = cluster.world();
+    world = cluster.world;
   }
 
   /** Copies taken during other faults have entries and votes that were replaced later. */
@@ -50,7 +50,7 @@ final class SingleDiskFaults {
     for (Server each : cluster.voters()) {
       ServerProcess process = each.running();
       // A server that was the only voter would lead at once, beside the real leader.
-      if (process != null && !process.status().soleVoter() && !each.machine().hasDamage()) {
+      if (process != null && !process.status().soleVoter() && !each.machine.hasDamage()) {
         copies.add(new Copy(each.id(), each.disk().copy(new RandomSource(copies.size()))));
       }
     }
@@ -80,10 +80,10 @@ final class SingleDiskFaults {
 
   private void hang(Server server, Server leader) {
     server.log(() -> "disk hangs");
-    cluster.coverage().add(Coverage.Counter.HUNG_DISKS);
+    cluster.coverage.add(Coverage.Counter.HUNG_DISKS);
     boolean led = server.leads();
     long term = leader.term();
-    server.machine().block(FAILOVER_NANOS + 3 * LAG_NANOS);
+    server.machine.block(FAILOVER_NANOS + 3 * LAG_NANOS);
     write(leader);
     pass(FAILOVER_NANOS);
     Server next = Objects.requireNonNullElse(cluster.leader(), server);
@@ -95,17 +95,17 @@ final class SingleDiskFaults {
         process(next).published().index() > applied,
         () ->
             "a quorum works, but nothing is committed while the disk of s%d hangs"
-                .formatted(server.slot()));
+                .formatted(server.slot));
     Violation.unless(led || next.term() == term, () -> "the disk of a follower caused an election");
     Violation.unless(
         process(server).log().lagNanos() > LAG_NANOS,
-        () -> "s%d is behind and does not report it".formatted(server.slot()));
+        () -> "s%d is behind and does not report it".formatted(server.slot));
   }
 
   private void hangAll(Server leader) {
     world.log(() -> "all disks hang");
     long term = leader.term();
-    cluster.servers().forEach(each -> each.machine().block(FAILOVER_NANOS));
+    cluster.servers.forEach(each -> each.machine.block(FAILOVER_NANOS));
     write(leader);
     pass(FAILOVER_NANOS + SECOND);
 
@@ -128,7 +128,7 @@ final class SingleDiskFaults {
     leader.act(
         process,
         () -> {
-          var _ = process.catalog().submit(new Command.DeregisterNode("absent"));
+          var _ = process.catalog.submit(new Command.DeregisterNode("absent"));
         });
   }
 

@@ -84,7 +84,7 @@ final class Site {
     this.cluster = cluster;
     this.line = line;
     this.bug = bug;
-    world = cluster.world();
+    world = cluster.world;
     random = world.random();
     writes = new AgentServerConnection(SLOT, cluster);
     client = new TopicReader(world, this::askAnyServer);
@@ -131,11 +131,11 @@ final class Site {
   }
 
   private void act() {
-    for (Server each : cluster.servers()) {
+    for (Server each : cluster.servers) {
       ServerProcess process = each.running();
-      SiteServer known = servers.get(each.slot());
+      SiteServer known = servers.get(each.slot);
       if (process != null && (known == null || !known.isRunning())) {
-        servers.put(each.slot(), new SiteServer(this, other, each, process));
+        servers.put(each.slot, new SiteServer(this, other, each, process));
       }
     }
     List<SiteServer> running = running();

@@ -55,7 +55,7 @@ final class SiteServer {
     this.other = other;
     this.server = server;
     this.process = process;
-    world = server.world();
+    world = server.world;
 
     reader =
         new TopicReader(world, (poll, callback) -> poll(poll, links.all().iterator(), callback));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class DurableLogModelTest {
   private final Cluster cluster =
       new Cluster(Kind.REGISTERS, new World(1, false), BugSeams.SOUND, new Coverage(), 3);
-  private final DurableLogModel model = cluster.servers().getFirst().checker().logModel();
+  private final DurableLogModel model = cluster.servers.getFirst().checker.logModel;
 
   /** A paused server reads an Append of term 2 after term 3 has committed its entry of term 1. */
   @Test
@@ -28,7 +28,7 @@ class DurableLogModelTest {
     store(1, 1);
     commitFirstEntryInTerm(3);
     store(2, 1);
-    assertEquals(2, model.durable().term(1));
+    assertEquals(2, model.durable.term(1));
   }
 
   @Test
@@ -48,7 +48,7 @@ class DurableLogModelTest {
   /** The core handles waiting proposals before the refusal that the writer has reported. */
   @Test
   void aCoreMayAppendToRefusedEntriesUntilItLearnsOfTheRefusal() throws IOException {
-    Server server = cluster.servers().getFirst();
+    Server server = cluster.servers.getFirst();
     ServerProcess process = new ServerProcess(server);
     Settings settings = Settings.of(server.id(), server.initial(), 1, Cluster.TIMING, 1);
     RaftCore core = new RaftCore(settings, RestoredState.nothing());
@@ -70,7 +70,7 @@ class DurableLogModelTest {
     request(1, 3);
     model.installing(1);
     model.refused();
-    assertEquals(2, model.durable().last());
+    assertEquals(2, model.durable.last());
   }
 
   private void request(long term, long index) {
@@ -83,7 +83,7 @@ class DurableLogModelTest {
   }
 
   private void commitFirstEntryInTerm(long term) {
-    var _ = cluster.checks().history().applied(1, term, Snapshot.EMPTY, entry(1, 1));
+    var _ = cluster.checks.history().applied(1, term, Snapshot.EMPTY, entry(1, 1));
   }
 
   private static Entry entry(long term, long index) {

@@ -90,7 +90,7 @@ class PlantedBugTest {
   }
 
   private static <T> Found search(T bug, Runs<T> runs) {
-    long first = kind(bug).firstSeed() + FIRST;
+    long first = kind(bug).firstSeed + FIRST;
     Found found = runs.search(bug, true, new Seeds(first, RUNS));
     // No other test shows that a narrow mix causes no violation by itself.
     if (found.runs() > 0 && !ProvokingFaults.of(bug).equals(FaultMix.ALL)) {

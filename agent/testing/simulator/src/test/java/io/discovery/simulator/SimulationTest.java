@@ -97,7 +97,7 @@ class SimulationTest {
           1_500);
 
   private static Seeds seeds(Kind kind, long runs) {
-    return new Seeds(kind.firstSeed() + Simulation.FIRST, runs);
+    return new Seeds(kind.firstSeed + Simulation.FIRST, runs);
   }
 
   @Test
@@ -123,7 +123,7 @@ class SimulationTest {
   @Test
   void aSeedAlwaysGivesTheSameRun() {
     for (Kind kind : Kind.values()) {
-      assertTrue(CLUSTERS.repeated(kind.firstSeed() + Simulation.FIRST).size() > 1_000);
+      assertTrue(CLUSTERS.repeated(kind.firstSeed + Simulation.FIRST).size() > 1_000);
       if (System.getProperty("simulator.seed") != null) {
         break;
       }

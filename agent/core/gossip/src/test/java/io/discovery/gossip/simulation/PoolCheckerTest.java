@@ -14,8 +14,6 @@ import io.discovery.gossip.Output.Event.Changed;
 import io.discovery.gossip.Settings;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Message;
-import io.discovery.gossip.swim.SwimRules;
-import io.discovery.gossip.swim.Timing;
 import io.discovery.world.Violation;
 import java.util.List;
 import java.util.Map;
@@ -109,16 +107,7 @@ class PoolCheckerTest {
     Machine machine =
         world.machine(
             endpoint ->
-                new Settings(
-                    name,
-                    endpoint,
-                    Map.of(),
-                    1,
-                    Keyring.NONE,
-                    Timing.LAN,
-                    MembershipPolicy.OPEN,
-                    true,
-                    SwimRules.OF_SWIM));
+                Settings.lan(name, endpoint, Map.of(), 1, Keyring.NONE, MembershipPolicy.OPEN));
     checker.setOwner(machine);
     world.start(machine);
     return machine;

@@ -10,8 +10,6 @@ import io.discovery.gossip.Settings;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.message.StreamMessage;
-import io.discovery.gossip.swim.SwimRules;
-import io.discovery.gossip.swim.Timing;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,17 +72,7 @@ public final class ScriptedPool implements World.Observer {
     all.values().removeIf(String::isEmpty);
     Machine machine =
         world.machine(
-            endpoint ->
-                new Settings(
-                    name,
-                    endpoint,
-                    all,
-                    machines.size(),
-                    keyring,
-                    Timing.LAN,
-                    policy,
-                    true,
-                    SwimRules.OF_SWIM));
+            endpoint -> Settings.lan(name, endpoint, all, machines.size(), keyring, policy));
     machines.put(key, machine);
     world.start(machine);
   }

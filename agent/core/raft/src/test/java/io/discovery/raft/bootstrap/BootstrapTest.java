@@ -26,6 +26,8 @@ class BootstrapTest {
   private static final UUID B = new UUID(0, 2);
   private static final UUID CLUSTER = new UUID(7, 7);
 
+  private Bootstrap server = server(BootstrapState.fresh(SELF), 2);
+
   private static Bootstrap server(BootstrapState found, int expect, String... addresses) {
     return new Bootstrap(
         new Settings(SELF, "self:1", "dc1", expect, List.of(addresses), 42), found);
@@ -57,7 +59,6 @@ class BootstrapTest {
 
   @Test
   void anAcceptedPlanIsReportedOnceItIsDurable() {
-    Bootstrap server = server(BootstrapState.fresh(SELF), 2);
     BootstrapPlan plan = plan(A, 1, "self:1");
     Output output = server.step(0, new Input.Queried(peerStatus(A, null, plan)));
     assertEquals(plan, stored(output).promise());
@@ -96,7 +97,6 @@ class BootstrapTest {
 
   @Test
   void noPlanIsAcceptedOnceAClusterIsKnown() {
-    Bootstrap server = server(BootstrapState.fresh(SELF), 2);
     Output output = server.step(0, new Input.Queried(peerStatus(B, CLUSTER, null)));
     assertEquals(new JoinableCluster(CLUSTER, "p2:1"), output.join());
     output = server.step(1, new Input.Queried(peerStatus(A, null, plan(A, 3, "self:1"))));
@@ -106,7 +106,7 @@ class BootstrapTest {
   @Test
   void aServerWithAPromiseDoesNotJoinACluster() {
     BootstrapState found = BootstrapState.fresh(SELF).accepting(plan(A, 1, "self:1"));
-    Bootstrap server = server(found, 2);
+    server = server(found, 2);
     Output output = server.step(0, new Input.Queried(peerStatus(B, CLUSTER, null)));
     assertNull(output.join());
     assertNull(server.step(1, new Input.Join(CLUSTER)).persist());
@@ -115,7 +115,6 @@ class BootstrapTest {
 
   @Test
   void aServerThatJoinedBelongsToTheClusterForEver() {
-    Bootstrap server = server(BootstrapState.fresh(SELF), 2);
     var _ = server.step(0, new Input.Queried(peerStatus(B, CLUSTER, null)));
     assertEquals(
         BootstrapState.member(SELF, CLUSTER), stored(server.step(1, new Input.Join(CLUSTER))));
@@ -132,7 +131,7 @@ class BootstrapTest {
 
   @Test
   void aMemberReportsServersOfAnotherCluster() {
-    Bootstrap server = server(BootstrapState.member(SELF, CLUSTER), 2, "p2:1");
+    server = server(BootstrapState.member(SELF, CLUSTER), 2, "p2:1");
     Output output = server.step(0, new Input.TimePassed());
     assertEquals(new FormedCluster(CLUSTER, Configuration.NONE), output.formed());
     assertEquals(List.of("p2:1"), output.queries().stream().map(PeerQuery::address).toList());
@@ -152,7 +151,7 @@ class BootstrapTest {
 
   @Test
   void aServerOfAReplacedClusterTakesNoFurtherPart() {
-    Bootstrap server = server(BootstrapState.member(SELF, CLUSTER), 2, "p2:1");
+    server = server(BootstrapState.member(SELF, CLUSTER), 2, "p2:1");
     Output output = server.step(0, new Input.TimePassed());
     assertEquals(
         List.of("p2:1"),
@@ -170,7 +169,6 @@ class BootstrapTest {
 
   @Test
   void aServerThatJoinsARecoveredClusterReportsTheReplacedOne() {
-    Bootstrap server = server(BootstrapState.fresh(SELF), 2);
     UUID successor = new UUID(8, 8);
     var _ = server.step(0, new Input.Queried(successor(successor)));
     assertEquals(Set.of(CLUSTER), stored(server.step(1, new Input.Join(successor))).replaces());
@@ -178,7 +176,7 @@ class BootstrapTest {
 
   @Test
   void oneQueryToAnAddressIsInProgressUntilItCountsAsLost() {
-    Bootstrap server = server(BootstrapState.fresh(SELF), 2, "a:1", "b:1");
+    server = server(BootstrapState.fresh(SELF), 2, "a:1", "b:1");
     assertEquals(2, server.step(0, new Input.TimePassed()).queries().size());
     Output output = server.step(1, new Input.Unreachable("a:1", "connection refused"));
     assertTrue(output.wakeAt() < 2 * SECOND);
@@ -194,7 +192,7 @@ class BootstrapTest {
 
   @Test
   void aServerThatExpectsNoneFormsNoClusterButJoinsOne() {
-    Bootstrap server = server(BootstrapState.fresh(SELF), 0);
+    server = server(BootstrapState.fresh(SELF), 0);
     PeerStatus same = new PeerStatus(B, 1, "p2:1", "dc1", 0, null, null, Map.of(), Set.of());
     assertEquals(same, PeerStatus.decode(same.encode()));
     for (int second = 0; second < 60; second++) {
@@ -209,7 +207,7 @@ class BootstrapTest {
 
   @Test
   void aServerRecognizesItsOwnAddress() {
-    Bootstrap server = server(BootstrapState.fresh(SELF), 2, "localhost:1");
+    server = server(BootstrapState.fresh(SELF), 2, "localhost:1");
     PeerStatus own = server.step(0, new Input.TimePassed()).queries().getFirst().peerStatus();
     var _ = server.step(1, new Input.Answered("localhost:1", own));
     assertContains(server.statusText(), "tried no server");
@@ -218,7 +216,6 @@ class BootstrapTest {
 
   @Test
   void aStateThatCouldNotBeStoredIsStoredAgainAfterASecond() {
-    Bootstrap server = server(BootstrapState.fresh(SELF), 2);
     PeerStatus peerStatus = peerStatus(A, null, plan(A, 1, "self:1"));
     assertNotNull(server.step(0, new Input.Queried(peerStatus)).persist());
     Output output = server.step(1, new Input.NotPersisted("disk full"));
@@ -237,7 +234,7 @@ class BootstrapTest {
     for (int i = 1; i <= BootstrapState.MAX_REFUSED; i++) {
       memory = memory.refusing(new UUID(9, i), i);
     }
-    Bootstrap server = server(memory, 2);
+    server = server(memory, 2);
     Output output = server.step(0, new Input.Queried(peerStatus(A, null, plan(A, 1, "self:1"))));
     assertNull(output.persist());
     assertContains(server.statusText(), "cannot store more refusals");
@@ -245,7 +242,6 @@ class BootstrapTest {
 
   @Test
   void decreasingTimeAndTheStateOfAnotherServerAreRejected() {
-    Bootstrap server = server(BootstrapState.fresh(SELF), 2);
     var _ = server.step(5, new Input.TimePassed());
     assertThrows(IllegalStateException.class, () -> server.step(4, new Input.TimePassed()));
     assertThrows(IllegalArgumentException.class, () -> server(BootstrapState.fresh(A), 2));
@@ -263,7 +259,6 @@ class BootstrapTest {
 
   @Test
   void reportedAddressesAreAllTriedBeforeAPlanIsProposed() {
-    Bootstrap server = server(BootstrapState.fresh(SELF), 2);
     assertEquals(List.of(), server.step(0, new Input.TimePassed()).queries());
     Output output = server.step(1, new Input.Discovered(List.of("p1:1", "p2:1", "self:1")));
     assertEquals(
@@ -277,7 +272,7 @@ class BootstrapTest {
 
   @Test
   void aMemberDoesNotPollReportedAddresses() {
-    Bootstrap server = server(BootstrapState.member(SELF, CLUSTER), 2);
+    server = server(BootstrapState.member(SELF, CLUSTER), 2);
     assertEquals(List.of(), server.step(0, new Input.Discovered(List.of("p1:1"))).queries());
     assertEquals(List.of(), server.step(1, new Input.Discovered(List.of("p2:1"))).queries());
   }

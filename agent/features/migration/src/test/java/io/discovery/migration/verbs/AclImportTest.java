@@ -1,7 +1,7 @@
 package io.discovery.migration.verbs;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.api.AclApi;
 import io.discovery.api.RunningApi;
@@ -61,8 +61,8 @@ class AclImportTest {
       String first = copy(api);
       assertContains(first, "policies 1 0 0 0 roles 1 0 0 1 tokens 1 0 0 0", "is not a template");
       String body = "{\"Node\": \"a\", \"Address\": \"::1\", \"Service\": {\"Service\": \"web\"}}";
-      assertEquals(200, api.put("/v1/catalog/register?token=" + SECRET, body).statusCode());
-      assertEquals(200, api.get("/v1/acl/roles?token=" + SECRET).statusCode());
+      assertStatus(200, api.put("/v1/catalog/register?token=" + SECRET, body));
+      assertStatus(200, api.get("/v1/acl/roles?token=" + SECRET));
       assertContains(copy(api), "policies 0 0 1 0 roles 0 0 1 1 tokens 0 0 1 0");
     }
   }

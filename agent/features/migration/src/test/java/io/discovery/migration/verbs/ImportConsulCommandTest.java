@@ -1,5 +1,6 @@
 package io.discovery.migration.verbs;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -100,7 +101,7 @@ class ImportConsulCommandTest {
     consul.put("/v1/kv/a", "1");
     consul.put("/v1/catalog/register", "{'Node': 'nas', 'Address': '192.0.2.1'}");
     assertReports(copy("-only=nodes,queries"), 0, "nodes 1 0 0 0");
-    assertEquals(404, ours.api.get("/v1/kv/a").statusCode());
+    assertStatus(404, ours.api.get("/v1/kv/a"));
   }
 
   @Test
@@ -108,7 +109,7 @@ class ImportConsulCommandTest {
     consul.put("/v1/kv/a", "1");
     consul.answer("/v1/query", 500, "No cluster leader");
     copy().fails(1, "Nothing was imported", "No cluster leader");
-    assertEquals(404, ours.api.get("/v1/kv/a").statusCode());
+    assertStatus(404, ours.api.get("/v1/kv/a"));
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.discovery.migration.verbs;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.fixtures.Texts.assertLacks;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -65,7 +65,7 @@ class ImportedTokensTest {
   void aTokenThatWouldMeanSomethingElseHereIsNotImported(String keys, String reason) {
     String report = copy(SECRET, keys);
     assertTrue(report.contains(reason) && !report.contains(SECRET), report);
-    assertEquals(403, self().statusCode());
+    assertStatus(403, self());
   }
 
   @ParameterizedTest
@@ -88,7 +88,7 @@ class ImportedTokensTest {
         copy(SECRET, "'ServiceIdentities': [{'ServiceName': 'web'}]").contains("tokens 1 0 0 0"));
     assertTrue(self().body().contains("web"));
     assertTrue(copy(SECRET, "'Policies': [{'ID': 'deleted'}]").contains("tokens 0 1 0 0"));
-    assertEquals(200, self().statusCode());
+    assertStatus(200, self());
     assertFalse(self().body().contains("web"));
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.timeline.query;
 
+import static io.discovery.api.Responses.assertStatus;
 import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.fixtures.Texts.assertLacks;
 import static io.discovery.timeline.query.RecordedEvents.puppet;
@@ -23,7 +24,6 @@ import io.discovery.timeline.core.Gap;
 import io.discovery.timeline.query.TimelineJson.AvailabilityJson;
 import io.discovery.timeline.query.TimelineJson.EventJson;
 import io.discovery.timeline.query.TimelineJson.PageJson;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -256,8 +256,7 @@ class QuestionsTest {
     String withoutNodes = agent.token("service 'web' { policy = 'read' }");
     run(withoutNodes, "web").fails(1);
     run(withoutNodes, "").fails(1);
-    HttpResponse<String> anonymous = agent.api.get(LastChangeJson.PATH + "?node=a&id=web");
-    assertEquals(403, anonymous.statusCode());
+    assertStatus(403, agent.api.get(LastChangeJson.PATH + "?node=a&id=web"));
   }
 
   private String lastChange() {

@@ -1,5 +1,6 @@
 package io.discovery.timeline.store;
 
+import static io.discovery.api.Responses.assertStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.api.FeatureAgent;
@@ -39,11 +40,11 @@ class ServerTimelineTest {
           List.of(new Gap(1, 2)),
           timeline.scan(new Selection(1, 2, "", "", true), _ -> true, () -> false));
       assertEquals(List.of("timeline"), timeline.faults().getFirst().names());
-      assertEquals(500, agent.api.get("/v1/timeline/stored").statusCode());
+      assertStatus(500, agent.api.get("/v1/timeline/stored"));
 
       Files.delete(obstacle);
-      assertEquals(200, agent.api.get("/v1/timeline/stored").statusCode());
-      assertEquals(400, agent.api.get("/v1/timeline/stored?span=1").statusCode());
+      assertStatus(200, agent.api.get("/v1/timeline/stored"));
+      assertStatus(400, agent.api.get("/v1/timeline/stored?span=1"));
     }
   }
 }

@@ -22,16 +22,22 @@ final class BootstrapCluster {
 
   private record Sent(int from, int to, Packet packet) {}
 
-  private final World world;
-  private final BootstrapBugSeams seams;
-  private final Coverage coverage;
-  private final BootstrapChecker checker;
-  private final Network<Packet> network;
+  final World world;
+  final BootstrapBugSeams seams;
+  final Coverage coverage;
+  final BootstrapChecker checker;
+  final Network<Packet> network;
   private final RandomSource random;
-  private final int expect;
-  private final boolean makesLogs;
+  final int expect;
+
+  /**
+   * Whether servers create their log when the cluster is formed, as the agent does, which takes
+   * some time.
+   */
+  final boolean makesLogs;
+
   private final boolean busy;
-  private final List<PeerMachine> machines = new ArrayList<>();
+  final List<PeerMachine> machines = new ArrayList<>();
   private final Deque<Sent> old = new ArrayDeque<>();
   private final Set<UUID> wiped = new HashSet<>();
   private boolean faulty = true;
@@ -58,7 +64,7 @@ final class BootstrapCluster {
   void addMachine(List<String> addresses) {
     PeerMachine machine = new PeerMachine(this, machines.size(), addresses);
     machines.add(machine);
-    network.join(machine.slot(), (from, packet) -> arrive(machine, from, packet));
+    network.join(machine.slot, (from, packet) -> arrive(machine, from, packet));
   }
 
   private void arrive(PeerMachine machine, int from, Packet packet) {
@@ -68,7 +74,7 @@ final class BootstrapCluster {
     } else if (packet.query()) {
       // The operating system refuses the connection; a machine without power does not answer.
       if (random.nextBoolean()) {
-        send(machine.slot(), from, new Packet(packet.run(), packet.address(), false, null));
+        send(machine.slot, from, new Packet(packet.run(), packet.address(), false, null));
       }
     }
   }
@@ -98,42 +104,6 @@ final class BootstrapCluster {
 
   static int slot(String address) {
     return Integer.parseInt(address.substring(1, address.indexOf(':')));
-  }
-
-  World world() {
-    return world;
-  }
-
-  BootstrapBugSeams seams() {
-    return seams;
-  }
-
-  Coverage coverage() {
-    return coverage;
-  }
-
-  BootstrapChecker checker() {
-    return checker;
-  }
-
-  Network<Packet> network() {
-    return network;
-  }
-
-  int expect() {
-    return expect;
-  }
-
-  List<PeerMachine> machines() {
-    return machines;
-  }
-
-  /**
-   * Whether servers create their log when the cluster is formed, as the agent does, which takes
-   * some time.
-   */
-  boolean makesLogs() {
-    return makesLogs;
   }
 
   /** Whether writes take seconds, while faults occur. */

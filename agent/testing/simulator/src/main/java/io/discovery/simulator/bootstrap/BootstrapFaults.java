@@ -68,8 +68,8 @@ final class BootstrapFaults {
     this.wipes = wipes;
     this.longestPause = longestPause;
     testbed.whenProposed(this::proposed);
-    world = testbed.world();
-    network = testbed.network();
+    world = testbed.world;
+    network = testbed.network;
     random = world.random();
     for (Fault each : EnumSet.allOf(Fault.class)) {
       if (each == Fault.HEAL || random.nextBoolean()) {
@@ -81,7 +81,7 @@ final class BootstrapFaults {
   /** Servers that have just answered may be disconnected when a plan is proposed. */
   private void proposed() {
     if (!over && random.nextBoolean()) {
-      groups(testbed.expect());
+      groups(testbed.expect);
       world.after(random.between(SECOND, 30 * SECOND), network::heal);
     }
   }
@@ -91,7 +91,7 @@ final class BootstrapFaults {
         random.between(longestPause / 50, longestPause),
         () -> {
           if (!over) {
-            cause(random.of(kinds), random.of(testbed.machines()));
+            cause(random.of(kinds), random.of(testbed.machines));
             scheduleNext();
           }
         });
@@ -102,15 +102,15 @@ final class BootstrapFaults {
   }
 
   private void cause(Fault what, PeerMachine machine) {
-    world.log(() -> "fault " + what + " m" + machine.slot());
+    world.log(() -> "fault " + what + " m" + machine.slot);
     switch (what) {
       case KILL -> end(machine, false);
       case POWER_LOSS -> end(machine, true);
-      case POWER_LOSS_OF_ALL -> testbed.machines().forEach(each -> end(each, true));
+      case POWER_LOSS_OF_ALL -> testbed.machines.forEach(each -> end(each, true));
       case KILL_AT_AN_EFFECT -> machine.disk().countdown().start(random.below(MAX_EFFECTS));
-      case GROUPS -> groups(testbed.expect());
-      case ISOLATE -> cut(() -> network.isolate(Set.of(machine.slot())));
-      case ONE_WAY -> cut(() -> network.cut(machine.slot(), random.of(testbed.machines()).slot()));
+      case GROUPS -> groups(testbed.expect);
+      case ISOLATE -> cut(() -> network.isolate(Set.of(machine.slot)));
+      case ONE_WAY -> cut(() -> network.cut(machine.slot, random.of(testbed.machines).slot));
       case HEAL -> network.heal();
       case BAD_NETWORK -> network.conditions(random.nextBoolean() ? SLOW : NetworkConditions.BAD);
       case GOOD_NETWORK -> network.conditions(NetworkConditions.GOOD);
@@ -128,7 +128,7 @@ final class BootstrapFaults {
   }
 
   private void cut(Runnable what) {
-    testbed.coverage().add(Coverage.Counter.CUTS);
+    testbed.coverage.add(Coverage.Counter.CUTS);
     what.run();
   }
 
@@ -139,9 +139,9 @@ final class BootstrapFaults {
 
   /** Connects only machines that are in the same group; groups may overlap. */
   void groups(int size) {
-    testbed.coverage().add(Coverage.Counter.CUTS);
+    testbed.coverage.add(Coverage.Counter.CUTS);
     network.heal();
-    List<Integer> slots = testbed.machines().stream().map(PeerMachine::slot).toList();
+    List<Integer> slots = testbed.machines.stream().map(each -> each.slot).toList();
     Set<Long> together = new HashSet<>();
     int groups = 2 + random.below(2);
     StringBuilder text = new StringBuilder("groups");
@@ -168,13 +168,13 @@ final class BootstrapFaults {
 
   private void wipe(PeerMachine machine) {
     UUID id = machine.id();
-    BootstrapState memory = id == null ? null : testbed.checker().durable(id);
+    BootstrapState memory = id == null ? null : testbed.checker.durable(id);
     boolean accepted = memory != null && (memory.promise() != null || memory.cluster() != null);
     if (wipes == Wipes.NONE || memory == null || (accepted && wipes == Wipes.FREE)) {
       return;
     }
     if (accepted) {
-      testbed.coverage().add(Coverage.Counter.WIPES_OF_ACCEPTED_PLANS);
+      testbed.coverage.add(Coverage.Counter.WIPES_OF_ACCEPTED_PLANS);
     }
     machine.wipe();
   }

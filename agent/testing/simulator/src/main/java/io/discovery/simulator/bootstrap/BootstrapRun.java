@@ -100,11 +100,11 @@ final class BootstrapRun {
    */
   Coverage run() {
     coverage.add(Coverage.Counter.RUNS);
-    for (PeerMachine each : testbed.machines()) {
+    for (PeerMachine each : testbed.machines) {
       world.after(random.between(0, lastStart), each::start);
     }
     if (random.below(10) < 7) {
-      faults.groups(testbed.expect());
+      faults.groups(testbed.expect);
     }
     faults.scheduleNext();
     world.runUntil(lastStart + random.between(5 * SECOND, 60 * SECOND));
@@ -113,14 +113,14 @@ final class BootstrapRun {
     testbed.endFaults();
     converge();
     world.log(() -> "final power loss of all machines");
-    testbed.machines().forEach(each -> each.end(true));
+    testbed.machines.forEach(each -> each.end(true));
     testbed.endFaults();
     converge();
     if (coverage.of(Coverage.Counter.RELEASED_PLANS) == 0 && checker.clusters() == 1) {
       coverage.add(Coverage.Counter.WITHOUT_REFUSAL);
     }
     if (checker.clusters() == 1 && random.oneIn(ONE_IN_IS_RECOVERED) && missing().isEmpty()) {
-      ClusterRebuild rebuilding = new ClusterRebuild(testbed, testbed.machines().get(known));
+      ClusterRebuild rebuilding = new ClusterRebuild(testbed, testbed.machines.get(known));
       rebuilding.execute();
       converge(rebuilding::missing);
     }
@@ -149,7 +149,7 @@ final class BootstrapRun {
     }
     String what = missing;
     boolean blocked = false;
-    for (PeerMachine each : testbed.machines()) {
+    for (PeerMachine each : testbed.machines) {
       blocked |= isBlocked(each);
     }
     Violation.unless(
@@ -159,7 +159,7 @@ final class BootstrapRun {
 
   private String missing() {
     Set<UUID> clusters = new HashSet<>();
-    for (PeerMachine each : testbed.machines()) {
+    for (PeerMachine each : testbed.machines) {
       BootstrapState memory = memory(each);
       UUID cluster = memory.cluster();
       if (cluster == null
@@ -168,7 +168,7 @@ final class BootstrapRun {
         continue;
       }
       if (cluster == null || !each.isUp()) {
-        return "m%d has no cluster: %s".formatted(each.slot(), describeState(each));
+        return "m%d has no cluster: %s".formatted(each.slot, describeState(each));
       }
       clusters.add(cluster);
     }
@@ -186,7 +186,7 @@ final class BootstrapRun {
 
   private static String describeState(PeerMachine machine) {
     PeerProcess run = machine.process();
-    return run == null ? "down" : run.core().statusText();
+    return run == null ? "down" : run.core.statusText();
   }
 
   /**
@@ -204,7 +204,7 @@ final class BootstrapRun {
         describeState(machine).contains("was created again"),
         () ->
             "m%d does not report what blocks it: %s"
-                .formatted(machine.slot(), describeState(machine)));
+                .formatted(machine.slot, describeState(machine)));
     return true;
   }
 }

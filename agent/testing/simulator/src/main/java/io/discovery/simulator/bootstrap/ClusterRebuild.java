@@ -31,7 +31,7 @@ final class ClusterRebuild {
   ClusterRebuild(BootstrapCluster testbed, PeerMachine left) {
     this.testbed = testbed;
     this.left = left;
-    world = testbed.world();
+    world = testbed.world;
     random = world.random();
     successor =
         new UUID(random.between(0, Long.MAX_VALUE - 1), random.between(0, Long.MAX_VALUE - 1));
@@ -42,16 +42,16 @@ final class ClusterRebuild {
    * starting.
    */
   void execute() {
-    List<PeerMachine> others = new ArrayList<>(random.shuffled(testbed.machines()));
+    List<PeerMachine> others = new ArrayList<>(random.shuffled(testbed.machines));
     others.remove(left);
     // As many empty machines as a cluster expects would legitimately form a new one.
-    int joining = Math.min(random.below(others.size()), testbed.expect() - 1);
+    int joining = Math.min(random.below(others.size()), testbed.expect - 1);
     others.forEach(PeerMachine::off);
     left.rebuild(successor);
     others.subList(0, joining).forEach(PeerMachine::wipe);
     for (PeerMachine absent : others.subList(joining, others.size())) {
       if (random.oneIn(3)) {
-        testbed.network().isolate(Set.of(absent.slot()));
+        testbed.network.isolate(Set.of(absent.slot));
       }
       world.after(random.between(0, MAX_ABSENCE_NANOS), absent::start);
     }
@@ -64,17 +64,17 @@ final class ClusterRebuild {
    * was replaced; empty if there is none.
    */
   String missing() {
-    for (PeerMachine each : testbed.machines()) {
+    for (PeerMachine each : testbed.machines) {
       UUID id = each.id();
-      BootstrapState memory = id == null ? null : testbed.checker().durable(id);
+      BootstrapState memory = id == null ? null : testbed.checker.durable(id);
       boolean belongs = memory != null && successor.equals(memory.cluster());
       boolean gaveUp = memory != null && successor.equals(memory.replacedBy());
       if (!belongs && !gaveUp) {
-        return "m%d ignores the recovered cluster: %s".formatted(each.slot(), memory);
+        return "m%d ignores the recovered cluster: %s".formatted(each.slot, memory);
       }
       Violation.unless(
           !gaveUp || !each.isUp(),
-          () -> "m%d continues, although its cluster was replaced".formatted(each.slot()));
+          () -> "m%d continues, although its cluster was replaced".formatted(each.slot));
     }
     return "";
   }

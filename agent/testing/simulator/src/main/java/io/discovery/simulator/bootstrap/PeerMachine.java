@@ -30,9 +30,9 @@ final class PeerMachine {
     void run() throws IOException;
   }
 
-  private final BootstrapCluster testbed;
-  private final int slot;
-  private final RandomSource random;
+  final BootstrapCluster testbed;
+  final int slot;
+  final RandomSource random;
   private final List<String> addresses;
   private SimulatedDisk disk;
   private @Nullable PeerProcess process;
@@ -45,20 +45,8 @@ final class PeerMachine {
     this.testbed = testbed;
     this.slot = slot;
     this.addresses = addresses;
-    random = testbed.world().random();
+    random = testbed.world.random();
     disk = new SimulatedDisk(random.fork());
-  }
-
-  int slot() {
-    return slot;
-  }
-
-  BootstrapCluster testbed() {
-    return testbed;
-  }
-
-  RandomSource random() {
-    return random;
   }
 
   SimulatedDisk disk() {
@@ -84,7 +72,7 @@ final class PeerMachine {
 
   void start() {
     if (process == null) {
-      testbed.coverage().add(Coverage.Counter.STARTS);
+      testbed.coverage.add(Coverage.Counter.STARTS);
       during(this::begin);
     }
   }
@@ -103,18 +91,11 @@ final class PeerMachine {
     long seed = random.between(0, Long.MAX_VALUE - 1);
     Settings settings =
         new Settings(
-            found.self(),
-            address(),
-            "dc1",
-            testbed.expect(),
-            addresses,
-            seed,
-            testbed.seams().rules());
+            found.self(), address(), "dc1", testbed.expect, addresses, seed, testbed.seams.rules());
     PeerProcess next =
-        new PeerProcess(
-            this, new Bootstrap(settings, testbed.seams().found(found)), ++starts, seed);
+        new PeerProcess(this, new Bootstrap(settings, testbed.seams.found(found)), ++starts, seed);
     process = next;
-    testbed.world().log(() -> "start m%d %s".formatted(slot, testbed.describe(found)));
+    testbed.world.log(() -> "start m%d %s".formatted(slot, testbed.describe(found)));
     next.begin();
   }
 
@@ -124,13 +105,13 @@ final class PeerMachine {
    */
   private void opened(BootstrapState found) {
     UUID known = id;
-    BootstrapState last = known == null ? null : testbed.checker().durable(known);
+    BootstrapState last = known == null ? null : testbed.checker.durable(known);
     Violation.unless(
         last == null || last.equals(found) || found.equals(inFlight),
         () -> "m%d reads %s, but %s was durable".formatted(slot, found, last));
     id = found.self();
     inFlight = null;
-    testbed.checker().durable(found);
+    testbed.checker.durable(found);
   }
 
   /** A process writes this state. If it ends during the write, either state may be found. */
@@ -140,7 +121,7 @@ final class PeerMachine {
 
   void stored(BootstrapState memory) {
     inFlight = null;
-    testbed.checker().durable(memory);
+    testbed.checker.durable(memory);
   }
 
   /** Carries out work of the process, and handles the end of the process within it. */
@@ -148,10 +129,10 @@ final class PeerMachine {
     try {
       work.run();
     } catch (Crash crash) {
-      testbed.coverage().add(Coverage.Counter.CRASHES_IN_AN_EFFECT);
+      testbed.coverage.add(Coverage.Counter.CRASHES_IN_AN_EFFECT);
       end(random.nextBoolean());
     } catch (IOException e) {
-      testbed.world().log(() -> "m%d stops: %s".formatted(slot, e.getMessage()));
+      testbed.world.log(() -> "m%d stops: %s".formatted(slot, e.getMessage()));
       Violation.unless(
           SimulatedDisk.SYNC_FAILED.equals(e.getMessage()), () -> String.valueOf(e.getMessage()));
       end(false);
@@ -162,34 +143,32 @@ final class PeerMachine {
   void end(boolean power) {
     process = null;
     if (power) {
-      testbed.coverage().add(Coverage.Counter.POWER_LOSSES);
+      testbed.coverage.add(Coverage.Counter.POWER_LOSSES);
       var _ = disk.losePower();
     } else {
-      testbed.coverage().add(Coverage.Counter.KILLS);
+      testbed.coverage.add(Coverage.Counter.KILLS);
       disk.killed();
     }
-    testbed.world().log(() -> "end m%d%s".formatted(slot, power ? " power" : ""));
+    testbed.world.log(() -> "end m%d%s".formatted(slot, power ? " power" : ""));
     startLater();
   }
 
   private void startLater() {
     long mine = ++startAsked;
     long nanos = random.between(MIN_DOWN_NANOS, MAX_DOWN_NANOS);
-    testbed
-        .world()
-        .after(
-            nanos,
-            () -> {
-              if (startAsked == mine) {
-                start();
-              }
-            });
+    testbed.world.after(
+        nanos,
+        () -> {
+          if (startAsked == mine) {
+            start();
+          }
+        });
   }
 
   /** Deletes the machine's data. It returns as another server. */
   void wipe() {
-    testbed.world().log(() -> "wipe m" + slot);
-    testbed.coverage().add(Coverage.Counter.WIPES);
+    testbed.world.log(() -> "wipe m" + slot);
+    testbed.coverage.add(Coverage.Counter.WIPES);
     process = null;
     if (id != null) {
       testbed.wiped(id);
@@ -202,7 +181,7 @@ final class PeerMachine {
 
   /** Turns the machine off until it is started explicitly. */
   void off() {
-    testbed.world().log(() -> "off m" + slot);
+    testbed.world.log(() -> "off m" + slot);
     process = null;
     startAsked++;
     disk.killed();
@@ -214,7 +193,7 @@ final class PeerMachine {
    */
   void rebuild(UUID successor) {
     UUID known = id;
-    BootstrapState before = known == null ? null : testbed.checker().durable(known);
+    BootstrapState before = known == null ? null : testbed.checker.durable(known);
     if (before == null) {
       throw new IllegalStateException("there is no data on m" + slot);
     }
@@ -224,7 +203,7 @@ final class PeerMachine {
     BootstrapState memory = BootstrapState.rebuilt(self, successor, before);
     disk = new SimulatedDisk(random.fork());
     id = self;
-    testbed.checker().rebuilt(memory);
+    testbed.checker.rebuilt(memory);
     during(() -> BootstrapFile.write(disk, memory));
     start();
   }

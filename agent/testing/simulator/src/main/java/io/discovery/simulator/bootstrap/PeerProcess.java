@@ -43,7 +43,7 @@ final class PeerProcess {
   private final PeerMachine machine;
   private final BootstrapCluster testbed;
   private final World world;
-  private final Bootstrap core;
+  final Bootstrap core;
   private final long number;
   private final long seed;
   private long alarmAt = Output.NEVER;
@@ -53,15 +53,11 @@ final class PeerProcess {
 
   PeerProcess(PeerMachine machine, Bootstrap core, long number, long seed) {
     this.machine = machine;
-    testbed = machine.testbed();
-    world = testbed.world();
+    testbed = machine.testbed;
+    world = testbed.world;
     this.core = core;
     this.number = number;
     this.seed = seed;
-  }
-
-  Bootstrap core() {
-    return core;
   }
 
   /** The last status text for the log. */
@@ -94,15 +90,15 @@ final class PeerProcess {
     PeerStatus reply = step(new Input.Queried(query)).reply();
     if (reply != null && !isOver()) {
       machine.disk().countdown().countEffect();
-      testbed.checker().sent(reply);
-      testbed.send(machine.slot(), from, new Packet(packet.run(), packet.address(), false, reply));
+      testbed.checker.sent(reply);
+      testbed.send(machine.slot, from, new Packet(packet.run(), packet.address(), false, reply));
     }
   }
 
   private Output step(Input input) throws IOException {
     Output output = core.step(world.now(), input);
     BootstrapState memory = output.persist();
-    boolean storeFirst = machine.random().nextBoolean();
+    boolean storeFirst = machine.random.nextBoolean();
     if (memory != null && storeFirst) {
       persist(memory);
     }
@@ -129,23 +125,23 @@ final class PeerProcess {
 
   private void ask(PeerQuery ask) {
     machine.disk().countdown().countEffect();
-    testbed.checker().sent(ask.peerStatus());
+    testbed.checker.sent(ask.peerStatus());
     testbed.send(
-        machine.slot(),
+        machine.slot,
         BootstrapCluster.slot(ask.address()),
         new Packet(seed, ask.address(), true, ask.peerStatus()));
   }
 
   private void persist(BootstrapState memory) throws IOException {
-    world.log(() -> "m%d writes %s".formatted(machine.slot(), testbed.describe(memory)));
-    if (testbed.hasFaults() && machine.random().oneIn(ONE_IN_CRASHES)) {
-      machine.disk().countdown().start(machine.random().below(MAX_EFFECTS));
+    world.log(() -> "m%d writes %s".formatted(machine.slot, testbed.describe(memory)));
+    if (testbed.hasFaults() && machine.random.oneIn(ONE_IN_CRASHES)) {
+      machine.disk().countdown().start(machine.random.below(MAX_EFFECTS));
     }
     BootstrapPlan promise = memory.promise();
     if (promise != null && promise.proposer().equals(memory.self()) && memory.cluster() == null) {
       testbed.proposed();
     }
-    if (!testbed.seams().waits()) {
+    if (!testbed.seams.waits()) {
       world.after(
           0,
           () -> {
@@ -155,9 +151,8 @@ final class PeerProcess {
           });
     }
     world.after(
-        machine
-            .random()
-            .between(MIN_WRITE_NANOS, testbed.isBusy() ? MAX_BUSY_WRITE_NANOS : MAX_WRITE_NANOS),
+        machine.random.between(
+            MIN_WRITE_NANOS, testbed.isBusy() ? MAX_BUSY_WRITE_NANOS : MAX_WRITE_NANOS),
         () -> {
           if (!isOver()) {
             machine.during(() -> store(memory));
@@ -171,25 +166,25 @@ final class PeerProcess {
     try {
       BootstrapFile.write(machine.disk(), memory);
       machine.stored(memory);
-      world.log(() -> "m%d has stored %s".formatted(machine.slot(), testbed.describe(memory)));
+      world.log(() -> "m%d has stored %s".formatted(machine.slot, testbed.describe(memory)));
     } catch (StorageFull e) {
-      testbed.coverage().add(Coverage.Counter.REFUSED_BY_FULL_DISK);
+      testbed.coverage.add(Coverage.Counter.REFUSED_BY_FULL_DISK);
       answer = new Input.NotPersisted(String.valueOf(e.getMessage()));
     }
-    if (testbed.seams().waits()) {
+    if (testbed.seams.waits()) {
       var _ = step(answer);
     }
   }
 
   private void formed(FormedCluster formed) throws IOException {
     UUID id = core.durableState().self();
-    world.log(() -> "m%d starts in cluster %s".formatted(machine.slot(), formed.cluster()));
-    testbed.checker().formed(id, formed);
-    if (testbed.makesLogs()) {
+    world.log(() -> "m%d starts in cluster %s".formatted(machine.slot, formed.cluster()));
+    testbed.checker.formed(id, formed);
+    if (testbed.makesLogs) {
       try {
         LogStore.open(machine.disk(), new ServerIdentity(id, formed.cluster()), SIZES).close();
       } catch (StorageFull e) {
-        world.log(() -> "disk is full, no log at m" + machine.slot());
+        world.log(() -> "disk is full, no log at m" + machine.slot);
       }
     }
   }
@@ -200,7 +195,7 @@ final class PeerProcess {
     }
     joining = true;
     world.after(
-        machine.random().between(0, MAX_JOIN_NANOS),
+        machine.random.between(0, MAX_JOIN_NANOS),
         () -> {
           joining = false;
           if (!isOver()) {
@@ -230,6 +225,6 @@ final class PeerProcess {
 
   @Override
   public String toString() {
-    return "m" + machine.slot() + " run " + number;
+    return "m" + machine.slot + " run " + number;
   }
 }

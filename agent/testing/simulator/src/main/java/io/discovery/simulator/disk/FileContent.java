@@ -17,7 +17,7 @@ final class FileContent {
   private record Change(long at, byte @Nullable [] bytes) {}
 
   private final List<Change> pending = new ArrayList<>();
-  private final Extent seen = new Extent();
+  final Extent seen = new Extent();
   private final Extent durable = new Extent();
 
   /** The flipped bit, and which contents still have it. */
@@ -25,10 +25,6 @@ final class FileContent {
 
   private boolean flippedInSeen;
   private boolean flippedInDurable;
-
-  Extent seen() {
-    return seen;
-  }
 
   void write(byte[] bytes, long at) {
     pending.add(new Change(at, bytes));

@@ -132,14 +132,14 @@ public final class SimulatedDisk implements Disk {
   /** A copy of the files as processes read them, in the same boot, without faults. */
   public SimulatedDisk copy(RandomSource another) {
     SimulatedDisk copy = new SimulatedDisk(another);
-    seen.forEach((name, content) -> copy.put(name, content.seen().copy()));
+    seen.forEach((name, content) -> copy.put(name, content.seen.copy()));
     copy.powerLosses = powerLosses;
     return copy;
   }
 
   /** The content of a file, as processes read it. */
   public byte[] bytes(String file) {
-    return file(file).seen().copy();
+    return file(file).seen.copy();
   }
 
   /** Adds a durable file. */
@@ -160,7 +160,7 @@ public final class SimulatedDisk implements Disk {
   /** Flips a bit in a file, which must not be empty. */
   public Flip flip(String file) {
     FileContent content = file(file);
-    long bit = random.between(0, (long) content.seen().size() * Byte.SIZE - 1);
+    long bit = random.between(0, (long) content.seen.size() * Byte.SIZE - 1);
     content.flip(bit);
     return new Flip(file, content);
   }
@@ -191,7 +191,7 @@ public final class SimulatedDisk implements Disk {
     if (content == null || end <= header) {
       return null;
     }
-    DamagedTail damaged = new DamagedTail(newest, content, content.seen().copy());
+    DamagedTail damaged = new DamagedTail(newest, content, content.seen.copy());
     content.overwrite(Math.max(header, end - 1 - random.below(most)), end);
     return damaged;
   }
@@ -246,7 +246,7 @@ public final class SimulatedDisk implements Disk {
   private long used() {
     long bytes = 0;
     for (FileContent content : seen.values()) {
-      bytes += content.seen().size();
+      bytes += content.seen.size();
     }
     return bytes;
   }
@@ -308,12 +308,12 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public long size() {
-      return content.seen().size();
+      return content.seen.size();
     }
 
     @Override
     public int read(ByteBuffer into, long position) {
-      return content.seen().read(into, position);
+      return content.seen.read(into, position);
     }
 
     @Override
@@ -330,7 +330,7 @@ public final class SimulatedDisk implements Disk {
     }
 
     private int fits(int wanted, long position) {
-      long grows = Math.max(0, position + wanted - content.seen().size());
+      long grows = Math.max(0, position + wanted - content.seen.size());
       if (capacity == Long.MAX_VALUE || grows == 0) {
         return wanted;
       }

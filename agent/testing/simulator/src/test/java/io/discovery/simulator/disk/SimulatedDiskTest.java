@@ -38,6 +38,10 @@ class SimulatedDiskTest {
     }
   }
 
+  private final SimulatedDisk disk = disk(1);
+
+  SimulatedDiskTest() throws IOException {}
+
   /** A disk with a durable file of 2048 bytes with the value 1. */
   private static SimulatedDisk disk(long seed) throws IOException {
     SimulatedDisk disk = new SimulatedDisk(new RandomSource(seed));
@@ -76,7 +80,6 @@ class SimulatedDiskTest {
 
   @Test
   void writtenDataSurvivesTheEndOfAProcess() throws IOException {
-    SimulatedDisk disk = disk(1);
     disk.open("a").write(ByteBuffer.wrap(bytes(1024, 2)), 0);
     disk.killed();
     assertEquals(2, read(disk, "a")[1000]);
@@ -106,7 +109,6 @@ class SimulatedDiskTest {
 
   @Test
   void aLaterSyncDoesNotWriteTheDataOfAFailedOne() throws IOException {
-    SimulatedDisk disk = disk(1);
     try (Disk.Handle file = disk.open("a")) {
       file.write(ByteBuffer.wrap(bytes(1024, 2)), 0);
       disk.failNextSync();
@@ -120,7 +122,6 @@ class SimulatedDiskTest {
 
   @Test
   void aFullDiskWritesWhatFitsAndOverwritesExistingData() throws IOException {
-    SimulatedDisk disk = disk(1);
     disk.limitFreeSpace(100);
     try (Disk.Handle file = disk.open("a")) {
       file.write(ByteBuffer.wrap(bytes(100, 2)), 0);
@@ -135,7 +136,6 @@ class SimulatedDiskTest {
 
   @Test
   void aProcessEndsAtTheChosenEffect() throws IOException {
-    SimulatedDisk disk = disk(1);
     disk.countdown().start(1);
     try (Disk.Handle file = disk.open("a")) {
       file.write(ByteBuffer.wrap(bytes(10, 2)), 0);
@@ -147,7 +147,6 @@ class SimulatedDiskTest {
 
   @Test
   void aFlippedBitIsDurableUntilItIsFlippedBack() throws IOException {
-    SimulatedDisk disk = disk(1);
     SimulatedDisk.Flip flip = disk.flip("a");
     disk.losePower();
     assertFalse(Arrays.equals(bytes(2048, 1), read(disk, "a")));

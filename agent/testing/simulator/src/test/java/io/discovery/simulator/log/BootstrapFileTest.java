@@ -37,9 +37,10 @@ class BootstrapFileTest {
   private static final BootstrapState BEGUN =
       new BootstrapState(SELF, PLAN.cluster(), PLAN, Map.of());
 
+  private final SimulatedDisk disk = Logs.disk(1);
+
   @Test
   void aServerIdIsCreatedOnce() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     assertEquals(BootstrapState.fresh(SELF), BootstrapFile.open(disk, SELF));
     var _ = disk.losePower();
     assertEquals(BootstrapState.fresh(SELF), BootstrapFile.open(disk, OTHER));
@@ -75,7 +76,6 @@ class BootstrapFileTest {
 
   @Test
   void theFileAndTheLogSurviveRestartsInOneDirectory() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     BootstrapFile.write(disk, BEGUN);
     for (int start = 0; start < 3; start++) {
       assertEquals(BEGUN, BootstrapFile.open(disk, OTHER));
@@ -86,7 +86,6 @@ class BootstrapFileTest {
 
   @Test
   void withoutTheFileTheLogIdentifiesTheCluster() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     Logs.open(disk).close();
     assertEquals(
         BootstrapState.member(SELF, Logs.IDENTITY.cluster()), BootstrapFile.open(disk, OTHER));
@@ -109,7 +108,6 @@ class BootstrapFileTest {
 
   @Test
   void aLogWithoutItsIdentityIsRefused() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     LogStore store = Logs.open(disk);
     Logs.write(store, 1, 3, 1);
     store.close();
@@ -131,7 +129,6 @@ class BootstrapFileTest {
 
   @Test
   void aFullDiskKeepsTheOldState() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     BootstrapFile.write(disk, BootstrapState.fresh(SELF));
     for (long freeBytes : new long[] {0, 1, 60}) {
       disk.limitFreeSpace(freeBytes);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.discovery.fixtures.Seeds;
 import io.discovery.raft.Outcome;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
@@ -29,13 +30,7 @@ class CrashTest {
 
   @Test
   void acknowledgedEntriesSurviveCrashesAtAnyEffect() {
-    for (long seed = 0; seed < RUNS; seed++) {
-      try {
-        run(seed);
-      } catch (IOException | RuntimeException | AssertionError e) {
-        fail("seed " + seed + ": " + e, e);
-      }
-    }
+    new Seeds(0, RUNS).each(this::run);
     // Without these events the test would prove nothing.
     assertTrue(crashes > RUNS, "crashes: " + crashes);
     assertTrue(acknowledged > 10 * RUNS, "acknowledged: " + acknowledged);

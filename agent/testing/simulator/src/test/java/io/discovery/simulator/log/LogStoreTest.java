@@ -24,6 +24,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class LogStoreTest {
+
+  private final SimulatedDisk disk = Logs.disk(1);
+
   @Test
   void entriesAreReadAsTheyWereWritten() throws IOException {
     for (int seed = 0; seed < 50; seed++) {
@@ -52,7 +55,6 @@ class LogStoreTest {
 
   @Test
   void entriesOfEveryKindAreRead() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     LogStore store = Logs.open(disk);
     List<Entry> entries =
         List.of(
@@ -70,7 +72,6 @@ class LogStoreTest {
 
   @Test
   void pendingWritesShareOneSync() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     SingleServerLog log = new SingleServerLog(disk);
     log.work();
     long before = disk.syncs();
@@ -84,7 +85,6 @@ class LogStoreTest {
 
   @Test
   void aFullDiskRefusesWritesUntilThereIsFreeSpace() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     SingleServerLog log = new SingleServerLog(disk);
     log.propose(0, "before");
     log.work();
@@ -121,7 +121,6 @@ class LogStoreTest {
 
   @Test
   void aServerOnAFullDiskServesItsStateAndLeadsOnceThereIsFreeSpace() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     SingleServerLog first = new SingleServerLog(disk);
     first.propose(0, "kept");
     first.work();
@@ -139,7 +138,6 @@ class LogStoreTest {
 
   @Test
   void aFailedSyncStopsTheLog() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     SingleServerLog log = new SingleServerLog(disk);
     log.work();
     log.propose(1, "never acknowledged");
@@ -151,7 +149,6 @@ class LogStoreTest {
 
   @Test
   void theTwoNewestSnapshotsAndTheLogAfterTheOlderOneAreKept() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     SingleServerLog log = new SingleServerLog(disk);
     for (int i = 0; i < 2000; i++) {
       log.propose(i, "an entry of some length " + i);
@@ -175,7 +172,6 @@ class LogStoreTest {
 
   @Test
   void aFullSegmentIsFollowedByANewOne() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     LogStore store = Logs.open(disk);
     for (int i = 1; i <= 300; i++) {
       Logs.write(store, i, i, 1);
@@ -190,7 +186,6 @@ class LogStoreTest {
 
   @Test
   void segmentsArePreallocated() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     LogStore store = LogStore.open(disk, Logs.IDENTITY, LogSizes.DEFAULT);
     Logs.write(store, 1, 1, 1);
     String segment = Logs.segments(disk).getFirst();
@@ -203,7 +198,6 @@ class LogStoreTest {
 
   @Test
   void aLogWithoutSnapshotsStopsAtItsLimit() throws IOException {
-    SimulatedDisk disk = Logs.disk(1);
     LogStore store = LogStore.open(disk, Logs.IDENTITY, new LogSizes(2048, 512, 10_000, 1024));
     store.persist(List.of(new Persist(1, 0, new HardState(1, Logs.VOTE, false), List.of())));
     StorageFull refused =

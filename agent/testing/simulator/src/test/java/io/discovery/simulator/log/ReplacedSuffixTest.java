@@ -1,9 +1,8 @@
 package io.discovery.simulator.log;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
+import io.discovery.fixtures.Seeds;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.HardState;
@@ -32,13 +31,7 @@ class ReplacedSuffixTest {
 
   @Test
   void aReplacedSuffixIsRemovedAndTheEntriesBeforeItStay() {
-    for (long seed = 0; seed < RUNS; seed++) {
-      try {
-        run(seed);
-      } catch (IOException | RuntimeException | AssertionError e) {
-        fail("seed " + seed + ": " + e, e);
-      }
-    }
+    new Seeds(0, RUNS).each(this::run);
     assertTrue(crashes > RUNS, "crashes: " + crashes);
     assertTrue(replaced > RUNS, "replaced: " + replaced);
     assertTrue(refused > RUNS / 20, "refused by a full disk: " + refused);
@@ -56,7 +49,7 @@ class ReplacedSuffixTest {
       int kept = log.size();
       try {
         LogStore store = Logs.open(disk);
-        assertSame(log, store.takeRestored().entries());
+        Logs.assertSame(log, store.takeRestored().entries());
         for (int i = 0; i < 30; i++) {
           disk.removeSpaceLimit();
           if (random.nextInt(6) == 0) {
@@ -138,10 +131,5 @@ class ReplacedSuffixTest {
       }
     }
     return true;
-  }
-
-  private static void assertSame(List<Entry> expected, List<Entry> actual) {
-    assertEquals(expected.size(), actual.size());
-    assertTrue(startsWith(expected, actual), "another log");
   }
 }
