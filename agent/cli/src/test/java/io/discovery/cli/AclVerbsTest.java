@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,11 +32,7 @@ class AclVerbsTest extends FakeAgent {
   @Override
   protected void answer(HttpExchange exchange) throws IOException {
     tokens.add(exchange.getRequestHeaders().getFirst("X-Consul-Token"));
-    byte[] body = response.getBytes(StandardCharsets.UTF_8);
-    exchange.getRequestBody().readAllBytes();
-    exchange.sendResponseHeaders(status, body.length);
-    exchange.getResponseBody().write(body);
-    exchange.close();
+    Exchanges.respond(exchange, status, response);
   }
 
   private int run(String words, String... more) {

@@ -8,10 +8,10 @@ import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.AgentUrl;
 import io.discovery.command.ApiException;
 import io.discovery.command.FakeAgent;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,10 +29,7 @@ class AgentUrlTest extends FakeAgent {
   protected void answer(HttpExchange exchange) throws IOException {
     requests.add(
         exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization"));
-    byte[] answer = "[]".getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(200, answer.length);
-    exchange.getResponseBody().write(answer);
-    exchange.close();
+    Exchanges.respond(exchange, 200, "[]");
   }
 
   @ParameterizedTest

@@ -14,10 +14,10 @@ import io.discovery.command.FormatOption;
 import io.discovery.command.Verb;
 import io.discovery.command.VerbGroup;
 import io.discovery.command.VerbRun;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,9 +48,7 @@ class JsonFormatTest extends FakeAgent {
   @Override
   protected void answer(HttpExchange exchange) throws IOException {
     asked = true;
-    exchange.sendResponseHeaders(200, 0);
-    exchange.getResponseBody().write(answer.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
-    exchange.close();
+    Exchanges.respond(exchange, 200, answer.replace('\'', '"'));
   }
 
   /** A {@code *} stands for the address and the format, a {@code +} for the format alone. */

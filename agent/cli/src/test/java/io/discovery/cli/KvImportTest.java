@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,14 +29,12 @@ class KvImportTest extends FakeAgent {
   protected void answer(HttpExchange exchange) throws IOException {
     byte[] value = exchange.getRequestBody().readAllBytes();
     if (exchange.getRequestURI().getPath().endsWith("/refused")) {
-      exchange.sendResponseHeaders(507, -1);
-      exchange.close();
+      Exchanges.respond(exchange, 507, "");
       return;
     }
     stored.add(
         exchange.getRequestURI().getPath().substring("/v1/kv/".length()) + "=" + value.length);
-    exchange.sendResponseHeaders(200, -1);
-    exchange.close();
+    Exchanges.respond(exchange, 200, "");
   }
 
   private void run(String prefix, String data) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
+import io.discovery.fixtures.Exchanges;
 import io.discovery.gossip.keys.Key;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -34,10 +35,7 @@ class MemberVerbsTest extends FakeAgent {
     byte[] sent = exchange.getRequestBody().readAllBytes();
     asked.add((request + " " + new String(sent, StandardCharsets.UTF_8)).strip());
     String answer = answers.get(request);
-    byte[] body = (answer == null ? "no" : answer).getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(answer == null ? 500 : 200, body.length == 0 ? -1 : body.length);
-    exchange.getResponseBody().write(body);
-    exchange.close();
+    Exchanges.respond(exchange, answer == null ? 500 : 200, (answer == null ? "no" : answer));
   }
 
   private int run(String verb, String... more) {

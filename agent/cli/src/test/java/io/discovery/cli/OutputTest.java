@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
 import io.discovery.command.Output;
 import io.discovery.command.Terminal;
+import io.discovery.fixtures.Exchanges;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,9 +30,7 @@ class OutputTest extends FakeAgent {
 
   @Override
   protected void answer(HttpExchange exchange) throws IOException {
-    exchange.sendResponseHeaders(200, 0);
-    exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
-    exchange.close();
+    Exchanges.respond(exchange, 200, answer);
   }
 
   private int run(OutputStream to, String verb) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -40,10 +41,7 @@ class VerbsTest extends FakeAgent {
     String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
     sent = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     Recorded recorded = answers.getOrDefault(request, new Recorded(599, "asked for " + request));
-    byte[] body = recorded.body().getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(recorded.status(), body.length == 0 ? -1 : body.length);
-    exchange.getResponseBody().write(body);
-    exchange.close();
+    Exchanges.respond(exchange, recorded.status(), recorded.body());
   }
 
   private int run(String... verb) {
@@ -288,8 +286,7 @@ class VerbsTest extends FakeAgent {
         "/v1/kv/a//",
         exchange -> {
           exchange.getResponseHeaders().set("Location", "/v1/kv/a/b");
-          exchange.sendResponseHeaders(301, -1);
-          exchange.close();
+          Exchanges.respond(exchange, 301, "");
         });
     answers.put("DELETE /v1/kv/a/b", new Recorded(200, "true"));
     assertEquals(1, run("kv", "put", "a//b", "x"));

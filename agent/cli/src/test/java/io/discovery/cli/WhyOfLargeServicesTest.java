@@ -9,6 +9,7 @@ import io.discovery.api.model.ExplanationJson.Instance;
 import io.discovery.api.model.ExplanationJson.Step;
 import io.discovery.api.model.LastChangeJson;
 import io.discovery.command.FakeAgent;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -40,9 +41,7 @@ class WhyOfLargeServicesTest extends FakeAgent {
             explains
                 ? new ExplanationJson("web", "", true, "", List.of(), instances)
                 : new LastChangeJson("", "", "a commit"));
-    exchange.sendResponseHeaders(explains || target.contains("node=n0&") ? 200 : 404, body.length);
-    exchange.getResponseBody().write(body);
-    exchange.close();
+    Exchanges.respond(exchange, explains || target.contains("node=n0&") ? 200 : 404, body);
   }
 
   private String why(String option) {

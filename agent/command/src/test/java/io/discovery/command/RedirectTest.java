@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,8 +25,7 @@ class RedirectTest extends FakeAgent {
     } else {
       exchange.getResponseHeaders().set("Location", location);
     }
-    exchange.sendResponseHeaders(location == null ? 200 : 307, -1);
-    exchange.close();
+    Exchanges.respond(exchange, location == null ? 200 : 307, "");
   }
 
   private static void get(String address, String token, String location) {

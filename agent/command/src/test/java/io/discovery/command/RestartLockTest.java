@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,11 +34,7 @@ class RestartLockTest extends FakeAgent {
           case "/v1/kv/discovery/restart" -> key(id, exchange);
           default -> servers();
         };
-    byte[] body = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-    try (exchange) {
-      exchange.sendResponseHeaders(200, body.length);
-      exchange.getResponseBody().write(body);
-    }
+    Exchanges.respond(exchange, 200, json.replace('\'', '"'));
   }
 
   private String release(String session) {

@@ -8,6 +8,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.document.secret.Headers;
 import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
+import io.discovery.fixtures.LogLines;
 import io.discovery.freeports.Ports;
 import io.discovery.localstate.CheckOutput;
 import io.discovery.localstate.definition.CheckDefinition;
@@ -23,9 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -266,18 +265,13 @@ class NetworkChecksTest {
             .connectHandler(socket -> socket.handler(_ -> socket.write("nonsense\r\n\r\n")))
             .listen(0, "127.0.0.1")
             .await(50, TimeUnit.SECONDS);
-    List<String> logged = new CopyOnWriteArrayList<>();
-    Logger library = Logger.getLogger("io.vertx.core.net.impl.ConnectionBase");
-    library.setFilter(event -> logged.add(event.getMessage()));
-    try {
+    try (LogLines log = new LogLines("io.vertx.core.net.impl.ConnectionBase")) {
       String url = "http://127.0.0.1:" + other.actualPort() + "/";
       assertEquals(
           CheckResult.critical("Get \"" + url + "\": invalid version format: NONSENSE"),
           run.of(get(url)));
-    } finally {
-      library.setFilter(null);
+      assertEquals(List.of(), log.lines());
     }
-    assertEquals(List.of(), logged);
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.fixtures.LogLines;
 import io.discovery.raft.Message;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Request;
@@ -31,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -238,18 +238,11 @@ class ProtectedPortTest extends PortFixture {
   @Test
   void anAgentLogsWhyItRefusesTheCertificateOfAServer() throws Exception {
     Tls tls = Tls.read("member", settings(authority.issue("member.test"), "other.test"));
-    BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-    Logger log = Logger.getLogger("io.discovery.rpc");
-    log.setFilter(each -> lines.add(each.getMessage()));
-    try {
+    try (LogLines log = new LogLines("io.discovery.rpc")) {
       assertThrows(ExecutionException.class, () -> submit(IMPOSTOR, tls));
-    } finally {
-      log.setFilter(null);
+      String expected = ".*:" + port + ": TLS has failed: .*other.test.*";
+      assertTrue(log.lines().stream().anyMatch(it -> it.matches(expected)), log.lines()::toString);
     }
-    assertTrue(
-        lines.stream()
-            .anyMatch(it -> it.matches(".*:" + port + ": TLS has failed: .*other.test.*")),
-        lines.toString());
   }
 
   @ParameterizedTest

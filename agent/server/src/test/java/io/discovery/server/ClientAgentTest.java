@@ -24,6 +24,7 @@ import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.fixtures.Await;
+import io.discovery.fixtures.LogLines;
 import io.discovery.tls.TestAuthority;
 import io.discovery.tls.Tls;
 import java.nio.charset.StandardCharsets;
@@ -39,10 +40,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.ConsoleHandler;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -81,25 +78,15 @@ class ClientAgentTest {
 
   @Test
   void anAgentThatReachesNoServerAfterItsStartLogsItOnce() throws Exception {
-    Logger log = Logger.getLogger("io.discovery.remote");
-    List<String> logged = new CopyOnWriteArrayList<>();
-    Handler listener =
-        new ConsoleHandler() {
-          @Override
-          public void publish(LogRecord line) {
-            logged.add(line.getMessage());
-          }
-        };
-    log.addHandler(listener);
-    try (Fleet fleet = new Fleet(root, 3, 3);
+    try (LogLines log = new LogLines("io.discovery.remote");
+        Fleet fleet = new Fleet(root, 3, 3);
         Client _ = new Client(fleet, "one")) {
+      List<String> logged = log.lines();
       fleet.await("a warning is logged", () -> !logged.isEmpty());
       assertTrue(logged.getFirst().contains(fleet.addresses.toString()), logged.toString());
       fleet.startAll();
       fleet.await("a server is found", () -> logged.size() > 1);
       assertTrue(logged.get(1).startsWith("server reached"), logged.toString());
-    } finally {
-      log.removeHandler(listener);
     }
   }
 

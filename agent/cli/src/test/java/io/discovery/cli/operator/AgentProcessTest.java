@@ -1,7 +1,6 @@
 package io.discovery.cli.operator;
 
 import static io.discovery.fixtures.Texts.assertContains;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,10 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -67,16 +64,11 @@ class AgentProcessTest {
   @Test
   void anAgentIsFoundAtAnotherPortOfItsProcess() throws IOException {
     HttpServer otherPort =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    otherPort.createContext(
-        "/v1/agent/self",
-        exchange -> {
-          exchange.sendResponseHeaders(200, 0);
-          try (OutputStream body = exchange.getResponseBody()) {
-            body.write("{\"Stats\": {\"runtime\": {\"started\": \"today\"}}}".getBytes(UTF_8));
-          }
-        });
-    otherPort.start();
+        Exchanges.serve(
+            "/v1/agent/self",
+            exchange ->
+                Exchanges.respond(
+                    exchange, 200, "{\"Stats\": {\"runtime\": {\"started\": \"today\"}}}"));
     try {
       ApiClient client = new ApiClient("127.0.0.1:1", "", "", /* stale= */ false, null);
       AgentProcess agent = new AgentProcess(client, "discovery", systemd("active", "server"));

@@ -15,10 +15,8 @@ import io.discovery.config.AgentOptions;
 import io.discovery.config.keys.CoreKeys;
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.document.Diagnosis;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,17 +77,13 @@ class AgentAnswersTest {
   @BeforeEach
   void start(@TempDir Path root) throws IOException {
     host = new FakeMachine(root);
-    server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          String answer = answers.get(exchange.getRequestURI().getPath());
-          byte[] body = String.valueOf(answer).getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(answer == null ? otherwise : 200, body.length);
-          exchange.getResponseBody().write(body);
-          exchange.close();
-        });
-    server.start();
+    server =
+        Exchanges.serve(
+            "/",
+            exchange -> {
+              String answer = answers.get(exchange.getRequestURI().getPath());
+              Exchanges.respond(exchange, answer == null ? otherwise : 200, String.valueOf(answer));
+            });
   }
 
   @AfterEach
@@ -130,11 +124,8 @@ class AgentAnswersTest {
         SELF,
         exchange -> {
           boolean own = "local".equals(exchange.getRequestHeaders().getFirst("X-Consul-Token"));
-          byte[] body = OLDER.replace("0.2.0", "0.3.0").getBytes(StandardCharsets.UTF_8);
           exchange.getResponseHeaders().add("X-Discovery-Refusal", "token-unchecked");
-          exchange.sendResponseHeaders(own ? 200 : 500, body.length);
-          exchange.getResponseBody().write(body);
-          exchange.close();
+          Exchanges.respond(exchange, own ? 200 : 500, OLDER.replace("0.2.0", "0.3.0"));
         });
     assertFinding(agent(), PROBLEM, "gets no answer from any server", "majority");
   }

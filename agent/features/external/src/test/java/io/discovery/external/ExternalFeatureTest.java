@@ -14,10 +14,10 @@ import io.discovery.command.VerbRun;
 import io.discovery.external.part.ExternalCommands;
 import io.discovery.external.part.ExternalState;
 import io.discovery.fixtures.Await;
+import io.discovery.fixtures.Exchanges;
 import io.discovery.telemetry.log.Logging;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -102,15 +102,12 @@ class ExternalFeatureTest {
   void theRunnerReportsEachChangeOfACheck_whoseSecretsNoClientReads() throws IOException {
     AtomicInteger status = new AtomicInteger(204);
     HttpServer target =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    target.createContext(
-        "/",
-        exchange -> {
-          boolean known = "s3cr3t".equals(exchange.getRequestHeaders().getFirst("Key"));
-          exchange.sendResponseHeaders(known ? status.get() : 403, -1);
-          exchange.close();
-        });
-    target.start();
+        Exchanges.serve(
+            "/",
+            exchange -> {
+              boolean known = "s3cr3t".equals(exchange.getRequestHeaders().getFirst("Key"));
+              Exchanges.respond(exchange, known ? status.get() : 403, "");
+            });
     try {
       String check =
           "'http': 'http://127.0.0.1:%s/', 'header': {'Key': ['s3cr3t']}, 'interval': '1s'"

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.discovery.document.secret.Secret;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -102,7 +103,6 @@ class RedirectTest {
     }
     exchange.getResponseHeaders().set("WWW-Authenticate", challenges);
     exchange.getResponseHeaders().set("Location", movedTo + "/new/info/refs");
-    exchange.sendResponseHeaders(status, -1);
-    exchange.close();
+    Exchanges.respond(exchange, status, "");
   }
 }

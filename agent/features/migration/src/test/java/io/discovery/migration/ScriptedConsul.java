@@ -5,11 +5,9 @@ import static io.discovery.api.Responses.assertStatus;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.discovery.api.RunningApi;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,9 +31,7 @@ public final class ScriptedConsul implements AutoCloseable {
     answer("/v1/acl/policies", 401, "ACL support disabled");
     answer("/v1/query", 200, "[]");
     answer("/v1/connect/intentions", 404, "");
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::respond);
-    server.start();
+    server = Exchanges.serve("/", this::respond);
   }
 
   public String address() {
@@ -73,12 +69,7 @@ public final class ScriptedConsul implements AutoCloseable {
     answer.headers().forEach(exchange.getResponseHeaders()::add);
     // On a reused connection, this server's separate writes would wait for a delayed ACK.
     exchange.getResponseHeaders().add("Connection", "close");
-    byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
-    try (exchange) {
-      exchange.getRequestBody().readAllBytes();
-      exchange.sendResponseHeaders(answer.status(), body.length == 0 ? -1 : body.length);
-      exchange.getResponseBody().write(body);
-    }
+    Exchanges.respond(exchange, answer.status(), answer.body());
   }
 
   private Answer fromState(String target) {

@@ -13,6 +13,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.command.FakeAgent;
 import io.discovery.command.RootCommand;
+import io.discovery.fixtures.Exchanges;
 import io.discovery.snapshots.archive.ArchiveWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -58,9 +59,7 @@ class SnapshotVerbsTest extends FakeAgent {
     boolean get = exchange.getRequestMethod().equals("GET");
     byte[] body = status != 200 ? "disk is full".getBytes(StandardCharsets.UTF_8) : archive;
     byte[] sent = get || status != 200 ? body : new byte[0];
-    exchange.sendResponseHeaders(status, sent.length == 0 ? -1 : sent.length);
-    exchange.getResponseBody().write(sent);
-    exchange.close();
+    Exchanges.respond(exchange, status, sent);
   }
 
   private int run(String... args) {

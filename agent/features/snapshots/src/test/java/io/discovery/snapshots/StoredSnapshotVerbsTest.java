@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
 import io.discovery.command.RootCommand;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;
@@ -46,10 +46,7 @@ class StoredSnapshotVerbsTest extends FakeAgent {
   protected void answer(HttpExchange exchange) throws IOException {
     asked = exchange.getRequestMethod() + " " + exchange.getRequestURI();
     exchange.getRequestBody().readAllBytes();
-    byte[] body = answer.getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
-    exchange.getResponseBody().write(body);
-    exchange.close();
+    Exchanges.respond(exchange, status, answer);
   }
 
   private int run(String group, String verb, String... rest) {

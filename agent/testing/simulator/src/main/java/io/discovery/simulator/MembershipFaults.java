@@ -4,6 +4,7 @@ import io.discovery.raft.MemberChange;
 import io.discovery.world.RandomSource;
 import io.discovery.world.World;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** The {@link ScriptedFaults} that occur during a change of members. */
 final class MembershipFaults {
@@ -15,19 +16,21 @@ final class MembershipFaults {
   private final Partitions partitions;
   private final World world;
   private final RandomSource random;
-  private boolean stopped;
 
-  MembershipFaults(Cluster cluster, List<Client> clients, Partitions partitions) {
+  /** Schedules a fault after so many ns, unless the faults have ended by then. */
+  private final BiConsumer<Long, Runnable> later;
+
+  MembershipFaults(
+      Cluster cluster,
+      List<Client> clients,
+      Partitions partitions,
+      BiConsumer<Long, Runnable> later) {
+    this.later = later;
     this.cluster = cluster;
     this.clients = clients;
     this.partitions = partitions;
     world = cluster.world;
     random = world.random();
-  }
-
-  /** Cancels the remaining faults. */
-  void stop() {
-    stopped = true;
   }
 
   /**
@@ -42,7 +45,7 @@ final class MembershipFaults {
     if (random.nextBoolean()) {
       partitions.isolate(leader, takes);
     } else {
-      later(random.between(0, 3 * MILLI), () -> partitions.isolate(leader, takes));
+      later.accept(random.between(0, 3 * MILLI), () -> partitions.isolate(leader, takes));
     }
     leader.endpoint.change(new MemberChange.Remove(leader.id()));
     return takes;
@@ -81,7 +84,7 @@ final class MembershipFaults {
       }
       paused.endpoint.change(new MemberChange.Remove(successor.id()));
     } else if (world.now() < until) {
-      later(MILLI, () -> awaitSuccessor(paused, others, until));
+      later.accept(MILLI, () -> awaitSuccessor(paused, others, until));
     }
   }
 
@@ -99,9 +102,9 @@ final class MembershipFaults {
     cluster.pauseOperator(takes);
     clients.forEach(each -> each.behave(Client.Workload.SLEEP, leader.slot, 2 * ELECTION));
     leader.endpoint.change(new MemberChange.Remove(learner.id()));
-    later(
+    later.accept(
         ELECTION / 4, () -> leader.endpoint.change(new MemberChange.Add(learner.id(), "", false)));
-    later(
+    later.accept(
         ELECTION,
         () -> {
           partitions.isolate(others.getLast(), ELECTION / 2);
@@ -116,21 +119,11 @@ final class MembershipFaults {
       leader.tear();
       partitions.isolate(learner, 4 * ELECTION);
     } else if (world.now() < until) {
-      later(MILLI, () -> awaitPromotion(leader, learner, until));
+      later.accept(MILLI, () -> awaitPromotion(leader, learner, until));
     }
   }
 
   private void log(String what) {
     world.log(() -> "scripted faults: " + what);
-  }
-
-  private void later(long nanos, Runnable what) {
-    world.after(
-        nanos,
-        () -> {
-          if (!stopped) {
-            what.run();
-          }
-        });
   }
 }

@@ -55,7 +55,7 @@ final class ScriptedFaults {
     this.partitions = partitions;
     world = cluster.world;
     random = world.random();
-    changes = new MembershipFaults(cluster, clients, partitions);
+    changes = new MembershipFaults(cluster, clients, partitions, this::later);
   }
 
   /** Starts a random sequence. Returns how long it takes, ns; 0 if it is not possible now. */
@@ -110,7 +110,6 @@ final class ScriptedFaults {
   /** Cancels the remaining faults of all sequences. */
   void stop() {
     stopped = true;
-    changes.stop();
   }
 
   /** Half of the clients read from one server; the others write through another one. */

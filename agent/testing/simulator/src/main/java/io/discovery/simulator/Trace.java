@@ -72,25 +72,7 @@ final class Trace {
                       m.offset(),
                       m.bytes().length,
                       last(m.last()));
-          case Message.PreVote m -> "PreVote log=%d/%d".formatted(m.lastIndex(), m.lastTerm());
-          case Message.PreVoteReply m -> "PreVoteReply " + m.granted() + cut(m.tailCut());
-          case Message.Vote m ->
-              "Vote log=%d/%d%s"
-                  .formatted(m.lastIndex(), m.lastTerm(), m.transfer() ? " transfer" : "");
-          case Message.VoteReply m -> "VoteReply " + m.granted() + cut(m.tailCut());
-          case Message.Appended m -> "Appended match=" + m.match();
-          case Message.AppendRefused m ->
-              "AppendRefused after=%d hint=%d/%d"
-                  .formatted(m.prevIndex(), m.hintIndex(), m.hintTerm());
-          case Message.Heartbeat m ->
-              "Heartbeat commit=%d round=%d".formatted(m.commit(), m.round());
-          case Message.HeartbeatReply m -> "HeartbeatReply round=" + m.round();
-          case Message.SnapshotReply m -> "SnapshotReply %d at %d".formatted(m.index(), m.offset());
-          case Message.Outdated _ -> "Outdated";
-          case Message.ReadIndex m -> "ReadIndex ticket=%d %s".formatted(m.ticket(), m.guarantee());
-          case Message.ReadIndexReply m ->
-              "ReadIndexReply ticket=%d index=%d".formatted(m.ticket(), m.index());
-          case Message.TimeoutNow _ -> "TimeoutNow";
+          default -> message.toString().replaceFirst("from=.*?, term=\\d+(, )?", "");
         };
     return "%s>%s t%d %s".formatted(of(message.from()), of(message.to()), message.term(), what);
   }
