@@ -2,7 +2,6 @@ package io.discovery.datacenters;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.api.RunningApi;
 import io.discovery.backend.LargeCatalog;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AccessControl;
@@ -18,13 +17,24 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a server reports to its client agents while it starts. */
 class ServerDatacentersTest {
-  private static final AccessConfig ACCESS = RunningApi.ACCESS;
+  private static final AccessConfig ACCESS =
+      new AccessConfig(
+          true,
+          Set.of(),
+          List.of(),
+          Set.of(),
+          Set.of(),
+          Set.of(),
+          AccessConfig.MAX_STALE,
+          new AccessConfig.Acl(false, true, false, false, "", Map.of(), false),
+          null);
 
   @Test
   void storedDatacentersAreListedBeforeTheStart(@TempDir Path data) throws IOException {
