@@ -16,7 +16,6 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.values.FeatureLevel;
-import io.discovery.external.part.ExternalCommands;
 import io.discovery.external.part.ExternalCommands.Assignment;
 import io.discovery.external.part.ExternalCommands.Finding;
 import java.util.List;

@@ -7,7 +7,6 @@ import static io.discovery.rolling.core.Pool.FIRST_PROOF;
 import static io.discovery.rolling.core.Pool.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.registry.MaxUnavailable;
 import io.discovery.rolling.core.LocalTurn.Outcome;

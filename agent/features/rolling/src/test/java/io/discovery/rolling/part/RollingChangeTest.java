@@ -13,7 +13,6 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
-import io.discovery.rolling.part.RollingCommands;
 import io.discovery.rolling.part.RollingCommands.Decision;
 import io.discovery.rolling.part.Turn.State;
 import java.util.Collections;
