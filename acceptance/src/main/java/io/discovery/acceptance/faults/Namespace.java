@@ -97,7 +97,7 @@ final class Namespace implements AutoCloseable {
   /** Returns a distribution whose command runs inside the namespace. */
   Distribution distribution() {
     Distribution inside = new Distribution(Distribution.directory(name));
-    TextFiles.directory(inside.launcher().getParent());
+    TextFiles.directory(inside.home().resolve("bin"));
     TextFiles.write(
         inside.launcher(),
         """

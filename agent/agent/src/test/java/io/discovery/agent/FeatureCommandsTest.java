@@ -44,8 +44,7 @@ class FeatureCommandsTest {
 
   private final History history = new History(PARTS);
 
-  private record Case(
-      PartCommand command, Requirement required, boolean ofServers, String action) {}
+  record Case(PartCommand command, Requirement required, boolean ofServers, String action) {}
 
   static Stream<Case> cases() {
     return Stream.of(
