@@ -31,13 +31,15 @@ public final class FleetChange {
     }
     FleetState state = withRoom(withoutExpired(at, node), at);
     MachineRecord record = state.of(node);
-    if (command instanceof FleetCommands.ReportPuppet report) {
-      record = withPuppet(record, report.status(), at.clusterTime());
-    } else if (command instanceof FleetCommands.ReportLookups report) {
-      long room = MAX_BYTES - state.bytes() + LookupHistory.bytes(record.lookups().all());
-      LookupHistory lookups =
-          record.lookups().plus(report, at.registry(), Math.max(room, RESERVED_BYTES));
-      record = new MachineRecord(at.clusterTime(), record.puppet(), record.applied(), lookups);
+    switch (command) {
+      case FleetCommands.ReportPuppet report ->
+          record = withPuppet(record, report.status(), at.clusterTime());
+      case FleetCommands.ReportLookups report -> {
+        long room = MAX_BYTES - state.bytes() + LookupHistory.bytes(record.lookups().all());
+        LookupHistory lookups =
+            record.lookups().plus(report, at.registry(), Math.max(room, RESERVED_BYTES));
+        record = new MachineRecord(at.clusterTime(), record.puppet(), record.applied(), lookups);
+      }
     }
     return ApplyResult.done(at.with(state.with(node, record)));
   }

@@ -15,17 +15,19 @@ final class FleetCodec {
 
   static FleetWire.Report encode(FleetCommands command) {
     var m = FleetWire.Report.newBuilder().setNode(command.node());
-    if (command instanceof FleetCommands.ReportPuppet c) {
-      m.setSentAt(c.sentAt()).setPuppet(wire(c.status()));
-      for (ResourceChange each : c.resources()) {
-        m.addResources(
-            FleetWire.Resource.newBuilder()
-                .setName(each.name())
-                .setPath(each.path())
-                .setEffect(each.effect().name()));
+    switch (command) {
+      case FleetCommands.ReportPuppet c -> {
+        m.setSentAt(c.sentAt()).setPuppet(wire(c.status()));
+        for (ResourceChange each : c.resources()) {
+          m.addResources(
+              FleetWire.Resource.newBuilder()
+                  .setName(each.name())
+                  .setPath(each.path())
+                  .setEffect(each.effect().name()));
+        }
       }
-    } else if (command instanceof FleetCommands.ReportLookups c) {
-      m.setSentAt(c.sentAt()).setLookups(wire(c.lookups()).setIncomplete(c.incomplete()));
+      case FleetCommands.ReportLookups c ->
+          m.setSentAt(c.sentAt()).setLookups(wire(c.lookups()).setIncomplete(c.incomplete()));
     }
     return m.build();
   }
