@@ -39,9 +39,25 @@ class LoadedClassesTest {
   /** Of a feature that is not used: its keys, routes and metrics, and their handlers. */
   private static final int MOST_OF_A_FEATURE = 35;
 
-  /** Features that every agent takes part in have their own limits. */
+  /** Features that run on every server, or whose replicated state it must be able to read. */
   private static final Map<String, Integer> MOST_OF_USED_FEATURES =
-      Map.of("external", 70, "rolling", 90, "snapshots", 90, "timeline", 140, "web", 50);
+      Map.of(
+          "external",
+          105,
+          "fleet",
+          60,
+          "git",
+          50,
+          "notify",
+          70,
+          "rolling",
+          165,
+          "snapshots",
+          90,
+          "timeline",
+          140,
+          "web",
+          50);
 
   private static final String FEATURES =
       "datacenters doctor expected external fleet git inventory jgit migration notify queries"
