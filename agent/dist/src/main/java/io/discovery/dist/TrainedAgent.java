@@ -140,10 +140,6 @@ final class TrainedAgent implements AutoCloseable {
     return dnsPort;
   }
 
-  long pid() {
-    return process.pid();
-  }
-
   /** The client agent of this server, if the caches are recorded. */
   TrainedClientAgent clientAgent() {
     return clientAgent;

@@ -16,8 +16,12 @@ import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.catalog.codec.StateStream;
 import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.raft.Message;
+import io.discovery.raft.Status;
+import io.discovery.raft.Timing;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.raft.log.ServerIdentity;
+import io.discovery.raft.persistent.Configuration;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.consensus.InitialState;
@@ -60,7 +64,12 @@ class RestoreThroughTheLogTest {
             (_, _, _) -> fail("forwarded"),
             StateSizeLimit.NONE,
             Applier.STANDARD);
-    InitialState sole = InitialState.sole(new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()));
+    InitialState sole =
+        new InitialState(
+            new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()),
+            self -> Configuration.of(List.of(self)),
+            Timing.DEFAULT,
+            0);
     InitialState initial =
         new InitialState(sole.ifNew(), sole.initial(), sole.timing(), FeatureLevel.SUPPORTED);
     var _ =
@@ -70,7 +79,17 @@ class RestoreThroughTheLogTest {
                     DataDirectory.take(directory),
                     initial,
                     machine,
-                    Transport.NONE,
+                    new Transport() {
+                      @Override
+                      public void send(List<Message> messages) {
+                        // There is no receiver.
+                      }
+
+                      @Override
+                      public void statusChanged(Status status) {
+                        // There is no connection to change.
+                      }
+                    },
                     why -> fail("stopped: " + why)));
     return catalog;
   }

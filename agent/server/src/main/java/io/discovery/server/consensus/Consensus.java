@@ -22,7 +22,6 @@ import io.discovery.telemetry.metrics.DurationHistogram;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,25 +88,6 @@ public final class Consensus<R> implements AutoCloseable {
     raft =
         new RaftThread<>(
             core, writer, pendingWrites, stateMachine, transport, inputQueue, this::now, observer);
-  }
-
-  /**
-   * Opens the log of the only server of a cluster and takes the directory itself. Otherwise like
-   * {@link #open(DataDirectory, InitialState, StateMachine, Transport, Consumer)}.
-   */
-  public static <R> Consensus<R> open(
-      Path dataDirectory,
-      ServerIdentity ifNew,
-      StateMachine<R> stateMachine,
-      Consumer<String> fatal)
-      throws IOException {
-    DataDirectory directory = DataDirectory.take(dataDirectory);
-    try {
-      return open(directory, InitialState.sole(ifNew), stateMachine, Transport.NONE, fatal);
-    } catch (IOException | RuntimeException e) {
-      directory.close();
-      throw e;
-    }
   }
 
   /**

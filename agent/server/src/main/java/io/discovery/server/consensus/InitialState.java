@@ -7,7 +7,6 @@ import io.discovery.raft.Timing;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.raft.persistent.Configuration;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -23,11 +22,6 @@ import java.util.function.Function;
  */
 public record InitialState(
     ServerIdentity ifNew, Function<UUID, Configuration> initial, Timing timing, int features) {
-  /** Returns the initial state of the only server of a cluster. */
-  public static InitialState sole(ServerIdentity ifNew) {
-    return new InitialState(ifNew, self -> Configuration.of(List.of(self)), Timing.DEFAULT, 0);
-  }
-
   Settings settings(UUID self) {
     long seed = new SecureRandom().nextLong(Long.MAX_VALUE);
     return new Settings(

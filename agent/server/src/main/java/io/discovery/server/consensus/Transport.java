@@ -11,20 +11,6 @@ import java.util.List;
  * must not block.
  */
 public interface Transport {
-  /** For a cluster of one server. */
-  Transport NONE =
-      new Transport() {
-        @Override
-        public void send(List<Message> messages) {
-          // There is no receiver.
-        }
-
-        @Override
-        public void statusChanged(Status status) {
-          // There is no connection to change.
-        }
-      };
-
   /** Sends messages, in this order for each receiver. Any message may be lost. */
   void send(List<Message> messages);
 

@@ -35,7 +35,7 @@ class ConsensusTest {
   }
 
   private Consensus<String> open(WordStateMachine words) throws IOException {
-    return Consensus.open(directory, newIdentity(), words, why -> fail("stopped: " + why));
+    return SoleServer.open(directory, newIdentity(), words, why -> fail("stopped: " + why));
   }
 
   private static CompletionStage<ProposalResult<String>> propose(
@@ -182,7 +182,7 @@ class ConsensusTest {
   void anEntryThatCannotBeAppliedStopsTheServer() throws IOException {
     CompletableFuture<String> stopped = new CompletableFuture<>();
     Consensus<String> consensus =
-        Consensus.open(directory, newIdentity(), new WordStateMachine(), stopped::complete);
+        SoleServer.open(directory, newIdentity(), new WordStateMachine(), stopped::complete);
     assertInstanceOf(Outcome.Indeterminate.class, failure(propose(consensus, "unknown")));
     assertTrue(Await.result(stopped).contains("a command of a newer version"));
     consensus.close();

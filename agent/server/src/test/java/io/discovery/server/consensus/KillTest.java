@@ -74,7 +74,7 @@ class KillTest {
   private void check(Map<Long, String> acknowledged) throws IOException {
     WordStateMachine words = new WordStateMachine();
     ServerIdentity unused = new ServerIdentity(UUID.randomUUID(), UUID.randomUUID());
-    try (Consensus<String> _ = Consensus.open(directory, unused, words, _ -> {})) {
+    try (Consensus<String> _ = SoleServer.open(directory, unused, words, _ -> {})) {
       acknowledged.forEach(
           (index, word) -> assertEquals(word, words.published.get(index), "index " + index));
     }

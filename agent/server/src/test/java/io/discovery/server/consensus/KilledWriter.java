@@ -16,7 +16,7 @@ final class KilledWriter {
   /** Arguments: the data directory, and a word that identifies this run. */
   public static void main(String[] args) throws Exception {
     Consensus<String> consensus =
-        Consensus.open(
+        SoleServer.open(
             Path.of(args[0]),
             new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()),
             new WordStateMachine(),

@@ -12,7 +12,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
-import io.discovery.server.consensus.Consensus;
+import io.discovery.server.consensus.SoleServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +60,7 @@ class ObserversTest {
                 new RecordingApplier(Snapshot.EMPTY.parts(), applied, () -> 1, () -> true))) {
       applied.readBy(observer);
       var _ =
-          catalog.start(machine -> Consensus.open(directory, identity, machine, why -> fail(why)));
+          catalog.start(machine -> SoleServer.open(directory, identity, machine, why -> fail(why)));
       var _ = catalog.caughtUp().toCompletableFuture().join();
       assertTrue(hangs.join());
 

@@ -11,7 +11,7 @@ import io.discovery.raft.RaftCore;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.runtime.Scheduler;
-import io.discovery.server.consensus.Consensus;
+import io.discovery.server.consensus.SoleServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -30,7 +30,7 @@ class RefusedCommandsTest {
     var _ =
         catalog.start(
             machine ->
-                Consensus.open(
+                SoleServer.open(
                     directory,
                     new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()),
                     machine,

@@ -15,7 +15,7 @@ import io.discovery.catalog.values.Versioned;
 import io.discovery.fixtures.Await;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.runtime.Scheduler;
-import io.discovery.server.consensus.Consensus;
+import io.discovery.server.consensus.SoleServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +57,7 @@ class SessionKeeperTest {
     var _ =
         catalog.start(
             machine ->
-                Consensus.open(directory, IDENTITY, machine, why -> fail("stopped: " + why)));
+                SoleServer.open(directory, IDENTITY, machine, why -> fail("stopped: " + why)));
     keeper.start();
     submit(
         new Command.Register(
@@ -125,7 +125,7 @@ class SessionKeeperTest {
     var _ =
         catalog.start(
             machine ->
-                Consensus.open(directory, IDENTITY, machine, why -> fail("stopped: " + why)));
+                SoleServer.open(directory, IDENTITY, machine, why -> fail("stopped: " + why)));
     assertTrue(catalog.published().snapshot().sessions().get("s").isPresent());
     keeper.start();
     awaitEnd("s");

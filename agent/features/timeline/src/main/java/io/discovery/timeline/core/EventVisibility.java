@@ -39,11 +39,6 @@ public final class EventVisibility {
     acls = reader.allows(Requirement.read(Resource.ACL, ""));
   }
 
-  /** For a reader that has asked no particular agent. */
-  public EventVisibility(Permissions reader, boolean keyList) {
-    this(reader, keyList, "");
-  }
-
   /**
    * What the reader lacks to see all events of a selection. It does not depend on the events, so it
    * tells nothing about them.

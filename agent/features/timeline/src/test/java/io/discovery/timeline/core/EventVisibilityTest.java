@@ -27,7 +27,7 @@ class EventVisibilityTest {
           false);
 
   private static @Nullable Event seen(Permissions reader, Event.Builder event) {
-    return new EventVisibility(reader, false).of(event.build());
+    return new EventVisibility(reader, false, "").of(event.build());
   }
 
   private static Stream<Event.Builder> allKinds() {
@@ -66,7 +66,7 @@ class EventVisibilityTest {
     Event.Builder event = Event.of(EventKind.KEY_WRITTEN).subject("a").actor("certificate ci");
     assertEquals(event.build(), seen(TEAM, event.token("deploy")));
     assertNull(seen(Permissions.BuiltIn.PUBLIC, event));
-    assertNull(new EventVisibility(TEAM, /* keyList= */ true).of(event.build()));
+    assertNull(new EventVisibility(TEAM, /* keyList= */ true, "").of(event.build()));
   }
 
   @Test

@@ -62,7 +62,7 @@ class CheckOutputReadersTest {
                   it ->
                       it.checks().containsKey("c")
                           && (!needsService || it.services().containsKey("web")));
-      EventVisibility visibility = new EventVisibility(reader, false);
+      EventVisibility visibility = new EventVisibility(reader, false, "");
       assertEquals(
           inCatalog,
           events.stream().anyMatch(it -> String.valueOf(visibility.of(it)).contains("canary")),
