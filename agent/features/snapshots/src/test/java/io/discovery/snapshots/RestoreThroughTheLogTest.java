@@ -64,14 +64,12 @@ class RestoreThroughTheLogTest {
             (_, _, _) -> fail("forwarded"),
             StateSizeLimit.NONE,
             Applier.STANDARD);
-    InitialState sole =
+    InitialState initial =
         new InitialState(
             new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()),
             self -> Configuration.of(List.of(self)),
             Timing.DEFAULT,
-            0);
-    InitialState initial =
-        new InitialState(sole.ifNew(), sole.initial(), sole.timing(), FeatureLevel.SUPPORTED);
+            FeatureLevel.SUPPORTED);
     var _ =
         catalog.start(
             machine ->
