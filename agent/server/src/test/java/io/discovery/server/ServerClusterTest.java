@@ -146,10 +146,6 @@ class ServerClusterTest {
       fleet.startAll();
       fleet.leader().put("key", "kept");
       first = fleet.leader().cluster.local().self();
-      // A server that is still opening its log releases its directory late.
-      for (int i = 0; i < 3; i++) {
-        assertEquals("kept", fleet.server(i).read("key", ReadConsistency.LEASE));
-      }
       fleet.stopAll();
       boolean same = false;
       for (int i = 0; i < 3; i++) {

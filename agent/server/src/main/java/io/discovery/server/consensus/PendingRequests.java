@@ -18,8 +18,9 @@ final class PendingRequests<R> {
   private final Map<Long, RaftInputQueue.Request<R>> waiting = new HashMap<>();
   private long nextId;
 
-  boolean isEmpty() {
-    return waiting.isEmpty();
+  /** Returns whether no write and no change of members waits. */
+  boolean hasOnlyReads() {
+    return waiting.values().stream().allMatch(each -> each instanceof RaftInputQueue.Request.Read);
   }
 
   /**

@@ -178,7 +178,11 @@ final class RaftThread<R> {
       closing = taken.closing();
       handle(taken.inputs(), requestInputs);
       applyLag.update(clock.getAsLong(), applied, Math.max(knownCommit, core.commitIndex()));
-      stopped = closing && requests.isEmpty();
+      // A read may wait for entries that no other server will send any more.
+      if (closing && requests.hasOnlyReads()) {
+        stopped = true;
+        requests.failAll(new Outcome.NotLeader(null));
+      }
     } catch (UnsupportedFeatureLevel e) {
       observer.failed(e);
       fail(String.valueOf(e.getMessage()));

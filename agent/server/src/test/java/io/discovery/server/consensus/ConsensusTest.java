@@ -8,15 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.discovery.fixtures.Await;
+import io.discovery.raft.Message;
 import io.discovery.raft.Outcome;
+import io.discovery.raft.ReadConsistency;
+import io.discovery.raft.Status;
+import io.discovery.raft.Timing;
+import io.discovery.raft.log.DataDirectory;
 import io.discovery.raft.log.LogCorruption;
 import io.discovery.raft.log.ServerIdentity;
+import io.discovery.raft.persistent.Configuration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -156,6 +163,44 @@ class ConsensusTest {
       assertContains(e.getMessage(), "is in use by");
     }
     open(new WordStateMachine()).close();
+  }
+
+  /** The leader has named an index, and stops before it sends the entries. */
+  @Test
+  void closeEndsAReadOfAFollowerThatIsBehind() throws IOException {
+    ServerIdentity identity = newIdentity();
+    UUID self = identity.server();
+    UUID leader = UUID.randomUUID();
+    CompletableFuture<Long> ticket = new CompletableFuture<>();
+    Transport transport =
+        new Transport() {
+          @Override
+          public void send(List<Message> messages) {
+            for (Message each : messages) {
+              if (each instanceof Message.ReadIndex asked) {
+                ticket.complete(asked.ticket());
+              }
+            }
+          }
+
+          @Override
+          public void statusChanged(Status status) {}
+        };
+    Timing patient = new Timing(600_000_000_000L, 1_000_000_000L);
+    InitialState initial =
+        new InitialState(identity, _ -> Configuration.of(List.of(self, leader)), patient, 0);
+    Consensus<String> follower =
+        Consensus.open(
+            DataDirectory.take(directory), initial, new WordStateMachine(), transport, _ -> {});
+    follower.received(new Message.Heartbeat(leader, self, 1, 0, 1));
+    Await.until("the leader is known", () -> leader.equals(follower.status().leader()));
+    var read = follower.read(ReadConsistency.LEASE);
+    follower.received(new Message.ReadIndexReply(leader, self, 1, Await.result(ticket), 9));
+
+    follower.close();
+
+    DataDirectory.take(directory).close();
+    assertEquals(Optional.of(new Outcome.NotLeader(null)), Await.result(read));
   }
 
   @Test
