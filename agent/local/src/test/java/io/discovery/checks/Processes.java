@@ -5,13 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the state of processes from {@code /proc}. */
 final class Processes {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private Processes() {}
 

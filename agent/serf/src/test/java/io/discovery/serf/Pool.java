@@ -38,8 +38,6 @@ public final class Pool implements AutoCloseable {
           3_000 * MILLI,
           2_000 * MILLI);
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
   private final Path directory;
   private final int port;
   private final Map<String, Gossip> members = new TreeMap<>();
