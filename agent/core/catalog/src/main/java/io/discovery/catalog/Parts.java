@@ -96,6 +96,11 @@ public record Parts(List<Slot<?>> all) {
     throw new IllegalStateException("no part has a state of " + state.getClass());
   }
 
+  /** The state of a server with these parts before the first entry. */
+  public Snapshot beginning() {
+    return Snapshot.EMPTY.with(map(Slot::emptied));
+  }
+
   /** Changes all states. */
   public Parts map(UnaryOperator<Slot<?>> change) {
     return new Parts(all.stream().map(change).toList());

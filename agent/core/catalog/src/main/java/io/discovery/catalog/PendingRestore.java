@@ -44,8 +44,7 @@ public record PendingRestore(
   private static final byte[] NO_TAIL = {};
 
   public static PendingRestore begin(String id, Parts parts) {
-    Snapshot empty = Snapshot.EMPTY.with(parts.map(Parts.Slot::emptied));
-    return new PendingRestore(id, 0, 0, initialDigest(id), NO_TAIL, 0, -1, empty);
+    return new PendingRestore(id, 0, 0, initialDigest(id), NO_TAIL, 0, -1, parts.beginning());
   }
 
   /** The digest before the first part. */

@@ -33,7 +33,7 @@ public final class History {
 
   /** The state after the entry that sets the feature level. */
   public static Snapshot beginning(int level, Part<?>... parts) {
-    return Apply.configured(Snapshot.EMPTY.with(Parts.of(List.of(parts))), 1, level);
+    return Apply.configured(Parts.of(List.of(parts)).beginning(), 1, level);
   }
 
   /** The state as another server reads it from a snapshot. */

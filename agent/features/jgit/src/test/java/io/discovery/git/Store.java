@@ -25,8 +25,7 @@ import java.util.concurrent.CompletionStage;
 /** The real state machine without a log. Its leader can fail at a chosen command. */
 final class Store implements CatalogAccess {
   volatile Snapshot state =
-      Apply.configured(
-          Snapshot.EMPTY.with(Parts.of(List.of(new GitPart()))), 1, FeatureLevel.SUPPORTED);
+      Apply.configured(Parts.of(List.of(new GitPart())).beginning(), 1, FeatureLevel.SUPPORTED);
 
   /** The leader fails at this command from now, counted from 1; 0: never. */
   int failsAt;

@@ -49,7 +49,7 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
 
   CatalogStateMachine(Applier applier, Publisher publisher) {
     this.applier = applier;
-    snapshot = Snapshot.EMPTY.with(applier.parts());
+    snapshot = applier.parts().beginning();
     this.publisher = publisher;
   }
 

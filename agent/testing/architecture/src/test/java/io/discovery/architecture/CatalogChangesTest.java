@@ -1,6 +1,7 @@
 package io.discovery.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
@@ -15,26 +16,28 @@ import org.junit.jupiter.api.Test;
  * several packages, so the compiler does not keep other modules from calling them.
  */
 class CatalogChangesTest {
-  private static final String OF_A_PART = "io\\.discovery\\.catalog\\.[a-z]+\\.";
+  /** The codecs of whole entries and snapshots, and of the results of transactions, are for all. */
+  private static final String INTERNAL =
+      "io\\.discovery\\.catalog\\.[a-z]+\\.((?!Command|Snapshot|Transaction)\\w+Codec.*|RegistryChange|SessionChange)";
 
   @Test
   void otherModulesGetAChangedSnapshotOnlyFromApply() {
     noClasses()
         .that()
-        .resideOutsideOfPackage(ModuleClasses.CATALOG)
+        .resideOutsideOfPackages(ModuleClasses.CATALOG, ModuleClasses.PARTS)
         .should()
         .callMethodWhere(describe("it is a step of Apply", call -> isStep(call.getTarget())))
         .check(ModuleClasses.CLASSES);
   }
 
   @Test
-  void otherModulesDoNotUseTheCodecsOrMutableChangesOfTheParts() {
+  void otherModulesDoNotUseTheCodecsOrMutableChangesOfTheCore() {
     noClasses()
         .that()
-        .resideOutsideOfPackage(ModuleClasses.CATALOG)
+        .resideOutsideOfPackages(ModuleClasses.CATALOG, ModuleClasses.PARTS)
         .should()
         .dependOnClassesThat()
-        .haveNameMatching(OF_A_PART + "(\\w+Codec.*|RegistryChange|SessionChange)")
+        .haveNameMatching(INTERNAL)
         .check(ModuleClasses.CLASSES);
   }
 
@@ -42,7 +45,7 @@ class CatalogChangesTest {
   void theStepsDoNotCallBackIntoApply() {
     noClasses()
         .that()
-        .resideInAPackage(ModuleClasses.CATALOG)
+        .resideInAnyPackage(ModuleClasses.CATALOG, ModuleClasses.PARTS)
         .and()
         .doNotBelongToAnyOf(Apply.class)
         .should()
@@ -59,7 +62,7 @@ class CatalogChangesTest {
     boolean isEntry =
         method.getOwner().isEquivalentTo(Apply.class) && method.getName().equals("apply");
     return !isEntry
-        && method.getOwner().getPackageName().startsWith(Apply.class.getPackageName())
+        && resideInAnyPackage(ModuleClasses.CATALOG, ModuleClasses.PARTS).test(method.getOwner())
         && method.getRawReturnType().isEquivalentTo(ApplyResult.class);
   }
 }

@@ -91,6 +91,7 @@ class DependencyTest {
         ModuleClasses.PARTS,
         ModuleClasses.CATALOG,
         ModuleClasses.ACL,
+        ModuleClasses.INVARIANT,
         "io.discovery.*.wire..",
         "io.discovery.document.shell");
   }

@@ -48,7 +48,7 @@ class MessageMatchingTest {
           "BootstrapReport.tried",
           "KnownPeers.isDuplicated",
           "Drains.isOurs",
-          "Turn.isDrain",
+          "Check.isDrainOfTurn",
           "SmtpReplies.refusesMessage",
           "CheckOutput.lacksBeginning",
           "Redirects.hostIn");

@@ -23,7 +23,7 @@ final class CheckedCatalog implements Applier {
   /** No simulated client takes a turn, but this part also follows the failures of nodes. */
   static final Parts PARTS = Parts.of(List.of(new RollingPart()));
 
-  static final Snapshot EMPTY = Snapshot.EMPTY.with(PARTS);
+  static final Snapshot EMPTY = PARTS.beginning();
 
   /** So few that a small state already has several parts. */
   private static final int PART_BYTES = 256;

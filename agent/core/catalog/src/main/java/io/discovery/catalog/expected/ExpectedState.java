@@ -99,8 +99,17 @@ public record ExpectedState(
     return onNode(absences, node);
   }
 
+  /** Stops at the first one, because a full record asks once for each absence that it ends. */
   public boolean hasDeclaredAbsence(String node) {
-    return absencesOn(node).stream().anyMatch(Absence::declared);
+    String folded = FoldedNames.fold(node);
+    Map.Entry<InstanceKey, Absence> each = absences.ceilingEntry(new InstanceKey(folded, ""));
+    while (each != null && each.getKey().node().equals(folded)) {
+      if (each.getValue().declared()) {
+        return true;
+      }
+      each = absences.higherEntry(each.getKey());
+    }
+    return false;
   }
 
   public List<Absence> absencesOf(String service) {
