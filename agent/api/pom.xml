@@ -58,6 +58,12 @@
       <dependencies>
         <dependency>
           <groupId>io.discovery</groupId>
+          <artifactId>discovery-catalog</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.discovery</groupId>
           <artifactId>discovery-serf</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

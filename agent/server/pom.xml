@@ -34,6 +34,12 @@
       <dependencies>
         <dependency>
           <groupId>io.discovery</groupId>
+          <artifactId>discovery-catalog</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.discovery</groupId>
           <artifactId>discovery-tls</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.catalog.values.Versioned;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,8 +61,7 @@ class ForwardedApiTest {
   @Test
   void aSessionBelongsToTheNodeWhoseAgentReceivedTheRequest() throws Exception {
     try (RunningApi server = new RunningApi()) {
-      Node other = new Node("other", "", "10.0.0.2", new TreeMap<>(), new TreeMap<>());
-      server.catalog.submit(new Command.Register(other, false, List.of(), List.of()));
+      server.catalog.submit(Samples.register("other", "10.0.0.2"));
       byte[] body = "{\"NodeChecks\": []}".getBytes(StandardCharsets.UTF_8);
       ForwardedRequest request =
           new ForwardedRequest("PUT", "/v1/session/create", List.of(), body, "other");

@@ -62,7 +62,7 @@ public final class MemoryCatalog implements CatalogAccess {
     }
   }
 
-  MemoryCatalog(String leader) {
+  public MemoryCatalog(String leader) {
     this.published =
         new PublishedState(Apply.configured(Snapshot.EMPTY, 0, FeatureLevel.SUPPORTED), 1, leader);
   }

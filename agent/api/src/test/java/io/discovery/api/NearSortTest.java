@@ -3,16 +3,13 @@ package io.discovery.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.api.http.NearSort;
-import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.apply.Apply;
-import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.gossip.coordinate.CoordinateSpace;
 import io.discovery.gossip.message.Coordinate;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,9 +28,7 @@ class NearSortTest {
   private static Registry registry() {
     Snapshot snapshot = Snapshot.EMPTY;
     for (String name : List.of("a", "b", "c", "arouter")) {
-      Node node = new Node(name, "", "10.0.0.1", new TreeMap<>(), new TreeMap<>());
-      Command command = new Command.Register(node, false, List.of(), List.of());
-      snapshot = Apply.apply(snapshot, snapshot.index() + 1, 0, command).next();
+      snapshot = Samples.after(snapshot, Samples.register(name, "10.0.0.1"));
     }
     return snapshot.registry();
   }

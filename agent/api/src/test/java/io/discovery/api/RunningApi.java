@@ -20,11 +20,11 @@ import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.backend.sessions.Renewals;
 import io.discovery.backend.sessions.SessionKeeper;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.registry.Weights;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.catalog.values.KnownDatacenter;
 import io.discovery.config.keys.HttpConfig;
@@ -369,17 +369,7 @@ public final class RunningApi implements AutoCloseable {
                 "serf_protocol_max", "5",
                 "serf_protocol_min", "1",
                 "version", "1.8.7"));
-    Service service =
-        new Service(
-            "consul",
-            "consul",
-            List.of(),
-            "",
-            28300,
-            new TreeMap<>(),
-            meta,
-            Weights.DEFAULT,
-            false);
+    Service service = Samples.withMeta(meta, Service.of("consul", "consul", 28300));
     Check alive =
         new Check(
             Check.SERF_HEALTH,

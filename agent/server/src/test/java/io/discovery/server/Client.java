@@ -5,9 +5,9 @@ import io.discovery.backend.forwarding.LocalAgentHandler;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.client.RemoteCatalog;
 import io.discovery.rpc.ContextExecutor;
@@ -18,7 +18,6 @@ import io.discovery.tls.Tls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -67,9 +66,7 @@ final class Client implements AutoCloseable {
 
   /** Registers an instance of web on this agent's node. */
   void register(int port) {
-    Node on = new Node(node, "", "10.0.0.1", new TreeMap<>(), new TreeMap<>());
-    Command command =
-        new Command.Register(on, false, List.of(Service.of("web", "web", port)), List.of());
+    Command command = Samples.register(node, "10.0.0.1", Service.of("web", "web", port));
     Object _ = Fleet.retry(() -> catalog.submit(command));
   }
 

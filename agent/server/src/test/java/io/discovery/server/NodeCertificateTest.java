@@ -13,6 +13,7 @@ import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.GossipKeys;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.QueryCommands;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclRule;
@@ -57,17 +58,7 @@ class NodeCertificateTest {
   }
 
   private static Session session(String id) {
-    return new Session(
-        id,
-        "",
-        OTHER,
-        List.of(),
-        List.of(),
-        List.of(),
-        Duration.ZERO,
-        Session.Behavior.RELEASE,
-        "",
-        Duration.ZERO);
+    return Samples.session(id, OTHER);
   }
 
   private static List<Command> forbidden() {

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
-import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
@@ -61,7 +61,7 @@ class OlderServerTest implements RpcHandler {
             false,
             List.of(Service.of("web", "web", port)),
             List.of());
-    return Apply.apply(state, state.index() + 1, 0, command).next();
+    return Samples.after(state, command);
   }
 
   @Test

@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.apply.Apply;
-import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.dns.DnsSettings;
 import io.discovery.freeports.Ports;
@@ -25,7 +23,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -63,10 +60,8 @@ class DnsServerTest {
   private void instances(int count) {
     for (int i = 0; i < count; i++) {
       String address = "10.0." + i / 250 + "." + (i % 250 + 1);
-      Node node = new Node("n" + i, "", address, new TreeMap<>(), new TreeMap<>());
-      Command command =
-          new Command.Register(node, false, List.of(Service.of("web", "web", 80)), List.of());
-      snapshot = Apply.apply(snapshot, snapshot.index() + 1, 0, command).next();
+      snapshot =
+          Samples.after(snapshot, Samples.register("n" + i, address, Service.of("web", "web", 80)));
     }
   }
 

@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.apply.Apply;
-import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.DnsResponder;
 import io.discovery.dns.DnsSettings;
@@ -24,7 +22,6 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -64,9 +61,7 @@ class ExternalNamesTest {
 
   /** Asks for a node with this address. */
   private CompletableFuture<byte[]> ask(String host) {
-    Node node = new Node("n", "", host, new TreeMap<>(), new TreeMap<>());
-    Command register = new Command.Register(node, false, List.of(), List.of());
-    Registry registry = Apply.apply(Snapshot.EMPTY, 1, 0, register).next().registry();
+    Registry registry = Samples.after(Snapshot.EMPTY, Samples.register("n", host)).registry();
     DnsResponder responder = new DnsResponder(SETTINGS, true);
     ByteBuffer query = ByteBuffer.wrap(Wire.query(7, "n.node.consul"));
     ByteBuffer out = ByteBuffer.allocate(DnsResponder.MAX_UDP);

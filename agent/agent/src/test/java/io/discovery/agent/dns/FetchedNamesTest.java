@@ -2,14 +2,13 @@ package io.discovery.agent.dns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Command;
 import io.discovery.catalog.QueryCommands;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QueryState;
-import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.values.FeatureLevel;
@@ -27,7 +26,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,10 +78,9 @@ class FetchedNamesTest {
   }
 
   private static Registry webAt(String address) {
-    Node node = new Node("n", "", address, new TreeMap<>(), new TreeMap<>());
-    Command web =
-        new Command.Register(node, false, List.of(Service.of("web", "web", 80)), List.of());
-    return Apply.apply(Snapshot.EMPTY, 1, 0, web).next().registry();
+    return Samples.after(
+            Snapshot.EMPTY, Samples.register("n", address, Service.of("web", "web", 80)))
+        .registry();
   }
 
   private DnsServer started(DnsCatalog catalog, InetSocketAddress... others) throws IOException {

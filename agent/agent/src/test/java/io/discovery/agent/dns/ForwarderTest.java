@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.apply.Apply;
-import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.dns.DnsSettings;
@@ -25,7 +23,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -59,10 +56,9 @@ class ForwarderTest {
 
   private DnsServer serverOf(String address, String domain, InetSocketAddress... others)
       throws IOException {
-    Node node = new Node("n", "", address, new TreeMap<>(), new TreeMap<>());
-    Command web =
-        new Command.Register(node, false, List.of(Service.of("web", "web", 80)), List.of());
-    Registry registry = Apply.apply(Snapshot.EMPTY, 1, 0, web).next().registry();
+    Registry registry =
+        Samples.after(Snapshot.EMPTY, Samples.register("n", address, Service.of("web", "web", 80)))
+            .registry();
     DnsServer server =
         new DnsServer(
             vertx,

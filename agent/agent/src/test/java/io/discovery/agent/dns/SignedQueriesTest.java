@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.dns.DnsSettings;
@@ -69,7 +69,7 @@ class SignedQueriesTest {
     Node node = new Node(name, "", address, new TreeMap<>(), new TreeMap<>());
     List<Service> services = List.of(Service.of(service, service, 80));
     Command command = new Command.Register(node, false, services, List.of());
-    state = Apply.apply(state, state.index() + 1, 0, command).next();
+    state = Samples.after(state, command);
   }
 
   private synchronized Snapshot state() {

@@ -3,10 +3,8 @@ package io.discovery.agent.dns;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.apply.Apply;
-import io.discovery.catalog.registry.Node;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.transfer.TransferSettings;
 import io.discovery.dns.transfer.TsigKey;
@@ -19,7 +17,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,9 +56,7 @@ class ZoneTransfersTest {
   void start() throws IOException {
     for (int i = 0; i < NODES; i++) {
       String address = "10.0." + i / 256 + "." + i % 256;
-      Node node = new Node("n" + i, "", address, new TreeMap<>(), new TreeMap<>());
-      Command command = new Command.Register(node, false, List.of(), List.of());
-      snapshot = Apply.apply(snapshot, snapshot.index() + 1, 0, command).next();
+      snapshot = Samples.after(snapshot, Samples.register("n" + i, address));
     }
     TransferSettings.Secondary only =
         new TransferSettings.Secondary(

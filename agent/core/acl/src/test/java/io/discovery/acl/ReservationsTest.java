@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.CertificateSelector;
@@ -17,7 +18,6 @@ import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
 import io.discovery.catalog.values.FeatureLevel;
 import java.util.List;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,16 +41,7 @@ class ReservationsTest {
   }
 
   private static Service service(String name, String address) {
-    return new Service(
-        "id",
-        name,
-        List.of(),
-        address,
-        80,
-        new TreeMap<>(),
-        new TreeMap<>(),
-        Weights.DEFAULT,
-        false);
+    return Samples.at(address, Service.of("id", name, 80));
   }
 
   private static Command register(Node node, Service... services) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.QueryCommands;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.queries.PreparedQuery;
@@ -16,7 +17,6 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.catalog.values.FeatureLevel;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -54,17 +54,7 @@ final class SampleState {
   }
 
   static Session session(String id) {
-    return new Session(
-        id,
-        "",
-        "n",
-        List.of(),
-        List.of(),
-        List.of(),
-        Duration.ZERO,
-        Session.Behavior.RELEASE,
-        "",
-        Duration.ZERO);
+    return Samples.session(id, "n");
   }
 
   static PreparedQuery query(String id, String name) {

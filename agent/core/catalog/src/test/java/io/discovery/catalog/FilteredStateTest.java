@@ -10,11 +10,9 @@ import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.registry.Weights;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,17 +34,7 @@ class FilteredStateTest {
       history.apply(new Command.SessionCreate(History.session("of-" + node, node)));
       history.apply(History.acquire("k/" + node, "of-" + node));
     }
-    Service db =
-        new Service(
-            "d",
-            "db",
-            List.of(),
-            "192.0.2.1",
-            1,
-            new TreeMap<>(),
-            new TreeMap<>(),
-            Weights.DEFAULT,
-            false);
+    Service db = Samples.at("192.0.2.1", Service.of("d", "db", 1));
     history.apply(History.register("n1", db, History.check("sql", "d", CheckStatus.PASSING)));
   }
 

@@ -82,36 +82,12 @@ public final class History {
     return new Check(id, id, status, "", "", serviceId, "", List.of(), "tcp", 7);
   }
 
-  /** The service with this address; empty: it has none of its own. */
-  private static Service at(String address, Service s) {
-    return new Service(
-        s.id(),
-        s.name(),
-        s.tags(),
-        address,
-        s.port(),
-        s.taggedAddresses(),
-        s.meta(),
-        s.weights(),
-        s.enableTagOverride());
-  }
-
   public static Command register(String node, Service service, Check... checks) {
     return new Command.Register(node(node, "127.0.0.1"), true, List.of(service), List.of(checks));
   }
 
   public static Session session(String id, String node, String... nodeChecks) {
-    return new Session(
-        id,
-        "",
-        node,
-        List.of(nodeChecks),
-        List.of(),
-        List.of(),
-        Duration.ofSeconds(15),
-        Session.Behavior.RELEASE,
-        "",
-        Duration.ZERO);
+    return Samples.session(id, node, List.of(nodeChecks), Duration.ofSeconds(15), Duration.ZERO);
   }
 
   public static Command acquire(String key, String session) {
@@ -213,7 +189,7 @@ public final class History {
       default ->
           register(
               node,
-              at(
+              Samples.at(
                   pick(random, "", "", "10.0.0.1"),
                   Service.of(id, service, 80 + random.nextInt(2), "t")),
               check(check, random.nextBoolean() ? "" : id, status));

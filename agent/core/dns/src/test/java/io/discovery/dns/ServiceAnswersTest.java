@@ -5,6 +5,7 @@ import static io.discovery.dns.DnsClient.section;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
@@ -316,7 +317,7 @@ class ServiceAnswersTest {
       Service plain = Service.of("web", "web", 80);
       cluster
           .node("n" + i, "10.0.0." + i)
-          .service("n" + i, TestCatalog.protectedAt(50, plain))
+          .service("n" + i, Samples.protectedAt(50, plain))
           .check("n" + i, "web", i == 1 ? CheckStatus.PASSING : CheckStatus.CRITICAL);
     }
     assertEquals(3, ask("web.service.consul.", Type.A).size());

@@ -1,6 +1,7 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
@@ -57,10 +58,7 @@ public final class TestCatalog {
   public TestCatalog taggedService(String node, String name, String address, String tagged) {
     SortedMap<String, ServiceAddress> all = new TreeMap<>();
     roles(tagged).forEach((role, each) -> all.put(role, new ServiceAddress(each, 8080)));
-    return service(
-        node,
-        new Service(
-            name, name, List.of(), address, 80, all, new TreeMap<>(), Weights.DEFAULT, false));
+    return service(node, Samples.tagged(all, at(address, name, 80)));
   }
 
   private static SortedMap<String, String> roles(String tagged) {
@@ -98,7 +96,7 @@ public final class TestCatalog {
   }
 
   public TestCatalog apply(Command command) {
-    snapshot = Apply.apply(snapshot, snapshot.index() + 1, 0, command).next();
+    snapshot = Samples.after(snapshot, command);
     return this;
   }
 
@@ -109,20 +107,6 @@ public final class TestCatalog {
 
   public static Service weighted(String name, int port, Weights weights) {
     return with(Service.of(name, name, port), name, "", weights);
-  }
-
-  /** The service with a protect threshold, percent. */
-  public static Service protectedAt(int threshold, Service s) {
-    return new Service(
-        s.id(),
-        s.name(),
-        s.tags(),
-        s.address(),
-        s.port(),
-        s.taggedAddresses(),
-        new TreeMap<>(Map.of("protect_threshold", "" + threshold)),
-        s.weights(),
-        s.enableTagOverride());
   }
 
   public static Service called(String id, Service service) {

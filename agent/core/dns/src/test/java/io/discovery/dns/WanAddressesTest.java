@@ -2,11 +2,11 @@ package io.discovery.dns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceAddress;
-import io.discovery.catalog.registry.Weights;
 import io.discovery.catalog.values.Versioned;
 import java.util.List;
 import java.util.Map;
@@ -34,17 +34,7 @@ class WanAddressesTest {
     Node node = new Node("n", "", "10.0.0.1", new TreeMap<>(Map.of(role, ofNode)), new TreeMap<>());
     Map<String, ServiceAddress> tagged =
         ownWan.isEmpty() ? Map.of() : Map.of("wan", new ServiceAddress(ownWan, 8080));
-    Service service =
-        new Service(
-            "web",
-            "web",
-            List.of(),
-            own,
-            80,
-            new TreeMap<>(tagged),
-            new TreeMap<>(),
-            Weights.DEFAULT,
-            false);
+    Service service = Samples.tagged(tagged, Samples.at(own, Samples.service("web")));
     Instance found =
         WanAddresses.of(
             new Instance(new Versioned<>(node, 1, 1), new Versioned<>(service, 1, 1), List.of()));

@@ -8,17 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
-import io.discovery.catalog.apply.Apply;
-import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The topics of a client agent's own datacenter. */
@@ -35,10 +32,7 @@ class LocalTopicCacheTest {
   }
 
   private void register(String name) {
-    Node node = new Node("n", "", "10.0.0.1", new TreeMap<>(), new TreeMap<>());
-    Command command =
-        new Command.Register(node, false, List.of(Service.of(name, name, 80)), List.of());
-    whole = Apply.apply(whole, whole.index() + 1, 0, command).next();
+    whole = Samples.after(whole, Samples.register("n", "10.0.0.1", Service.of(name, name, 80)));
   }
 
   /** Adds a topic and its content. */

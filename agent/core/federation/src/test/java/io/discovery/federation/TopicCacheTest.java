@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
-import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import java.util.List;
@@ -35,7 +35,7 @@ class TopicCacheTest {
             false,
             List.of(Service.of(name, name, 80, tags)),
             List.of());
-    state = Apply.apply(state, state.index() + 1, 0, command).next();
+    state = Samples.after(state, command);
   }
 
   private Poll poll(long now) {

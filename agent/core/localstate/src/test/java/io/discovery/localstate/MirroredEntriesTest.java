@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Mirrored;
@@ -69,7 +70,6 @@ class MirroredEntriesTest {
   }
 
   private static Check check(String id) {
-    return new Check(
-        id, id, CheckStatus.PASSING, "", "", "web", "", List.of(), "tcp", Check.NO_DEFINITION);
+    return Samples.check(id, "web", "tcp", CheckStatus.PASSING);
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
@@ -66,9 +67,7 @@ class TakeoverTest {
   }
 
   private void registered(String check, String serviceId, CheckStatus status) {
-    Check known =
-        new Check(
-            check, check, status, "", "", serviceId, "", List.of(), "tcp", Check.NO_DEFINITION);
+    Check known = Samples.check(check, serviceId, "tcp", status);
     m.apply(
         new Command.Register(
             SimulatedMachine.NODE, false, List.of(Service.of("web", "web", 80)), List.of(known)));

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
@@ -88,18 +89,7 @@ class UndeclaredEntriesTest {
   @Test
   void aSessionWithSuchACheckStaysValidUntilTheComparison() {
     registerInCatalog(List.of(), List.of(external("holder", "")));
-    Session session =
-        new Session(
-            "s1",
-            "",
-            SimulatedMachine.NAME,
-            List.of("holder"),
-            List.of(),
-            List.of(),
-            Duration.ZERO,
-            Session.Behavior.RELEASE,
-            "",
-            Duration.ZERO);
+    Session session = Samples.session("s1", SimulatedMachine.NAME, "holder");
     m.apply(new Command.SessionCreate(session));
     pass(FullComparison.INTERVAL - SECOND);
     assertEquals(1, m.catalog.sessions().all().size());

@@ -7,8 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.api.FeatureAgent;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
-import io.discovery.catalog.registry.Check;
-import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.command.VerbRun;
@@ -32,15 +31,13 @@ class ExpectedFeatureTest {
   }
 
   private static void start(FeatureAgent agent, String node, String service) {
-    Check health =
-        new Check(Check.SERF_HEALTH, "", CheckStatus.PASSING, "", "", "", "", List.of(), "", 0);
     submit(
         agent,
         new Command.Register(
             Node.ofAgent(node, node, "192.0.2.1"),
             false,
             List.of(Service.of(service, service, 80)),
-            List.of(health)));
+            List.of(Samples.alive())));
     submit(agent, new ExpectedCommands.Declare(node, List.of(service), false));
   }
 

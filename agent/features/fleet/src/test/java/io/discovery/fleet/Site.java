@@ -5,8 +5,7 @@ import io.discovery.api.json.Json;
 import io.discovery.api.parts.Feature;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.registry.Check;
-import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.Node;
 import io.discovery.command.VerbRun;
 import io.discovery.fleet.part.FleetPart;
@@ -69,12 +68,10 @@ abstract class Site {
   }
 
   void register(String node) {
-    Check health =
-        new Check(Check.SERF_HEALTH, "", CheckStatus.PASSING, "", "", "", "", List.of(), "", 0);
     var _ =
         submit(
             new Command.Register(
-                Node.ofAgent(node, node, "192.0.2.1"), false, List.of(), List.of(health)));
+                Node.ofAgent(node, node, "192.0.2.1"), false, List.of(), List.of(Samples.alive())));
   }
 
   void pass(long seconds) {

@@ -7,12 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.PublishedState;
+import io.discovery.api.MemoryCatalog;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Topic;
-import io.discovery.catalog.apply.Apply;
 import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -26,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -39,34 +34,12 @@ class AutomaticSnapshotsTest {
   private static final long DAY = 24 * HOUR;
 
   @TempDir Path parent;
-  private final TestCatalog catalog = new TestCatalog();
+  private final MemoryCatalog catalog = new MemoryCatalog("127.0.0.1:8300");
   private final AtomicLong now =
       new AtomicLong(Instant.parse("2026-12-22T03:15:00Z").toEpochMilli());
 
-  /** A catalog whose leader a test can remove. */
-  private static final class TestCatalog implements CatalogAccess {
-    private Snapshot snapshot = Snapshot.EMPTY;
-    private String leader = "127.0.0.1:8300";
-
-    void write(String key) {
-      Command put = new Command.KvPut(key, new byte[] {1}, 0, OptionalLong.empty());
-      snapshot = Apply.apply(snapshot, snapshot.index() + 1, 1, put).next();
-    }
-
-    @Override
-    public PublishedState published() {
-      return new PublishedState(snapshot, 1, leader);
-    }
-
-    @Override
-    public CompletionStage<Applied> submit(Command command) {
-      throw new AssertionError("a snapshot submits no command");
-    }
-
-    @Override
-    public Watch watch(Topic topic, long index, Runnable wake) {
-      throw new AssertionError("a snapshot watches nothing");
-    }
+  private void write(String key) {
+    var _ = catalog.submit(new Command.KvPut(key, new byte[] {1}, 0, OptionalLong.empty()));
   }
 
   private AutomaticSnapshots server() {
@@ -102,7 +75,7 @@ class AutomaticSnapshotsTest {
   void aSnapshotIsTakenEachDayAndTheFourthReplacesTheFirst() throws IOException {
     AutomaticSnapshots server = server();
     for (int day = 0; day < 4; day++) {
-      catalog.write("k" + day);
+      write("k" + day);
       assertEquals(HOUR, server.run(), "the next run is in an hour");
       now.addAndGet(DAY);
     }
@@ -121,7 +94,7 @@ class AutomaticSnapshotsTest {
 
   private void runFor(int days) {
     for (int day = 0; day < days; day++) {
-      catalog.write("k");
+      write("k");
       server().run();
       now.addAndGet(DAY);
     }
@@ -156,7 +129,7 @@ class AutomaticSnapshotsTest {
 
   @Test
   void theScheduleContinuesAfterARestart() {
-    catalog.write("k");
+    write("k");
     server().run();
     now.addAndGet(DAY - HOUR / 2);
     AutomaticSnapshots next = server();
@@ -170,9 +143,9 @@ class AutomaticSnapshotsTest {
   @Test
   void withoutALeaderNoSnapshotIsTakenAndTheReasonIsReported() {
     AutomaticSnapshots server = server();
-    catalog.write("k");
+    write("k");
     server.run();
-    catalog.leader = "";
+    catalog.lead("");
     now.addAndGet(DAY);
     server.run();
     assertEquals(1, names(server).size());
@@ -182,7 +155,7 @@ class AutomaticSnapshotsTest {
     assertTrue(server.status().overdue());
     assertContains(server.status().problem(), "has no leader");
     assertEquals(1, overdue(server));
-    catalog.leader = "127.0.0.1:8300";
+    catalog.lead("127.0.0.1:8300");
     server.run();
     assertEquals("", server.status().problem());
     assertEquals(0, overdue(server));
@@ -202,7 +175,7 @@ class AutomaticSnapshotsTest {
   @Test
   void ageAndSizeOfTheLastSnapshotAreMetrics() throws IOException {
     AutomaticSnapshots server = server();
-    catalog.write("k");
+    write("k");
     server.run();
     now.addAndGet(HOUR);
     assertEquals(3_600, value(server, Metric.SNAPSHOT_AGE));
@@ -215,7 +188,7 @@ class AutomaticSnapshotsTest {
   void anInvalidDirectoryIsReportedWithCauseAndRemedy() throws IOException {
     Path file = Files.writeString(parent.resolve("file"), "");
     AutomaticSnapshots server = in(file.resolve("kept"));
-    catalog.write("k");
+    write("k");
     server.run();
     String problem = server.status().problem();
     assertContains(
@@ -243,7 +216,7 @@ class AutomaticSnapshotsTest {
               return new AutomaticSnapshots.Cluster("c1", List.of());
             },
             now::get);
-    catalog.write("k");
+    write("k");
     Thread run = Thread.ofVirtual().start(server::run);
     asked.await();
     assertEquals(0, overdue(server));
@@ -259,7 +232,7 @@ class AutomaticSnapshotsTest {
   @Test
   void aDamagedSnapshotDoesNotCountAsTheLastOne() throws IOException {
     AutomaticSnapshots server = server();
-    catalog.write("k");
+    write("k");
     server.run();
     Path only = parent.resolve("kept").resolve(files().getFirst());
     byte[] bytes = Files.readAllBytes(only);
@@ -276,7 +249,7 @@ class AutomaticSnapshotsTest {
     Path kept = Files.createDirectory(parent.resolve("kept"));
     Files.writeString(kept.resolve("20261222T010000Z-7.snap.unverified"), "half");
     Files.writeString(kept.resolve("mine.snap"), "of another program");
-    catalog.write("k");
+    write("k");
     server().run();
     assertEquals(List.of("20261222T031500Z-1.snap", "mine.snap"), files());
   }

@@ -14,6 +14,7 @@ import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Node;
@@ -79,17 +80,7 @@ class StoredSnapshotEndpointsTest {
   private static Snapshot locked() {
     Node node = new Node(RunningApi.NODE, "", "127.0.0.1", new TreeMap<>(), new TreeMap<>());
     Session session =
-        new Session(
-            "s",
-            "",
-            RunningApi.NODE,
-            List.of(),
-            List.of(),
-            List.of(),
-            Duration.ofSeconds(15),
-            Session.Behavior.RELEASE,
-            "",
-            Duration.ZERO);
+        Samples.session("s", RunningApi.NODE, List.of(), Duration.ofSeconds(15), Duration.ZERO);
     Snapshot now = Snapshot.EMPTY;
     for (Command each :
         List.of(

@@ -8,6 +8,7 @@ import io.discovery.api.json.Json;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
@@ -67,7 +68,7 @@ class SelectionTest {
                 List.of()),
             new ExpectedCommands.Declare("a", List.of("web"), false),
             new Command.DeregisterNode("a"))) {
-      state = Apply.apply(state, state.index() + 1, 0, each).next();
+      state = Samples.after(state, each);
     }
     ApplyResult retired =
         Apply.apply(state, state.index() + 1, 0, new ExpectedCommands.Retire("a", ""));

@@ -4,28 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.registry.Weights;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ContactsTest {
   @Test
   void textsThatAreUnsafeInAMailHeaderAreNoContacts() {
     String all = "ops, ann@example.org ,,a@example.org\r\nBcc: b@example.org,<c@example.org>";
-    Service service =
-        new Service(
-            "web",
-            "web",
-            List.of(),
-            "",
-            80,
-            new TreeMap<>(),
-            new TreeMap<>(Map.of(Contacts.META, all)),
-            Weights.DEFAULT,
-            false);
+    Service service = Samples.withMeta(Map.of(Contacts.META, all), Samples.service("web"));
     assertEquals(List.of("ops", "ann@example.org"), Contacts.of(service));
   }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.History;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.change.expected.TimedMaintenance;
 import io.discovery.catalog.registry.Check;
@@ -80,17 +81,8 @@ class FeatureLevelTest {
   @Test
   void theDecisionOfACheckIsStoredOnceAllServersStoreIt_andCountsInPlaceOfTheOutput() {
     Check check =
-        new Check(
-                Check.NODE_MAINTENANCE,
-                "",
-                CheckStatus.CRITICAL,
-                "",
-                "other words",
-                "",
-                "",
-                List.of(),
-                "",
-                0)
+        Samples.check(Check.NODE_MAINTENANCE, "", "", CheckStatus.CRITICAL)
+            .withResult(CheckStatus.CRITICAL, "other words")
             .withDecision(new Check.Decision("ann", 1500, false));
     Node node = new Node("n", "", "192.0.2.1", new TreeMap<>(), new TreeMap<>());
     Command register = new Command.Register(node, false, List.of(), List.of(check));

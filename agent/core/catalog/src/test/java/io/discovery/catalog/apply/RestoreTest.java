@@ -14,6 +14,7 @@ import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.History;
 import io.discovery.catalog.PendingRestore;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.codec.SnapshotCodec;
@@ -159,7 +160,7 @@ class RestoreTest {
         Apply.configured(history.now(), history.now().index() + 1, FeatureLevel.SUPPORTED + 1);
     Snapshot now = raised;
     for (Command command : RestoreSource.commands(saved, SMALL)) {
-      now = Apply.apply(now, now.index() + 1, 0, command).next();
+      now = Samples.after(now, command);
     }
     assertEquals(FeatureLevel.SUPPORTED + 1, now.featureLevel());
   }
@@ -209,7 +210,7 @@ class RestoreTest {
         twice.add(i, commands.get(i));
         Snapshot state = Apply.configured(Snapshot.EMPTY, 1, level);
         for (Command each : twice) {
-          state = Apply.apply(state, state.index() + 1, 0, each).next();
+          state = Samples.after(state, each);
         }
         assertNull(state.restoring());
         assertEquals(
@@ -313,7 +314,7 @@ class RestoreTest {
       Snapshot here = History.BEGINNING;
       Snapshot there = History.BEGINNING;
       for (Command command : RestoreSource.commands(other.now(), 1 + random.nextInt(300))) {
-        here = Apply.apply(here, here.index() + 1, 0, command).next();
+        here = Samples.after(here, command);
         there = Apply.apply(History.readBack(there), there.index() + 1, 0, command).next();
         assertEquals(here, there, "seed " + seed);
         assertEquals(here, History.readBack(here), "seed " + seed);

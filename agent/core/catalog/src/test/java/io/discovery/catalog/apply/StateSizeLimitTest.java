@@ -12,15 +12,14 @@ import io.discovery.catalog.History;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.QueryCommands;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.registry.Weights;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,17 +50,7 @@ class StateSizeLimitTest {
 
   private static Command register(
       int number, String tag, String address, String notes, String output) {
-    Service service =
-        new Service(
-            "s",
-            "s",
-            List.of(tag),
-            address,
-            80,
-            new TreeMap<>(),
-            new TreeMap<>(),
-            Weights.DEFAULT,
-            false);
+    Service service = Samples.at(address, Samples.service("s", tag));
     Check check =
         new Check("c", "c", CheckStatus.PASSING, notes, output, "", "", List.of(), "tcp", 7);
     return History.register("n" + number, service, check);

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.codec.StateStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ class AbandonedRestoreTest {
   private Snapshot now = Snapshot.EMPTY;
 
   private void apply(Command command) {
-    now = Apply.apply(now, now.index() + 1, 0, command).next();
+    now = Samples.after(now, command);
   }
 
   private @Nullable Command step(long at) {

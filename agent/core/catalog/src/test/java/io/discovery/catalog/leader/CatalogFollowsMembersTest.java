@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.PendingRestore;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.codec.StateStream;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.Input;
@@ -65,7 +65,7 @@ class CatalogFollowsMembersTest {
     }
 
     private void apply(Command command) {
-      now = Apply.apply(now, now.index() + 1, 0, command).next();
+      now = Samples.after(now, command);
     }
 
     private List<Command> step(int server) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
 import io.discovery.catalog.alerts.Risk;
@@ -87,7 +88,7 @@ class HealthTrustTest {
   }
 
   private void apply(Command command) {
-    state = Apply.apply(state, state.index() + 1, 0, command).next();
+    state = Samples.after(state, command);
   }
 
   /** Registers a node anew, as its agent does after a clean shutdown. */
@@ -269,17 +270,7 @@ class HealthTrustTest {
     return new Command.Register(
         Node.ofAgent(node, "", "192.0.2.1"),
         true,
-        List.of(
-            new Service(
-                name,
-                name,
-                List.of(tags),
-                "",
-                80,
-                plain.taggedAddresses(),
-                plain.meta(),
-                plain.weights(),
-                false)),
+        List.of(Samples.service(name, tags)),
         List.of(new Check(name, name, status, "", "", name, name, List.of(), "tcp", 1)));
   }
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.Input;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
@@ -15,7 +15,6 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.sessions.Session;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,7 @@ class ReconciliationTest {
   }
 
   private void apply(Command command) {
-    now = Apply.apply(now, now.index() + 1, 0, command).next();
+    now = Samples.after(now, command);
   }
 
   private Output step(boolean leads) {
@@ -325,19 +324,7 @@ class ReconciliationTest {
   void sessionsEndWhenAnotherMachineTakesTheNameOfTheirNode() {
     member("web1", MemberStatus.ALIVE);
     settle();
-    apply(
-        new Command.SessionCreate(
-            new Session(
-                "lock",
-                "",
-                "web1",
-                List.of(Check.SERF_HEALTH),
-                List.of(),
-                List.of(),
-                Duration.ZERO,
-                Session.Behavior.RELEASE,
-                "",
-                Duration.ZERO)));
+    apply(new Command.SessionCreate(Samples.session("lock", "web1", Check.SERF_HEALTH)));
     assertEquals(1, now.sessions().all().size());
     member("web1", "another", MemberStatus.ALIVE);
     registers("web1", "another");

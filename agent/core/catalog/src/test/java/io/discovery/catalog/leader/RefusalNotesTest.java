@@ -3,6 +3,7 @@ package io.discovery.catalog.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.leader.Reconciliation.Agent;
@@ -39,7 +40,7 @@ class RefusalNotesTest {
       var input = new Reconciliation.Input(true, state, "server", agents, true);
       var evidence = new Evidence(contacts.report(now, "server", 0), false);
       for (Command each : trust.step(now, input, evidence).commands()) {
-        state = Apply.apply(state, state.index() + 1, 0, each).next();
+        state = Samples.after(state, each);
       }
     }
     return state.registry().nodes().values().stream()

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.PendingRestore;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.codec.StateStream;
@@ -15,7 +16,6 @@ import io.discovery.catalog.leader.SessionTimers.Input;
 import io.discovery.catalog.leader.SessionTimers.Output;
 import io.discovery.catalog.leader.SessionTimers.Renewal;
 import io.discovery.catalog.registry.Node;
-import io.discovery.catalog.sessions.Session;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
@@ -40,23 +40,13 @@ class SessionTimersTest {
   }
 
   private void apply(Command command) {
-    now = Apply.apply(now, now.index() + 1, 0, command).next();
+    now = Samples.after(now, command);
   }
 
   private void create(String id, long ttlSeconds) {
     apply(
         new Command.SessionCreate(
-            new Session(
-                id,
-                "",
-                "n1",
-                List.of(),
-                List.of(),
-                List.of(),
-                Duration.ZERO,
-                Session.Behavior.RELEASE,
-                ttlSeconds == 0 ? "" : ttlSeconds + "s",
-                Duration.ofSeconds(ttlSeconds))));
+            Samples.session(id, "n1", List.of(), Duration.ZERO, Duration.ofSeconds(ttlSeconds))));
   }
 
   private Output seen(long at) {

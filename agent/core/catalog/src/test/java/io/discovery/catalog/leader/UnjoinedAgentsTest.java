@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
@@ -26,7 +27,7 @@ class UnjoinedAgentsTest {
   private long now;
 
   private void apply(Command command) {
-    state = Apply.apply(state, state.index() + 1, 0, command).next();
+    state = Samples.after(state, command);
   }
 
   private void register(Check... checks) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
@@ -70,7 +71,7 @@ class MirrorTest {
   }
 
   private void apply(Command command) {
-    state = Apply.apply(state, state.index() + 1, 0, command).next();
+    state = Samples.after(state, command);
   }
 
   private void agentRegisters(List<Service> services, Check... checks) {

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.History;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.registry.Weights;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,16 +31,7 @@ class QuerySelectionTest {
     Node node =
         new Node(name, "", "127.0.0.1", new TreeMap<>(), new TreeMap<>(Map.of("rack", name)));
     Service service =
-        new Service(
-            "db",
-            "db",
-            List.of("sql", tag),
-            "",
-            1,
-            new TreeMap<>(),
-            new TreeMap<>(Map.of("shard", name)),
-            Weights.DEFAULT,
-            false);
+        Samples.withMeta(Map.of("shard", name), Service.of("db", "db", 1, "sql", tag));
     history.apply(
         new Command.Register(
             node, false, List.of(service), List.of(History.check("disk", "", status))));

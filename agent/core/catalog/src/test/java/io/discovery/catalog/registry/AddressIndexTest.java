@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.History;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.values.Versioned;
 import java.util.List;
 import java.util.Map;
@@ -30,16 +31,9 @@ class AddressIndexTest {
     Command command =
         History.register(
             "host",
-            new Service(
-                "web",
-                "web",
-                List.of(),
-                address,
-                80,
-                new TreeMap<>(Map.of("lan_ipv6", new ServiceAddress(tagged, 80))),
-                new TreeMap<>(),
-                Weights.DEFAULT,
-                false));
+            Samples.tagged(
+                Map.of("lan_ipv6", new ServiceAddress(tagged, 80)),
+                Samples.at(address, Samples.service("web"))));
     history.apply(History.readBack(command));
   }
 

@@ -2,11 +2,11 @@ package io.discovery.catalog.registry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.values.Versioned;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,16 +17,8 @@ class InstanceSelectionTest {
   private static Instance instance(int coordinate, char letter, int threshold) {
     Service plain = Service.of("web" + coordinate, "web", 80);
     Service service =
-        new Service(
-            plain.id(),
-            plain.name(),
-            plain.tags(),
-            "",
-            80,
-            plain.taggedAddresses(),
-            new TreeMap<>(Map.of(InstanceSelection.THRESHOLD, "" + threshold)),
-            letter == 'd' || letter == 'z' ? new Weights(0, 0) : Weights.DEFAULT,
-            false);
+        Samples.protectedAt(threshold, plain)
+            .withWeights(letter == 'd' || letter == 'z' ? new Weights(0, 0) : Weights.DEFAULT);
     Check check =
         switch (letter) {
           case 'w' -> check("tcp", CheckStatus.WARNING);

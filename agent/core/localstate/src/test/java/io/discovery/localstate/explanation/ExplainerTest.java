@@ -6,6 +6,7 @@ import static io.discovery.localstate.explanation.ExplanationFixture.ofNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
@@ -17,8 +18,6 @@ import io.discovery.document.Problem;
 import io.discovery.localstate.Owner;
 import io.discovery.localstate.ServiceReport.SyncStatus;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -312,16 +311,8 @@ class ExplainerTest {
   }
 
   private static Service service(int weight, int threshold) {
-    return new Service(
-        "web",
-        "web",
-        List.of(),
-        "",
-        80,
-        new TreeMap<>(),
-        new TreeMap<>(Map.of(InstanceSelection.THRESHOLD, "" + threshold)),
-        new Weights(weight, weight),
-        false);
+    return Samples.protectedAt(threshold, Samples.service("web"))
+        .withWeights(new Weights(weight, weight));
   }
 
   @ParameterizedTest

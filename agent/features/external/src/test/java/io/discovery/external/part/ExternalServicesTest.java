@@ -5,97 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.History;
-import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.external.part.ExternalCommands.Assignment;
-import io.discovery.external.part.ExternalCommands.Finding;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ExternalServicesTest {
-  private static final List<String> SERVERS = List.of("s1", "s2", "s3");
-  private static final String KEY = ExternalService.key("db1", "db");
-
-  private Snapshot state = History.beginning(FeatureLevel.EXTERNAL, new ExternalPart());
-
-  @BeforeEach
-  void registerServers() {
-    SERVERS.forEach(each -> apply(agent(each)));
-  }
-
-  private static Command agent(String node) {
-    Check alive =
-        new Check(Check.SERF_HEALTH, "", CheckStatus.PASSING, "", "", "", "", List.of(), "", 0);
-    return new Command.Register(
-        Node.ofAgent(node, "", "192.0.2.1"), false, List.of(), List.of(alive));
-  }
-
-  /** Applies the command as the log has it, and checks that a snapshot keeps the result. */
-  private Command.Result apply(Command command) {
-    Command logged = History.readBack(command, new ExternalPart());
-    assertEquals(command, logged);
-    ApplyResult applied = Apply.apply(state, state.index() + 1, 1000, logged);
-    state = applied.next();
-    assertEquals(ExternalState.in(state), ExternalState.in(History.readBack(state)));
-    return applied.result();
-  }
-
-  private static ExternalService service(String node, int port) {
-    Check check =
-        new Check("c", "c", CheckStatus.CRITICAL, "", "", "db", "", List.of(), "tcp", port);
-    return new ExternalService(
-        node,
-        "192.0.2.9",
-        Service.of("db", "db", port),
-        List.of(check),
-        List.of(),
-        false,
-        "{}",
-        "" + port,
-        "db.json");
-  }
-
-  private void declare(String server, ExternalService... own) {
-    ExternalCommands.Declare command =
-        ExternalState.in(state).difference(server, List.of(own), _ -> false);
-    if (!command.isEmpty()) {
-      apply(command);
-    }
-  }
-
-  private List<Integer> ports() {
-    return state.registry().instances("db").stream()
-        .map(it -> it.service().value().port())
-        .toList();
-  }
-
-  private CheckStatus status() {
-    return state.registry().instances("db").getFirst().status();
-  }
-
-  private Command.Result report(String runner, CheckStatus status) {
-    return apply(
-        new ExternalCommands.Report(
-            runner,
-            ExternalState.in(state).runner(runner).version(),
-            List.of(new Finding(KEY, "c", status, "text"))));
-  }
-
+class ExternalServicesTest extends ExternalFixture {
   private void assign(String runner, String confirmer) {
     apply(new ExternalCommands.Assign(List.of(new Assignment(KEY, runner, confirmer))));
   }

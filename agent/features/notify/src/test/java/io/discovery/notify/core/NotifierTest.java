@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.change.expected.PuppetDeclarations;
 import io.discovery.catalog.registry.Check;
@@ -359,17 +360,8 @@ class NotifierTest {
 
   private void reportRisk(Risk risk, String output, String... nodes) {
     Check check =
-        new Check(
-            risk.checkId(),
-            "",
-            CheckStatus.WARNING,
-            "",
-            output,
-            Risk.SERVICE,
-            Risk.SERVICE,
-            List.of(),
-            "ttl",
-            0);
+        Samples.check(risk.checkId(), Risk.SERVICE, "ttl", CheckStatus.WARNING)
+            .withResult(CheckStatus.WARNING, output);
     for (String node : nodes) {
       site.apply(
           new Command.Register(

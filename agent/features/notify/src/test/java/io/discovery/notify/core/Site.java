@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.History;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.alerts.Risk;
@@ -96,17 +97,8 @@ final class Site {
 
   void risk(String node, Risk risk) {
     Check check =
-        new Check(
-            risk.checkId(),
-            "",
-            CheckStatus.WARNING,
-            "",
-            "text",
-            Risk.SERVICE,
-            Risk.SERVICE,
-            List.of(),
-            "ttl",
-            0);
+        Samples.check(risk.checkId(), Risk.SERVICE, "ttl", CheckStatus.WARNING)
+            .withResult(CheckStatus.WARNING, "text");
     apply(
         new Command.Register(
             Node.ofAgent(node, "", "192.0.2.1"),

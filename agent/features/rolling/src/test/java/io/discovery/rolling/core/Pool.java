@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.History;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
@@ -154,16 +155,8 @@ final class Pool {
             int weight = turns.drains().containsKey(id) ? 0 : 1;
             String pool = service.isEmpty() ? id : service;
             services.add(
-                new Service(
-                    id,
-                    pool,
-                    List.of(),
-                    "",
-                    80,
-                    new TreeMap<>(),
-                    new TreeMap<>(meta),
-                    new Weights(weight, weight),
-                    false));
+                Samples.withMeta(meta, Service.of(id, pool, 80))
+                    .withWeights(new Weights(weight, weight)));
             checks.add(new Check(id, id, status, "", "", id, pool, List.of(), "tcp", 0));
             checks.add(
                 new Check(

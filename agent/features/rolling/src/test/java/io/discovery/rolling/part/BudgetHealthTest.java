@@ -3,15 +3,13 @@ package io.discovery.rolling.part;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.History;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.health.ServiceHealth;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,15 +39,7 @@ class BudgetHealthTest {
   }
 
   private static Service web(int weight, int threshold) {
-    return new Service(
-        "web",
-        "web",
-        List.of(),
-        "",
-        80,
-        new TreeMap<>(),
-        new TreeMap<>(Map.of(InstanceSelection.THRESHOLD, "" + threshold)),
-        new Weights(weight, weight),
-        false);
+    return Samples.protectedAt(threshold, Samples.service("web"))
+        .withWeights(new Weights(weight, weight));
   }
 }

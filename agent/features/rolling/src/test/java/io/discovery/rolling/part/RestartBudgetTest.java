@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.History;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.apply.Apply;
@@ -15,8 +16,6 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.MaxUnavailable;
 import io.discovery.catalog.registry.Node;
-import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.registry.Weights;
 import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.rolling.part.RollingCommands.Decision;
 import io.discovery.rolling.part.Turn.State;
@@ -55,17 +54,7 @@ class RestartBudgetTest {
         new Command.Register(
             new Node(node, "", "192.0.2.1", new TreeMap<>(), new TreeMap<>()),
             false,
-            List.of(
-                new Service(
-                    service,
-                    service,
-                    List.of(),
-                    "",
-                    80,
-                    new TreeMap<>(),
-                    meta,
-                    new Weights(1, 1),
-                    false)),
+            List.of(Samples.withMeta(meta, Samples.service(service))),
             List.of(
                 new Check(service, "", status, "", "", service, service, List.of(), "ttl", 0))));
   }

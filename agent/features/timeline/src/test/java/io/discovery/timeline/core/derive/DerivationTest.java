@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Origin;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.fleet.PuppetRun;
 import io.discovery.catalog.fleet.ResourceChange;
 import io.discovery.catalog.registry.Service;
-import io.discovery.catalog.sessions.Session;
 import io.discovery.fleet.part.FleetCommands;
 import io.discovery.fleet.part.PuppetStatus;
 import io.discovery.git.part.GitCommands;
@@ -25,7 +25,6 @@ import io.discovery.rolling.part.RollingState;
 import io.discovery.rolling.part.Turn;
 import io.discovery.timeline.core.Event;
 import io.discovery.timeline.core.EventKind;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
@@ -74,19 +73,7 @@ class DerivationTest {
   @Test
   void aLockEndsWithItsSession() {
     log.apply(register("n1", WEB));
-    log.expect(
-        new Command.SessionCreate(
-            new Session(
-                "s",
-                "",
-                "n1",
-                List.of(),
-                List.of(),
-                List.of(),
-                Duration.ZERO,
-                Session.Behavior.RELEASE,
-                "",
-                Duration.ZERO)));
+    log.expect(new Command.SessionCreate(Samples.session("s", "n1")));
     log.expect(new Command.KvAcquire("lock", new byte[1], 0, "s"), "key.locked lock");
     log.expect(new Command.SessionDestroy("s"), "key.unlocked lock its session has ended");
   }

@@ -8,11 +8,11 @@ import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.History;
 import io.discovery.catalog.Origin;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.apply.Apply;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
@@ -29,9 +29,7 @@ import io.discovery.timeline.core.Selection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 
 /** Applies commands to a real catalog, and derives their events. */
 public final class TestLog {
@@ -103,16 +101,8 @@ public final class TestLog {
   }
 
   static Service service(String id, String name, int weight, int threshold) {
-    return new Service(
-        id,
-        name,
-        List.of(),
-        "",
-        80,
-        new TreeMap<>(),
-        new TreeMap<>(Map.of(InstanceSelection.THRESHOLD, "" + threshold)),
-        new Weights(weight, weight),
-        false);
+    return Samples.protectedAt(threshold, Service.of(id, name, 80))
+        .withWeights(new Weights(weight, weight));
   }
 
   static Check check(String id, String serviceId, CheckStatus status, String output) {
