@@ -46,8 +46,12 @@ public record StateSize(long keys, long registry, long sessions, long acls) {
    * @param before the state that has this size
    * @param changed topics that the command has changed
    */
+  @SuppressWarnings("ReferenceEquality") // the parts are the same object until one changes
   public StateSize after(Snapshot before, Snapshot next, Set<Topic> changed) {
-    long keysNow = keys + next.parts().bytes() - before.parts().bytes();
+    long keysNow = keys;
+    if (next.parts() != before.parts()) {
+      keysNow += next.parts().bytes() - before.parts().bytes();
+    }
     long registryNow = registry;
     long sessionsNow = sessions;
     for (Topic each : changed) {
