@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -274,7 +275,7 @@ final class Fleet implements AutoCloseable {
 
   private OptionalInt slotOfLeader() {
     return IntStream.range(0, servers.size())
-        .filter(i -> servers.get(i) instanceof Server each && each.leads())
+        .filter(i -> Optional.ofNullable(servers.get(i)).filter(Server::leads).isPresent())
         .findFirst();
   }
 

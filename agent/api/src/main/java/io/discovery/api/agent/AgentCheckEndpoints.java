@@ -21,6 +21,7 @@ import io.discovery.localstate.LocalView;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.intervention.Intervention;
 import io.discovery.localstate.parser.DefinitionParser;
+import io.discovery.os.Failures;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -178,7 +179,7 @@ public record AgentCheckEndpoints(AgentParts agent) implements Endpoints {
    */
   private static CompletionStage<Void> asConsul(Throwable failure) {
     return CompletableFuture.failedStage(
-        failure instanceof LocalAgent.Refusal refusal
+        Failures.cause(failure) instanceof LocalAgent.Refusal refusal
             ? HttpProblem.asConsul(String.valueOf(refusal.getMessage()))
             : failure);
   }

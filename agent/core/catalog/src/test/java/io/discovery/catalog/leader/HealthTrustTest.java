@@ -18,7 +18,6 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.SerfHealth;
-import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.values.FeatureLevel;
 import java.time.Duration;
 import java.util.HashMap;
@@ -266,7 +265,6 @@ class HealthTrustTest {
   }
 
   private static Command instance(String node, String name, CheckStatus status, String... tags) {
-    Service plain = Service.of(name, name, 80);
     return new Command.Register(
         Node.ofAgent(node, "", "192.0.2.1"),
         true,
