@@ -314,6 +314,9 @@ class RollingTest {
 
       all.getFirst().kill();
       all.get(1).kill();
+      // A leader still answers during its lease, and the command would then wait for a slot.
+      Eventually.awaitTrue(
+          "no leader", () -> !last.http().get("/v1/status/leader").body().contains(":"));
       assertSays(POSTPONED, "leader", rolling(last, "-service=app", "true"));
       Json own = last.http().get("/v1/agent/rolling").json();
       assertEquals("pending", own.get(0).get("Phase").text());
