@@ -230,10 +230,6 @@ class GossipTest {
   }
 
   private boolean joins(Gossip member, int other) {
-    try {
-      return Await.result(member.join(pool.address(other))) == 1;
-    } catch (Exception e) {
-      return false;
-    }
+    return Await.result(member.join(pool.address(other)).exceptionally(_ -> 0)) == 1;
   }
 }
