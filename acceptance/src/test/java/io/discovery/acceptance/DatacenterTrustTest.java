@@ -148,6 +148,11 @@ class DatacenterTrustTest {
                   .get("/v1/health/service/discovery-templates?dc=home")
                   .body()
                   .contains("follows_remote"));
+      String question = "/v1/template/in-use?dc=home&node=lb&of=a&id=web&in=";
+      // Until the agent has read the confirmation, the file may contain any instance.
+      Eventually.awaitTrue(
+          "the file has no instance of home",
+          () -> paris.http().get(question + "home").body().strip().equals("false"));
       Path restarted = files.resolve("restarted");
       CompletableFuture<Command.Finished> turn =
           CompletableFuture.supplyAsync(
@@ -164,9 +169,7 @@ class DatacenterTrustTest {
                           restarted.toString())
                       .run());
       var _ = awaitRendered(files, "b");
-      String question = "/v1/template/in-use?dc=home&node=lb&of=a&id=web&in=";
       assertEquals("true", paris.http().get(question + "paris").body().strip());
-      assertEquals("false", paris.http().get(question + "home").body().strip());
       assertContains(paris.command("rolling", "status").run().out(), "web: 0 of");
       confirm(files, "b");
       turn.join().requireSuccess();
