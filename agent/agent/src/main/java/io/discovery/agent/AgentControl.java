@@ -130,7 +130,7 @@ final class AgentControl implements Lifecycle {
    */
   void leaveBySignal(boolean force) {
     if (features.needNode()) {
-      exit.stoppedInTurn();
+      var _ = features.stopping().thenRun(exit::stoppedInTurn);
       return;
     }
     signalled = true;

@@ -154,10 +154,18 @@ final class AgentStartup implements AutoCloseable {
     running.forEach(each -> each.start(serving));
     var faults = new AgentFaults(agent, running, definitions, config.get(ServerKeys.EXPECT));
     startMonitors(backend, tls, members, local, runs, control, faults);
+    parts.started(this::announceStop);
     beforeReady.accept(control);
     status.serving(first.loaded());
     status.startWatchdog(() -> probes(vertx, backend, members), parts);
     logStart();
+  }
+
+  /** For a signal without a handler, by which the agent stops and stays a member. */
+  private void announceStop() {
+    if (exit.isUndecided()) {
+      features.stopping().join();
+    }
   }
 
   private void bindDnsEarly() throws IOException {

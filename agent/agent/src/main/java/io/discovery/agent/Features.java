@@ -105,7 +105,7 @@ public final class Features {
     return running.stream().anyMatch(Feature.Running::needsNode);
   }
 
-  /** Completes when all features are ready for the agent to leave after a signal, or are late. */
+  /** Completes when all features are ready for the agent to stop after a signal, or are late. */
   CompletableFuture<?> stopping() {
     return briefly(Feature.Running::stopping);
   }

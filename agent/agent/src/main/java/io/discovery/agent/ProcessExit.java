@@ -34,9 +34,7 @@ final class ProcessExit {
 
   /** The agent stops without leaving, because the removal of its node would free its slots. */
   void stoppedInTurn() {
-    end(
-        0,
-        "agent stops; its node stays in the cluster, so that it keeps its turn in a" + " rollout");
+    end(0, "agent stops; its node stays in the cluster, so that it keeps its turn in a rollout");
   }
 
   /** The agent stops with the status after which the service manager starts it again. */
@@ -64,6 +62,11 @@ final class ProcessExit {
   private void end(int result, String line) {
     LOG.log(System.Logger.Level.INFO, line);
     status.complete(result);
+  }
+
+  /** Returns whether no end is decided, so that only a signal can end the process. */
+  boolean isUndecided() {
+    return !status.isDone();
   }
 
   /** Returns whether the process restarts itself. */

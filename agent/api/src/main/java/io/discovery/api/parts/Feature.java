@@ -134,7 +134,7 @@ public interface Feature {
       return false;
     }
 
-    /** Called before a signal makes the agent leave, which waits briefly for the result. */
+    /** Called before a signal stops the agent, which waits briefly for the result. */
     default CompletionStage<?> stopping() {
       return CompletableFuture.completedFuture(null);
     }

@@ -96,11 +96,13 @@ final class TurnLoop {
   }
 
   /**
-   * Tells the servers that a signal stops this agent, so that budgets go on counting its instances.
+   * Tells the servers that a signal stops this agent, so that budgets go on counting its instances,
+   * and its absence is no failure.
    */
   CompletionStage<?> stopping() {
     OwnApi own = api;
-    if (own == null || agent.local().view().services().isEmpty()) {
+    boolean isServer = agent.backend().serverForwarder() == null;
+    if (own == null || (agent.local().view().services().isEmpty() && !isServer)) {
       return CompletableFuture.completedFuture(null);
     }
     return own.find(CatalogSync.path(agent.node()) + "?stale", NodeJson.class, STOP_TIMEOUT)

@@ -7,7 +7,7 @@ import org.pcollections.TreePMap;
  * What the removal of a registered node means. The times are cluster times; 0 is never.
  *
  * @param declared names of the services that its files declare, by id
- * @param stopsUntil a removal before this time follows a signal to its agent
+ * @param stopsUntil a removal or failure before this time follows a signal to its agent
  * @param retiresUntil a removal before this time retires the machine, in the name of {@code author}
  */
 public record MachinePlan(

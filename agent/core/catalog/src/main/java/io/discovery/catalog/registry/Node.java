@@ -50,4 +50,9 @@ public record Node(
     }
     return new Node(name, id, address, addresses, OF_AGENTS);
   }
+
+  /** Whether this is the same machine with a new data directory, given that the names are equal. */
+  public boolean isReinstallationOf(Node old) {
+    return !old.id.isEmpty() && !id.isEmpty() && !old.id.equals(id);
+  }
 }

@@ -101,5 +101,11 @@ public final class FeatureLevel {
   /** The first level at which the budget of turns follows {@code dns_config.only_passing}. */
   public static final int ONLY_PASSING = 14;
 
+  /** The first level at which a reinstalled machine loses its turns. */
+  public static final int REINSTALLATIONS = 14;
+
+  /** The first level at which a release ignores a stop that is over. */
+  public static final int STOPPED_SERVERS = 14;
+
   private FeatureLevel() {}
 }

@@ -111,6 +111,12 @@ final class CatalogView {
     return absentMachines.get(node);
   }
 
+  /** The cluster time until which a failure of the node follows its stop; 0 if that is over. */
+  long stopsUntil(String node) {
+    long until = state.expected().plan(node).stopsUntil();
+    return state.clusterTime() < until ? until : 0;
+  }
+
   /** For how long a machine has been absent at least, ms. */
   long absentFor(String node) {
     Absence absence = absence(node);

@@ -160,7 +160,7 @@ final class ServiceIncidents {
     Signal machine = signals.machines.get(node);
     return machine != null
         && machine.isFailing()
-        && view.absence(node) == null
+        && !signals.isShutDown(node)
         && now - machine.changedAt() < timing.batched();
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.notify.part.AlertState;
+import io.discovery.rolling.part.RollingCommands;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -171,6 +172,19 @@ class ShutdownsTest {
     site.maintenance("a", true);
     site.shutDown("a");
     site.expect(HOUR);
+  }
+
+  @Test
+  void aServerMayRebootOften_butAFailureAfterItsReturnIsReported() {
+    for (int i = 0; i < Signal.FLAPS; i++) {
+      site.apply(new RollingCommands.Stop("b"));
+      site.machine("b", false);
+      site.expect(40);
+      site.machine("b", true);
+      site.expect(5);
+    }
+    site.machine("b", false);
+    site.expect(35, "[WARNING] b is down; web (2 still answer)");
   }
 
   /** Each machine is off for two minutes, and its service needs a further one. */

@@ -1,6 +1,7 @@
 package io.discovery.rolling.part;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.change.expected.ExpectedChange;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.NodeEntry;
@@ -22,7 +23,25 @@ final class NodeDepartures {
     draft.next =
         draft.next.with(draft.next.budgets().following(node, entry, draft.at.clusterTime()));
     followDeparture(node);
-    if (draft.next.nodes().containsKey(node) && entry == null) {
+    if (entry == null) {
+      dropTurns(node);
+    }
+  }
+
+  /** The new agent does not know the turns of the old one, so it would never end them. */
+  void followReinstallation(String node, Snapshot before) {
+    NodeEntry old = before.registry().findNode(node);
+    NodeEntry entry = draft.at.registry().findNode(node);
+    if (old != null
+        && entry != null
+        && entry.node().value().isReinstallationOf(old.node().value())
+        && draft.at.featureLevel() >= FeatureLevel.REINSTALLATIONS) {
+      dropTurns(node);
+    }
+  }
+
+  private void dropTurns(String node) {
+    if (draft.next.nodes().containsKey(node)) {
       draft.noteRepairs(draft.next.of(node).turns(), List.of());
       draft.next = draft.next.minus(node, draft.at.index());
       draft.changed.add(new RollingState.TurnsOf(node));

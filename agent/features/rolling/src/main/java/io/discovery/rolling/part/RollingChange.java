@@ -30,7 +30,8 @@ public final class RollingChange {
   }
 
   /**
-   * Follows a change of the registry: removed nodes lose their turns, and others may get theirs.
+   * Follows a change of the registry: removed and reinstalled nodes lose their turns, and others
+   * may get theirs.
    */
   @SuppressWarnings("ReferenceEquality") // the registry is the same object until it changes
   public static ApplyResult follow(Snapshot before, ApplyResult applied) {
@@ -44,6 +45,7 @@ public final class RollingChange {
     for (Topic topic : applied.changed()) {
       if (topic instanceof Topic.OfNode(String name)) {
         departures.followNode(name);
+        departures.followReinstallation(name, before);
       } else if (topic instanceof Topic.Everything) {
         RollingState.in(at).nodes().keySet().forEach(departures::followNode);
         RollingState.in(at).budgets().stopped().keySet().forEach(departures::followNode);

@@ -12,6 +12,7 @@ import io.discovery.catalog.History;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.rolling.part.RollingCommands.Decision;
 import io.discovery.rolling.part.Turn.State;
@@ -78,6 +79,10 @@ class RollingChangeTest {
     return new RestartBudget(history.now(), "web");
   }
 
+  private static Command withId(String id) {
+    return new Command.Register(Node.ofAgent("a", id, "192.0.2.1"), false, List.of(), List.of());
+  }
+
   private static Decision about(String service) {
     return new Decision(service, "kim", "");
   }
@@ -87,6 +92,7 @@ class RollingChangeTest {
     "FAILED, DONE, 1, true",
     "FAILED, release, 1, true",
     "FAILED, leave, 1, true",
+    "FAILED, reinstall, 1, true",
     "HELD, release, 1, true",
     "HELD, withdraw, 1, true",
     "HELD, DONE, 1, false",
@@ -103,6 +109,10 @@ class RollingChangeTest {
         switch (end) {
           case "release" -> apply(new RollingCommands.Release("a", about("")));
           case "leave" -> apply(new Command.DeregisterNode("a"));
+          case "reinstall" -> {
+            apply(withId("old"));
+            yield apply(withId("new"));
+          }
           case "withdraw" -> declare("a", request("2", State.PENDING, "db", 0));
           default -> declare("a", request("1", State.valueOf(end), "web", catalogAge));
         };

@@ -64,7 +64,6 @@ final class Host {
   private final List<Fault> faults = new ArrayList<>();
 
   long repairedAt;
-  long shutDownAt = Long.MIN_VALUE / 2;
   long resumedAt = Long.MIN_VALUE / 2;
   long clockOffsetMillis;
   int boots;

@@ -125,14 +125,6 @@ final class Observer {
   }
 
   private boolean isJudged(AlertMessage message) {
-    // A known failure of promise 3: a server that does not leave at SIGTERM counts as unreachable.
-    boolean rebooted =
-        !site.serversLeave
-            && site.servers.stream()
-                .anyMatch(
-                    it ->
-                        message.subject().contains(it.name)
-                            && site.world.now() - it.shutDownAt < 3 * SETTLE_NANOS);
     boolean ofKilledTurn = message.subject().contains("the turn of") && openCommands > 0;
     boolean ofClocks =
         message.subject().contains("clocks")
@@ -146,8 +138,7 @@ final class Observer {
                             || site.world.now() - it.repairedAt < 2 * SETTLE_NANOS
                             || !it.isSound());
     // The facts are those of one service, and know neither clocks nor a server that is away.
-    return !rebooted
-        && !ofKilledTurn
+    return !ofKilledTurn
         && !ofClocks
         && !ofVoters
         && !message.services().equals(List.of(EXTERNAL))

@@ -220,8 +220,10 @@ final class Operator {
           case REVOCATION -> site.acls && !host.server;
           // Without a majority of the others, a server takes the cluster's data with it.
           case REINSTALLATION, NEW_MACHINE ->
-              !host.server
-                  || (site.servers.size() > 1 && site.servers.stream().allMatch(Host::isSound));
+              site.hasPuppetServer
+                  && (!host.server
+                      || (site.servers.size() > 1
+                          && site.servers.stream().allMatch(Host::isSound)));
           case RESTORE -> backup.status() == 200;
           default -> true;
         };
@@ -325,7 +327,6 @@ final class Operator {
     host.instances.forEach(each -> each.runs = false);
     site.observer.recordFacts();
     pause(0, 2);
-    host.shutDownAt = site.world.now();
     signal(host, "TERM");
     awaitStop(host, agent);
     host.reboots = !host.hasFault();

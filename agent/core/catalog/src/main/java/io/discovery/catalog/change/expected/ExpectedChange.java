@@ -10,6 +10,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.change.CascadingChange;
 import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.expected.ExpectedState;
+import io.discovery.catalog.expected.MachinePlan;
 import io.discovery.catalog.values.FeatureLevel;
 import java.util.Set;
 import java.util.SortedSet;
@@ -51,7 +52,11 @@ public final class ExpectedChange {
   /** Takes a stopped machine out of the budgets. The result is a conflict if it is in none. */
   public static ApplyResult release(Snapshot at, String node) {
     ExpectedDraft draft = new ExpectedDraft(at, Set.of());
-    draft.next = draft.next.with(node, draft.next.plan(node).stopping(0));
+    MachinePlan plan = draft.next.plan(node);
+    // A server stays registered when it stops, so its plan outlasts the stop.
+    if (draft.now < plan.stopsUntil() || at.featureLevel() < FeatureLevel.STOPPED_SERVERS) {
+      draft.next = draft.next.with(node, plan.stopping(0));
+    }
     for (Absence each : draft.next.absencesOn(node)) {
       if (each.stopped()) {
         draft.next = draft.next.plus(each.released());

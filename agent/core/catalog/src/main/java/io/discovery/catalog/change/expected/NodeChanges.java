@@ -33,8 +33,4 @@ final class NodeChanges {
         && old.address().equals(node.address())
         && !old.name().equalsIgnoreCase(node.name());
   }
-
-  static boolean isReinstalled(Node old, Node node) {
-    return !old.id().isEmpty() && !node.id().isEmpty() && !old.id().equals(node.id());
-  }
 }

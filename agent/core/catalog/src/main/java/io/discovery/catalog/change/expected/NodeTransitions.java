@@ -1,7 +1,6 @@
 package io.discovery.catalog.change.expected;
 
 import static io.discovery.catalog.change.expected.NodeChanges.hasFailed;
-import static io.discovery.catalog.change.expected.NodeChanges.isReinstalled;
 import static io.discovery.catalog.change.expected.NodeChanges.isRenamed;
 
 import io.discovery.catalog.Snapshot;
@@ -34,7 +33,7 @@ final class NodeTransitions {
     NodeEntry node = after.registry().findNode(name);
     return node != null
         && (old == null
-            || (!isReinstalled(old.node().value(), node.node().value())
+            || (!node.node().value().isReinstallationOf(old.node().value())
                 && node.services().size() >= old.services().size()))
         && after.expected().absencesOn(name).isEmpty()
         && after.expected().removalsOn(name).isEmpty();
@@ -99,7 +98,7 @@ final class NodeTransitions {
   }
 
   private void registered(String name, @Nullable NodeEntry old, NodeEntry node) {
-    if (old != null && isReinstalled(old.node().value(), node.node().value())) {
+    if (old != null && node.node().value().isReinstallationOf(old.node().value())) {
       // The new agent deregisters the instances, because Puppet writes their files after its start.
       if (!draft.next.plan(name).autoscaled()) {
         addAbsences(old, Cause.FAILED, /* stopped= */ false);
@@ -115,7 +114,7 @@ final class NodeTransitions {
       if (isNew.test(each.service().id())) {
         returned(name, each);
       } else if (each.cause() != Cause.REINSTALLED
-          && isReinstalled(each.node(), node.node().value())) {
+          && node.node().value().isReinstallationOf(each.node())) {
         draft.next = draft.next.plus(each.reinstalled(draft.now));
       }
     }
