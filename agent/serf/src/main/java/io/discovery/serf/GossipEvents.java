@@ -89,10 +89,12 @@ final class GossipEvents implements GossipThread.Events {
 
   /**
    * This member is about to leave. If it is configured to rejoin after a leave, it never leaves for
-   * good.
+   * good. Nor does the only server, which would take its clients for failed after its next start.
    */
   void leaving(boolean wanted) {
-    permanently = wanted && !settings.joins().afterLeave();
+    List<String> servers = members().stream().filter(Tags::isServer).map(Member::name).toList();
+    permanently =
+        wanted && !settings.joins().afterLeave() && !servers.equals(List.of(settings.node()));
   }
 
   /** Whether no other member is alive. */

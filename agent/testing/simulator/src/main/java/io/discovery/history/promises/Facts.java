@@ -56,6 +56,7 @@ public final class Facts {
   final Map<String, Since<Agent>> agents = new LinkedHashMap<>();
   final Map<String, Since<Instance>> instances = new LinkedHashMap<>();
   final Map<String, Since<String>> files = new LinkedHashMap<>();
+  final Map<String, Long> lastFailed = new HashMap<>();
   final Set<String> badCommits = new HashSet<>();
 
   /** The commits that were made during the present pause. */
@@ -89,6 +90,9 @@ public final class Facts {
   }
 
   public void instance(String machine, Instance state) {
+    if (state == Instance.FAILED || is(instances, machine, Instance.FAILED)) {
+      lastFailed.put(machine, now());
+    }
     set(instances, machine, state);
   }
 

@@ -103,7 +103,7 @@ public final class Promises {
 
   /**
    * The files of a machine are those of this commit. Call it before recording what they do to the
-   * instance: a new machine and a failed instance may get any commit.
+   * instance: a new machine and an instance that has just failed or recovered may get any commit.
    *
    * @param commit empty for a machine without the service
    */
@@ -117,7 +117,8 @@ public final class Promises {
         before != null
             && !before.value().isEmpty()
             && !facts.badCommits.contains(before.value())
-            && !Facts.is(facts.instances, machine, Instance.FAILED);
+            && !Facts.is(facts.instances, machine, Instance.FAILED)
+            && facts.isOlder(facts.lastFailed.getOrDefault(machine, Facts.NEVER), limits.dns());
     if (!facts.badCommits.contains(commit)) {
       broken.remove(machine);
     } else if (guarded) {

@@ -75,9 +75,11 @@ final class AgentProcess {
         Site.MILLI,
         () -> {
           serves = !stopping;
+          // A machine that has left counts as new until its service runs.
+          boolean isNew = process.host.hasLeft && !process.host.web().responds();
           process.host.hasLeft = false;
           process.site.observer.recordFacts();
-          Optional.ofNullable(process.host.puppet.applied)
+          Optional.ofNullable(isNew ? null : process.host.puppet.applied)
               .ifPresent(it -> process.site.promises.files(process.host.name, it.id()));
           process.host.repairedAt = process.site.world.now();
           new DnsClient(process).start();

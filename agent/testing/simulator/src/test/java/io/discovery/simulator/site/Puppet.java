@@ -63,6 +63,7 @@ final class Puppet {
   private final Site site;
   private boolean refreshDue;
   private boolean changed;
+  private boolean withoutSlot;
   private @Nullable HostProcess run;
 
   Puppet(Host host) {
@@ -126,6 +127,7 @@ final class Puppet {
     process.pause(2 * Site.SECOND, 8 * Site.SECOND);
     applies = true;
     changed = false;
+    withoutSlot = false;
     process.pause(0, 2 * Site.SECOND);
     if (applied == null) {
       install(catalog);
@@ -137,6 +139,7 @@ final class Puppet {
     process.log(() -> "PUPPET ends held=" + held + " unproved=" + unproved);
     if (mode == Mode.WHOLE) {
       startServices();
+      site.promises.files(host.name, Objects.requireNonNull(applied).id());
       site.promises.puppetRun(host.name, changed);
     }
     host.write(
@@ -218,7 +221,7 @@ final class Puppet {
               // stopped service without a leader. And only a port that was open is found closed.
               // For the checker, these machines are like new ones.
               boolean unseen = catalog.effect() == Effect.CLOSES_PORT && !host.web().responds();
-              if ((unseen || (repairs && (unproved || site.leader() == null)))
+              if ((unseen || unproved || withoutSlot)
                   && Objects.requireNonNull(applied).effect() == Effect.NONE) {
                 site.promises.files(host.name, "");
               }
@@ -279,6 +282,7 @@ final class Puppet {
           @Override
           public void println(String line) {
             process.log(() -> "rolling: " + line);
+            withoutSlot |= line.startsWith("Going on without a slot");
             if (line.equals("discovery: the turn has come")) {
               inTurn.run();
             }
