@@ -144,10 +144,10 @@ record DeclaredInstance(AgentParts agent, String id, ServiceReport.Declared decl
         .anyMatch(it -> it.status() == CheckStatus.CRITICAL && it.at() >= since);
   }
 
-  /** Whether it is about to enter the catalog, as after a boot. */
+  /** Whether it enters the catalog as soon as the servers answer, as after a boot. */
   boolean isBeingRegistered() {
-    return declared.syncStatus() == ServiceReport.SyncStatus.SETTLING
-        || declared.syncStatus() == ServiceReport.SyncStatus.IN_PROGRESS;
+    return declared.syncStatus() != ServiceReport.SyncStatus.REGISTERED
+        && declared.refusal() == null;
   }
 
   /**

@@ -93,7 +93,7 @@ final class TurnDeclarations {
     long since = before.state() == request.state() ? before.sinceMillis() : draft.at.clusterTime();
     return new Turn(
         request,
-        TurnGrants.instances(node, request, before.instances(), draft.guarded),
+        TurnGrants.instances(draft.at, node, request, before.instances()),
         before.queued(),
         since,
         before.admission());
@@ -122,7 +122,7 @@ final class TurnDeclarations {
     long age = request.run().catalogAgeMillis();
     return new Turn(
         request,
-        TurnGrants.instances(node, request, held, draft.guarded),
+        TurnGrants.instances(draft.at, node, request, held),
         draft.at.index(),
         now,
         draft.guarded

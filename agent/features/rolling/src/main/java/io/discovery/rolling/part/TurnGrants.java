@@ -1,6 +1,7 @@
 package io.discovery.rolling.part;
 
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.expected.Absence;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.values.FeatureLevel;
@@ -40,17 +41,24 @@ final class TurnGrants {
    * The names of the services of a turn, by the ids of their instances.
    *
    * @param known from earlier declarations
-   * @param keeps whether a known name stays. A turn that renames a service must keep the slot of
-   *     the old name, which the other machines still have.
    */
   static SortedMap<String, String> instances(
-      NodeEntry node, Turn.Request request, Map<String, String> known, boolean keeps) {
+      Snapshot at, NodeEntry node, Turn.Request request, Map<String, String> known) {
     SortedMap<String, String> names = new TreeMap<>(known);
+    // A turn that renames a service must keep the slot of the name that the other machines have.
+    boolean keeps = at.featureLevel() >= FeatureLevel.GUARDED_CHANGES;
     for (String id : request.reboot() ? node.services().keySet() : request.serviceIds()) {
       Versioned<Service> service = node.services().get(id);
       if (service != null && !(keeps && names.containsKey(id))) {
         names.put(id, service.value().name());
       }
+    }
+    if (at.featureLevel() >= FeatureLevel.REPAIRS) {
+      // After a boot, the turn may arrive before its instance is registered again.
+      at.expected().absencesOn(node.node().value().name()).stream()
+          .map(Absence::service)
+          .filter(it -> request.serviceIds().contains(it.id()))
+          .forEach(it -> names.putIfAbsent(it.id(), it.name()));
     }
     return names;
   }
@@ -73,7 +81,7 @@ final class TurnGrants {
       Turn held =
           new Turn(
               old.request().in(State.HELD),
-              instances(node, old.request(), old.instances(), guarded),
+              instances(at, node, old.request(), old.instances()),
               old.queued(),
               at.clusterTime(),
               old.admission());

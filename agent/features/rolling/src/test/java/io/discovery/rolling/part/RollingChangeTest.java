@@ -288,6 +288,17 @@ class RollingChangeTest {
   }
 
   @Test
+  void aTurnThatOvertakesTheRegistrationAfterABootIsHeld() {
+    declare("b", request("1", State.FAILED, "web", 1));
+    apply(new RollingCommands.Stop("a"));
+    apply(new Command.DeregisterNode("a"));
+    apply(withId(""));
+    Turn.Run run = new Turn.Run(List.of("web"), 1, "", List.of(), false);
+    declare("a", new Turn.Request("1", List.of("web"), false, State.WAITING, "", "", 1, "", run));
+    assertEquals(List.of(State.WAITING), states("a"));
+  }
+
+  @Test
   void aRestoredRegistryFreesTheSlotsOfAbsentNodesAndOfStoppedOnesThatItHas() {
     declare("a", request("1", State.WAITING, "web", 0));
     declare("b", request("1", State.WAITING, "web", 0));
