@@ -3,6 +3,7 @@ package io.discovery.fleet;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.fleet.part.FleetCommands;
 import io.discovery.runtime.retry.Backoff;
@@ -36,6 +37,7 @@ final class Reporter {
   private @Nullable Sent sent;
   private long pausedUntil;
   private long nodeCreated;
+  private long lastIndex;
 
   Reporter(
       AgentParts agent,
@@ -101,7 +103,11 @@ final class Reporter {
 
   /** Returns whether this machine has its node. A new node may be in a cluster without records. */
   private boolean followNode() {
-    NodeEntry node = agent.state().registry().findNode(agent.node());
+    Snapshot state = agent.state();
+    NodeEntry node = state.registry().findNode(agent.node());
+    // Servers that were rebuilt or reverted may give the node the same index again.
+    nodeCreated = state.index() < lastIndex ? 0 : nodeCreated;
+    lastIndex = state.index();
     if (node == null || !node.node().value().id().equals(agent.info().identity().nodeId())) {
       return false;
     }

@@ -123,10 +123,12 @@ record RolloutIncidents(Decisions out) {
       String summary = service + ": the turn of " + nodes + ReleasedTexts.TURN_FAILED;
       return new Report(summary, false, List.of(service), List.of(), notes);
     }
-
+    String summary =
+        stuck.stream().allMatch(it -> it.turn().request().reboot())
+            ? "%s: the reboot of %s has been postponed for %s"
+            : "%s: changes on %s have been held for %s";
     return new Report(
-        "%s: changes on %s have been held for %s"
-            .formatted(service, nodes, Phrases.duration(out.now - since(stuck))),
+        summary.formatted(service, nodes, Phrases.duration(out.now - since(stuck))),
         false,
         List.of(service),
         List.of(),

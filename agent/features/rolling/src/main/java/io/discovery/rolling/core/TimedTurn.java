@@ -285,7 +285,11 @@ final class TimedTurn {
           turn.phase() == Phase.CHECKING
               ? late || hopeless
               : verdict.worse() && !turn.evidence().doubts().isEmpty() && !turn.isRemoval();
-      return fails ? turn.doubting(List.of()).in(Phase.FAILED, verdict.problem()) : turn;
+      if (fails) {
+        return turn.doubting(List.of()).in(Phase.FAILED, verdict.problem());
+      }
+      // A drain would keep an outage that began before the turn from being reported.
+      return verdict.critical() && turn.evidence().wasDown() ? turn.draining(false) : turn;
     }
     if (turn.outcome() == Outcome.UNKNOWN) {
       return turn.in(Phase.PENDING);

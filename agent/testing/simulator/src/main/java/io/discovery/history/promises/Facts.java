@@ -42,6 +42,8 @@ public final class Facts {
     FAILED_TURN,
     /** No Puppet server answers, or Puppet is disabled on a machine. */
     NO_PUPPET,
+    /** A server has left, and the failure of another leaves the remaining ones no majority. */
+    NO_QUORUM,
     /** A fault that the other facts do not show, such as a broken network. Only promise 2 holds. */
     DISTURBED
   }
@@ -123,7 +125,8 @@ public final class Facts {
       changedAt = now();
       facts.put(key, new Since<>(value, changedAt));
       long running = servers.stream().filter(each -> is(agents, each, Agent.RUNS)).count();
-      majority = next(majority, running * 2 > servers.size() && !holds(Condition.DISTURBED));
+      boolean hindered = holds(Condition.DISTURBED) || holds(Condition.NO_QUORUM);
+      majority = next(majority, running * 2 > servers.size() && !hindered);
       trouble =
           next(
               trouble,

@@ -64,6 +64,8 @@ final class AnswerChecker {
     if (process.host.has(Host.Fault.SMALL_MTU)) {
       stallsUntil = now + NOTICE_NANOS;
     }
+    process.host.knowsAgeOfCache |=
+        freshness.state() == Freshness.State.CURRENT && process.host.clockOffsetMillis == 0;
     if (freshness.isRisk()) {
       site.count("reported data");
     }
@@ -95,8 +97,9 @@ final class AnswerChecker {
   private void checkAge(Answer answer, ServiceInstance instance, long now) {
     Freshness freshness = answer.freshness();
     boolean present = answer.hosts().get(instance.host.number);
-    if (freshness.source() == Source.DISK && instance.host.equals(process.host)) {
-      // That one comes from the agent's own checks.
+    if (freshness.source() == Source.DISK
+        && (instance.host.equals(process.host) || !process.host.knowsAgeOfCache)) {
+      // Its own instance comes from the agent's checks.
       return;
     }
     long stated = now - freshness.ageMillis() * Site.MILLI;

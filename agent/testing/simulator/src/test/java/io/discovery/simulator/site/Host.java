@@ -68,6 +68,9 @@ final class Host {
   long clockOffsetMillis;
   int boots;
 
+  /** False on a new machine, which has none, and after a step of its clock. */
+  boolean knowsAgeOfCache;
+
   /** Whether it is off for a reboot. */
   boolean reboots;
 
@@ -159,6 +162,7 @@ final class Host {
     deleteData();
     delete(directory);
     puppet = new Puppet(this);
+    knowsAgeOfCache = false;
     site.promises.files(name, "");
   }
 

@@ -30,6 +30,8 @@ final class Observer {
   private static final Duration VIEWS = Duration.ofSeconds(20);
   private static final long SETTLE_NANOS = Limits.DEFAULTS.dns().toNanos();
 
+  private static final long DRAIN_NANOS = 15 * Site.SECOND;
+
   private record Report(String status, String headline) {}
 
   private record Overview(Report report) {}
@@ -43,6 +45,8 @@ final class Observer {
   private final Site site;
   private final Promises promises;
   private final Map<Host, Long> lastSound = new HashMap<>();
+  private final Map<Host, Long> lastOut = new HashMap<>();
+  private long lastLeft;
   private long lastDisturbance;
   private long lastToggle;
 
@@ -63,7 +67,18 @@ final class Observer {
       if (!host.web().hasFailed() || !host.isSound()) {
         lastSound.put(host, now);
       }
+      if (!host.web().works()) {
+        lastOut.put(host, now);
+      }
+      if (host.server && !host.serves() && (site.serversLeave || host.hasLeft)) {
+        lastLeft = now;
+      }
     }
+    boolean lacksVoter =
+        site.facts.holds(Facts.Condition.NO_QUORUM) || now - lastLeft < SETTLE_NANOS;
+    site.facts.condition(
+        Facts.Condition.NO_QUORUM,
+        lacksVoter && site.leader() == null && site.servers.stream().anyMatch(Host::hasFault));
     site.facts.condition(
         Facts.Condition.FAILED_TURN,
         site.hosts.stream().anyMatch(it -> it.puppet.unproved && !it.puppet.isBusy()));
@@ -126,6 +141,8 @@ final class Observer {
 
   private boolean isJudged(AlertMessage message) {
     boolean ofKilledTurn = message.subject().contains("the turn of") && openCommands > 0;
+    boolean ofScript =
+        message.subject().contains(" for 2h") && site.counts.containsKey("postponed");
     boolean ofClocks =
         message.subject().contains("clocks")
             && site.counts.containsKey(Operator.Event.CLOCK_STEP.name());
@@ -139,6 +156,7 @@ final class Observer {
                             || !it.isSound());
     // The facts are those of one service, and know neither clocks nor a server that is away.
     return !ofKilledTurn
+        && !ofScript
         && !ofClocks
         && !ofVoters
         && !message.services().equals(List.of(EXTERNAL))
@@ -148,7 +166,8 @@ final class Observer {
   /** The budget: a working instance begins its turn only while few others are unavailable. */
   void turnBegins(Host host, boolean repairs) {
     site.count("turn");
-    if (repairs || !host.web().works()) {
+    // An instance that was out of service at its grant has needed no slot.
+    if (repairs || site.world.now() - lastOut.getOrDefault(host, 0L) < DRAIN_NANOS) {
       return;
     }
     List<Host> unavailable = site.hosts.stream().filter(this::isUnavailable).toList();

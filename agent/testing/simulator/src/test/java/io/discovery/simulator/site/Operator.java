@@ -207,7 +207,10 @@ final class Operator {
       case REINSTALLATION -> reboot(List.of(host), Host::reinstall);
       case NEW_MACHINE -> leave(host, () -> reboot(List.of(host), Host::reinstall));
       case RESTORE -> restore(host);
-      case CLOCK_STEP -> host.clockOffsetMillis = random.of(List.of(0L, -3_600_000L, 3_600_000L));
+      case CLOCK_STEP -> {
+        host.clockOffsetMillis = random.of(List.of(0L, -3_600_000L, 3_600_000L));
+        host.knowsAgeOfCache = false;
+      }
       case RESTART_IN_TURN -> host.puppet.script(null);
       case REBOOT_IN_TURN ->
           host.puppet.script(() -> site.operator.step(() -> reboot(List.of(host), _ -> {})));

@@ -254,14 +254,15 @@ final class Puppet {
     var _ = process.ended.thenRun(() -> scripts--);
     process.step(
         () -> {
-          var _ =
+          int status =
               command(
                   reboot == null ? "-service=web restart" : "-reboot",
                   "",
                   () -> {
-                    site.observer.turnBegins(host, false);
+                    site.observer.turnBegins(host, unproved);
                     Objects.requireNonNullElse(reboot, this::restart).run();
                   });
+          site.count(status == 0 ? "script" : "postponed");
           process.end();
         });
   }
