@@ -86,6 +86,8 @@ class ChildProcessesTest {
 
   @Test
   void watchAndLockOutlastARestartOfTheirAgent() throws Exception {
+    Eventually.awaitText(
+        "a session needs its node", () -> agent.http().text("/v1/catalog/nodes"), "nodea");
     Process watch = start("exec \"$0\" watch -type=key -key=k 'cat >>watched'");
     Process holder =
         start("exec \"$0\" lock job 'echo held >held; until [ -e done ]; do sleep .1; done'");

@@ -17,7 +17,9 @@ class CopiedDataDirectoryTest {
 
   private static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.getParent());
-    Command.of("cp", "-a", from.toString(), to.toString()).check();
+    // cp fails if a running agent renames a temporary file that it has listed.
+    Eventually.await(
+        "a copy", Command.of("cp", "-aT", from.toString(), to.toString())::check, _ -> true);
   }
 
   /** Copies the directory of a server while it is stopped. */

@@ -91,11 +91,15 @@ class DatacenterTrustTest {
             "oslo",
             "\"retry_join_wan\": [\"%s\", \"%s\"]".formatted(address("oslo"), address("paris")));
     started.forEach(Agent::ready);
-    Command.Finished refused = rome.command("join", "-wan", address("paris")).run();
-    assertTrue(
-        refused.status() == 1
-            && refused.err().contains("do not admit 127.0.0.1 as a server of rome"),
-        refused.output());
+    // A server opens its port for other servers after that for HTTP.
+    Command.Finished refused =
+        Eventually.await(
+            "paris answers the join",
+            rome.command("join", "-wan", address("paris"))::run,
+            run ->
+                run.status() == 0
+                    || run.err().contains("do not admit 127.0.0.1 as a server of rome"));
+    assertEquals(1, refused.status(), refused.output());
     awaitDatacenters(paris, Set.of("paris"));
 
     paris.command("join", "-wan", address("rome")).check();
@@ -167,7 +171,8 @@ class DatacenterTrustTest {
                           "cp",
                           files + "/confirmed",
                           restarted.toString())
-                      .run());
+                      .run(),
+              Thread::startVirtualThread);
       var _ = awaitRendered(files, "b");
       assertEquals("true", paris.http().get(question + "paris").body().strip());
       assertContains(paris.command("rolling", "status").run().out(), "web: 0 of");

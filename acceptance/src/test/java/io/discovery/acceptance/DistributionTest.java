@@ -28,7 +28,10 @@ class DistributionTest {
     Distribution copy = copy("copy of it");
     assertContains(copy.command("version", "-v").text(), IN_USE);
     try (Agent agent = Agent.server(copy, Distribution.directory("copied"), List.of()).ready()) {
-      assertEquals(List.of("127.0.0.1"), agent.dig().brief("nodea.node.home.discovery.", "A"));
+      Eventually.await(
+          "the node is in DNS",
+          () -> agent.dig().brief("nodea.node.home.discovery.", "A"),
+          List.of("127.0.0.1")::equals);
       assertTrue(isMapped(agent, "agent.aot"), "the agent's own cache is not in use");
     }
   }

@@ -92,7 +92,8 @@ class DnsAddressesTest {
         Agent agent = server("{\"recursors\": [\"127.0.0.1:" + silent.getLocalPort() + "\"]}")) {
       register(agent);
       CompletableFuture<List<String>> waiting =
-          CompletableFuture.supplyAsync(() -> agent.dig().brief("db.service.consul", "A"));
+          CompletableFuture.supplyAsync(
+              () -> agent.dig().brief("db.service.consul", "A"), Thread::startVirtualThread);
       silent.setSoTimeout(60_000);
       silent.receive(new DatagramPacket(new byte[512], 512));
 

@@ -82,6 +82,9 @@ class HostileTest {
   void idleConnectionsDoNotBlockOtherClients() throws IOException {
     try (Servers servers = new Servers("idle", 1, 1)) {
       Agent agent = servers.start().ready();
+      Eventually.awaitTrue(
+          "the server is in DNS",
+          () -> !agent.dig().brief("consul.service.consul.", "A").isEmpty());
       long before = memory(agent);
       for (int port :
           new int[] {

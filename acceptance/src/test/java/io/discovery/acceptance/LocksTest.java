@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,13 +26,12 @@ class LocksTest {
   /** Starts an agent that permits short sessions, so that a test can wait for their end. */
   private static Agent agent() {
     Path directory = Distribution.directory("locks");
-    try {
-      Path config = directory.resolve("agent.json");
-      Files.writeString(config, "{\"session_ttl_min\": \"500ms\"}");
-      return Agent.server(directory, "-config-file=" + config).ready();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Path config =
+        TextFiles.write(directory.resolve("agent.json"), "{\"session_ttl_min\": \"500ms\"}");
+    Agent agent = Agent.server(directory, "-config-file=" + config).ready();
+    Eventually.awaitText(
+        "a session needs its node", () -> agent.http().text("/v1/health/node/nodea"), "serfHealth");
+    return agent;
   }
 
   private String session(String body) throws IOException {

@@ -35,6 +35,9 @@ class LogTest {
   @Test
   void registeringChangingAndDeregisteringAServiceIsLogged() {
     try (Agent agent = Agent.server("log")) {
+      // The files of the first scan get no line of their own.
+      Eventually.awaitTrue(
+          "the files are read", () -> agent.http().get("/v1/agent/services").status() == 200);
       String source = " source=" + agent.drop("web.json", WEB.formatted(80));
       awaitLine(agent, "service registered id=web name=web" + source);
       awaitLine(agent, "definition file in effect file=");

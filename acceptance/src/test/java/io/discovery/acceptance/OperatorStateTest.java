@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 /** What an agent tells operators about the servers, their log and the catalog. */
@@ -87,12 +87,8 @@ class OperatorStateTest {
       Eventually.await(
           "a write", () -> leader.http().put("/v1/kv/a", "1").status(), status -> status == 200);
       both.get(1 - both.indexOf(leader)).kill();
-      Http impatient = new Http(leader.httpPort(), Duration.ofMillis(200));
-      try {
-        impatient.put("/v1/kv/a", "2");
-      } catch (IOException e) {
-        // The write waits for the other server.
-      }
+      // The write waits for the other server.
+      Thread.startVirtualThread(new FutureTask<>(() -> leader.http().put("/v1/kv/a", "2")));
       Eventually.await(
           "the last index exceeds the commit index",
           () -> leader.http().get("/v1/agent/self").json().get("Stats").get("raft"),

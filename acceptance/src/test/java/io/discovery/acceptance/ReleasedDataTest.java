@@ -105,7 +105,7 @@ class ReleasedDataTest extends Scenario {
             "-HOrigin: http://old.example.test",
             "http://127.0.0.1:" + b.httpPort() + "/v1/kv/open");
     assertEquals("true", write.run().out());
-    assertContains(b.logged(), "allowed only because access.mode is permissive");
+    Eventually.awaitText("a warning", b::logged, "allowed only because access.mode is permissive");
     assertContains(
         b.http().get("/v1/agent/metrics?format=prometheus").body(),
         "discovery_access_tolerated_total{");
