@@ -95,8 +95,15 @@ class ClientAgentsTest extends Scenario {
   @Order(2)
   @Prerequisite
   void packetLossIsNoFailure() throws IOException {
-    Map<String, Long> before = healthSince(other);
-    assertEquals(SERVERS + 3, before.size(), before::toString);
+    // After the outage, DNS is current before the servers and the members have found each other.
+    for (Agent server : cluster.servers()) {
+      Eventually.await(
+          "all members are alive",
+          () -> server.http().json("/v1/agent/members").select("Status", "1").elements(),
+          all -> all.size() == SERVERS + 3);
+    }
+    Map<String, Long> before =
+        Eventually.await("all pass", () -> healthSince(other), all -> all.size() == SERVERS + 3);
     cluster.dropOutbound(SERVERS + 1, LOST);
     long end = System.nanoTime() + A_WHILE.toNanos();
     Eventually.await(

@@ -114,6 +114,10 @@ class TwoDatacentersTest extends Scenario {
         name + " has " + part, () -> dig(agent, name), text -> text.contains(part));
   }
 
+  private static void awaitAddress(Agent agent, String name, String part) {
+    Eventually.awaitText(name + " has " + part, () -> agent.dig().full(name, "A", "+tcp"), part);
+  }
+
   private static String awaitOutput(Command command, String part) {
     return Eventually.awaitText("the command prints " + part, () -> command.run().output(), part);
   }
@@ -129,9 +133,9 @@ class TwoDatacentersTest extends Scenario {
     for (Agent each : paris) {
       awaitAnswer(each, "web.service.rome.discovery", "1 1 82 n1.node.rome.discovery.");
     }
-    assertTrue(client().dig().full("n2.node.paris.discovery", "A", "+tcp").contains("10.0.0.2"));
+    awaitAddress(client(), "n2.node.paris.discovery", "10.0.0.2");
     // Only Rome has this node.
-    assertTrue(client().dig().full("n4.node.paris.discovery", "A", "+tcp").contains("NXDOMAIN"));
+    awaitAddress(client(), "n4.node.paris.discovery", "NXDOMAIN");
     assertTrue(dig(client(), "web.service.oslo.discovery").contains("NXDOMAIN"));
     paris.getLast().drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 83}}");
     rome.forEach(each -> awaitAnswer(each, WEB, "1 1 83 n3.node.paris.discovery."));
@@ -246,9 +250,7 @@ class TwoDatacentersTest extends Scenario {
     awaitOutput(client().command("why", WEB), "has no leader");
     assertTrue(dig(rome.get(1), WEB).contains("1 1 81 "));
     // Nobody has looked this name up, and the last server of Paris may never have been polled.
-    Eventually.awaitTrue(
-        "the last server of Paris answers",
-        () -> rome.get(1).dig().full("n3.node.paris.discovery", "A", "+tcp").contains("10.0.0.3"));
+    awaitAddress(rome.get(1), "n3.node.paris.discovery", "10.0.0.3");
   }
 
   @Test

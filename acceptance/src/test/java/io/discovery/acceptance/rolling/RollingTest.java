@@ -123,7 +123,9 @@ class RollingTest {
     assertSays(POSTPONED, "a has not come back from its restart (check service:web: ls:", held);
     b.kill();
     b.start().ready();
-    assertSays(0, "a restart of b has been pending since", b.command("why", "web").run());
+    // Gossip may have given b up during its restart.
+    Eventually.awaitText(
+        "b answers", b.command("why", "web")::text, "a restart of b has been pending since");
     awaitStatus("web: 0 of 2 restarted, waiting for a, 1 pending");
     Eventually.awaitTrue(
         "a client agent names the failed turn of another machine",
@@ -159,6 +161,7 @@ class RollingTest {
     awaitAnswers("app", 2);
     Files.delete(up(a, "app"));
     assertSays(1, "has not come back", dying.join());
+    awaitStatus("a: restart failed");
     assertSays(POSTPONED, "a has not come back", rolling(b, "-service=app -wait=1s", "true"));
     String metrics = a.http().get("/v1/agent/metrics?format=prometheus").body();
     assertContains(metrics, "discovery_turn_failed{service=\"app\"} 1");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
+import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
 import io.discovery.acceptance.Json;
 import io.discovery.acceptance.Page;
@@ -31,6 +32,7 @@ class WatcherRequestsTest {
     agent =
         new SecuredAgent(
             "watchers", Distribution.directory("watchers-tls"), ClientCertificate.OPTIONAL);
+    Eventually.awaitText("the node", () -> agent.management().text("/v1/catalog/nodes"), "nodea");
   }
 
   /** A blocking query as Go's client repeats it. It ignores an answer with the index it sent. */

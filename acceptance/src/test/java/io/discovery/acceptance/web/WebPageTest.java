@@ -351,7 +351,7 @@ class WebPageTest extends Scenario {
     browser.fill("[name=author]", "dba");
     browser.click("Acknowledge");
     browser.await(".incident", "Acknowledged by dba", "restoring it");
-    assertContains(web1.command("why", "postgres").run().out(), "restoring it");
+    Eventually.awaitText("why", () -> web1.command("why", "postgres").run().out(), "restoring it");
     browser.click("Withdraw");
     browser.click("Withdraw");
     browser.await(".incident", "Not acknowledged");
