@@ -10,6 +10,7 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
@@ -105,7 +106,12 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
             .filter(check -> reboot && check.status() == CheckStatus.CRITICAL)
             .map(Check::serviceId)
             .collect(Collectors.toSet());
-    List<String> awaited = ids.stream().filter(id -> !failing.contains(id)).toList();
+    // The agent's report of its own risks exists only while there are any.
+    List<String> awaited =
+        ids.stream()
+            .filter(id -> !failing.contains(id))
+            .filter(id -> !reboot || !id.equals(Risk.SERVICE))
+            .toList();
     begin(exchange, ids, awaited, reboot, () -> null);
   }
 

@@ -243,10 +243,11 @@ class TurnEndpointsTest {
   }
 
   @Test
-  void aRebootDoesNotAwaitAnInstanceThatWasCriticalBefore() {
+  void aRebootAwaitsNeitherACriticalInstanceNorTheAgentsRisks() {
+    agent.registerLocal("{'Name': 'discovery-risks'}");
     agent.registerLocal("{'Name': 'broken', 'Check': {'TTL': '1h'}}");
     String id = put("begin?reboot" + TIMES).id();
-    assertEquals(List.of("broken", "web"), await(id, Phase.READY).services());
+    assertEquals(List.of("broken", "discovery-risks", "web"), await(id, Phase.READY).services());
     assertEquals(List.of("web"), new TurnFile(data).read().turns().getFirst().order().awaited());
   }
 
