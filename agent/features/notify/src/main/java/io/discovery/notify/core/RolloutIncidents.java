@@ -9,6 +9,7 @@ import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.part.Incident;
 import io.discovery.rolling.part.Doubt;
+import io.discovery.rolling.part.Turn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ record RolloutIncidents(Decisions out) {
       String name = incident.services().getFirst();
       List<OpenTurn> open = byService.remove(name);
       // Each run of Puppet tries again, so a turn in progress is no recovery yet.
-      if (open == null || open.stream().noneMatch(it -> incident.members().contains(it.node()))) {
+      if (open == null || open.stream().noneMatch(it -> prolongs(incident, it))) {
         String after = Phrases.duration(out.now - incident.sinceMillis());
         out.end(incident, "%s: the rollout goes on after %s".formatted(name, after), List.of());
       } else {
@@ -45,6 +46,15 @@ record RolloutIncidents(Decisions out) {
             out.begin(Incident.Kind.ROLLOUT, nodes(stuck), since(stuck), report(service, stuck));
           }
         });
+  }
+
+  /** A restart or reboot that has been postponed meanwhile has its own two hours. */
+  private boolean prolongs(Incident incident, OpenTurn open) {
+    Turn turn = open.turn();
+    return incident.members().contains(open.node())
+        && (turn.isChange()
+            || turn.state() != Turn.State.PENDING
+            || turn.isOverdue(out.times.clusterTime(out.now)));
   }
 
   private void follow(Incident incident, String service, List<OpenTurn> stuck) {

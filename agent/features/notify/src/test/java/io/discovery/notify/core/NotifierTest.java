@@ -77,6 +77,14 @@ class NotifierTest {
   }
 
   @Test
+  void aPostponedRebootDoesNotProlongARepairedTurn() {
+    site.change("a", Turn.State.FAILED, true);
+    assertEquals(1, site.pass(600).size());
+    site.turn("a", Turn.State.PENDING, true);
+    assertTrue(site.pass(1).getFirst().startsWith("[OK] puppetmaster: the rollout goes on"));
+  }
+
+  @Test
   void aLostRoleIsOneMessageOnceItHoldsAnotherMachine() {
     site.change(
         "a", Turn.State.FAILED, false, new Turn.Assessment(false, false, List.of(Doubt.REMOVED)));
