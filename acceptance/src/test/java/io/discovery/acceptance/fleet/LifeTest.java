@@ -59,6 +59,7 @@ class LifeTest extends Scenario {
     return dynamicTest(
         name,
         () -> {
+          System.out.println(name);
           action.run();
           site.settle();
           site.observer.assertPromisesKept();

@@ -18,7 +18,6 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The real agent in a process, as its unit starts and stops it. */
@@ -75,12 +74,8 @@ final class AgentProcess {
         Site.MILLI,
         () -> {
           serves = !stopping;
-          // A machine that has left counts as new until its service runs.
-          boolean isNew = process.host.hasLeft && !process.host.web().responds();
           process.host.hasLeft = false;
           process.site.observer.recordFacts();
-          Optional.ofNullable(isNew ? null : process.host.puppet.applied)
-              .ifPresent(it -> process.site.promises.files(process.host.name, it.id()));
           process.host.repairedAt = process.site.world.now();
           new DnsClient(process).start();
           if (process.host.server) {

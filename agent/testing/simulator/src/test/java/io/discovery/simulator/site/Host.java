@@ -77,6 +77,9 @@ final class Host {
   /** Whether its agent has left for good, so that nobody expects its instances. */
   boolean hasLeft;
 
+  /** From its leave until its agent and its service run again. */
+  boolean countsAsNew;
+
   SimulatedDisk disk;
   Puppet puppet;
   @Nullable AgentProcess agent;

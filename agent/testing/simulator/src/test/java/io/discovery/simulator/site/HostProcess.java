@@ -59,7 +59,7 @@ final class HostProcess implements ProcessScheduler.Owner {
               Thread waker = Thread.currentThread();
               // A timer of the JDK, or a contended monitor.
               if (!waker.isVirtual() && !waker.equals(carrier)) {
-                site.wokenFromOutside = true;
+                site.outsideWaker = waker.getName();
               }
               after(0, task);
             });

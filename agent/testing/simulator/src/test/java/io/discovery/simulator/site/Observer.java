@@ -67,6 +67,15 @@ final class Observer {
       if (!host.web().hasFailed() || !host.isSound()) {
         lastSound.put(host, now);
       }
+      Puppet.Commit applied = host.puppet.applied;
+      if (host.countsAsNew
+          && applied != null
+          && host.serves()
+          && !host.hasLeft
+          && host.web().responds()) {
+        host.countsAsNew = false;
+        promises.files(host.name, applied.id());
+      }
       if (!host.web().works()) {
         lastOut.put(host, now);
       }

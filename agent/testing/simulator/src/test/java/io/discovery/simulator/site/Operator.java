@@ -307,6 +307,7 @@ final class Operator {
     if (agent.leaves) {
       // That frees the slot of a failed turn, as the manual says.
       site.promises.files(host.name, "");
+      host.countsAsNew = true;
       awaitStop(host, agent);
       pause(1, 120);
       then.run();

@@ -29,6 +29,7 @@ final class ServiceInstance {
     long now = host.site.world.now();
     runs = true;
     commit = files;
+    host.site.truth.started(this);
     diesAt =
         files.effect() == Puppet.Effect.DIES
             ? now + host.site.random.between(0, 20 * Site.SECOND)

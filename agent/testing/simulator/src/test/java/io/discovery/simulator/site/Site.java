@@ -34,7 +34,7 @@ final class Site implements AutoCloseable {
   private static final int MAX_EVENTS = 50_000;
 
   final Thread thread = Thread.currentThread();
-  volatile boolean wokenFromOutside;
+  volatile @Nullable String outsideWaker;
   final World world;
   final List<Host> hosts = new ArrayList<>();
   final List<Host> servers;
@@ -191,7 +191,7 @@ final class Site implements AutoCloseable {
       }
     }
     Violation.unless(
-        !wokenFromOutside, () -> "a thread has waited for something outside the simulation");
+        outsideWaker == null, () -> "a thread has waited outside the simulation: " + outsideWaker);
     truth.check(leader);
     observer.recordFacts();
     Violation.unless(

@@ -49,6 +49,13 @@ final class Truth {
     index = -1;
   }
 
+  /** It may die again before the next {@link #check}. */
+  void started(ServiceInstance instance) {
+    Timeline line = Objects.requireNonNull(timelines.get(instance));
+    line.since = site.world.now();
+    line.lastPresent = line.since;
+  }
+
   boolean hasHistory() {
     return index >= 0;
   }
