@@ -244,6 +244,9 @@ final class Machine implements AutoCloseable {
   @Override
   public void close() {
     try {
+      if (frozen || !container.isRunning()) {
+        return;
+      }
       Path journals = Distribution.BUILT.home().resolve("../../../../target/acceptance/nodes");
       Files.createDirectories(journals.normalize());
       Files.writeString(
