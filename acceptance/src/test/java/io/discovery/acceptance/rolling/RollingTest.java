@@ -277,10 +277,7 @@ class RollingTest {
     assertSays(POSTPONED, "c reboots", rolling(b, "-service=cache -wait=1s", "true"));
     assertSays(1, "and c reboots", b.command("rolling", "-reboot", "-dry-run").run());
 
-    Path file = c.definitions().resolveSibling("data/rolling.json");
-    String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
-    Files.writeString(file, Files.readString(file).replace(boot, "earlier"));
-    c.start().ready();
+    boot(c);
     assertSays(POSTPONED, "c reboots", rolling(b, "-service=cache -wait=1s", "true"));
     assertSays(1, "and c reboots", b.command("rolling", "-reboot", "-dry-run").run());
     Files.writeString(up(c, "queue"), "");
@@ -294,6 +291,21 @@ class RollingTest {
     b.remove("queue.json");
   }
 
+  private static void awaitHealthyServers(Agent of) {
+    Eventually.awaitTrue(
+        "all servers are healthy",
+        () ->
+            of.http().get("/v1/operator/autopilot/health").body().contains("\"FailureTolerance\":1")
+                && of.dig().brief("consul.service.consul", "SRV").size() == 3);
+  }
+
+  private static void boot(Agent stopped) throws IOException {
+    Path file = stopped.definitions().resolveSibling("data/rolling.json");
+    String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+    Files.writeString(file, Files.readString(file).replace(boot, "earlier"));
+    stopped.start().ready();
+  }
+
   @Test
   void serversRebootOneAtATime_andWithoutALeaderNothingRestartsUnlessForced() throws IOException {
     try (Servers three = new Servers("rolling-servers", 3, 3).withRaftMultiplier(3)) {
@@ -301,19 +313,17 @@ class RollingTest {
       all.forEach(Agent::ready);
       Agent last = all.getLast();
       last.http().put("/v1/agent/service/register", "{\"Name\": \"app\"}").requireSuccess();
-      Eventually.awaitTrue(
-          "all servers are healthy",
-          () ->
-              last.http()
-                      .get("/v1/operator/autopilot/health")
-                      .body()
-                      .contains("\"FailureTolerance\":1")
-                  && last.dig().brief("consul.service.consul", "SRV").size() == 3);
+      awaitHealthyServers(last);
       assertSays(0, "The machine is rebooting", rolling(all.getFirst(), "-reboot", "true"));
       assertSays(
           POSTPONED,
           "consul is allowed to have 1 of 3",
           rolling(all.get(1), "-reboot -wait=1s", "true"));
+      all.getFirst().signal("TERM");
+      all.getFirst().awaitEnd();
+      boot(all.getFirst());
+      awaitHealthyServers(last);
+      assertSays(0, "The machine is rebooting", rolling(all.get(1), "-reboot", "true"));
 
       all.getFirst().kill();
       all.get(1).kill();

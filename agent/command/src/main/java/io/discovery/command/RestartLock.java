@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  * need not wait.
  */
 public final class RestartLock {
-  private static final String LOCK_PATH = "/v1/kv/discovery/restart";
+  /** Its value is the name of the holder's node. */
+  public static final String KEY = "discovery/restart";
+
+  private static final String LOCK_PATH = "/v1/kv/" + KEY;
 
   /** A server that never comes back blocks the others for at most twice the TTL. */
   private static final String SESSION_REQUEST =

@@ -120,7 +120,7 @@ public final class RollingCommand extends TurnVerb {
     setExitStatus(cost.causesOutage() ? FAILED : obstacles.isEmpty() ? 0 : POSTPONED);
   }
 
-  /** The lock stays until its session expires; by then the others see that this server is down. */
+  /** The agent releases the lock after the boot. If it expires, the others see this server down. */
   private void keepQuorum() {
     RestartLock lock = new RestartLock(client(), new Deadline(SETTLING), out());
     if (!lock.await()) {

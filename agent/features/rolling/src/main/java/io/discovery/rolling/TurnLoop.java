@@ -3,7 +3,10 @@ package io.discovery.rolling;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.OwnApi;
+import io.discovery.catalog.Command;
+import io.discovery.command.RestartLock;
 import io.discovery.os.Boot;
+import io.discovery.raft.ReadConsistency;
 import io.discovery.rolling.RollingJson.NodeJson;
 import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.Order;
@@ -13,6 +16,7 @@ import io.discovery.rolling.part.RollingCommands;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,8 +105,7 @@ final class TurnLoop {
    */
   CompletionStage<?> stopping() {
     OwnApi own = api;
-    boolean isServer = agent.backend().serverForwarder() == null;
-    if (own == null || (agent.local().view().services().isEmpty() && !isServer)) {
+    if (own == null || (agent.local().view().services().isEmpty() && !isServer())) {
       return CompletableFuture.completedFuture(null);
     }
     return own.find(CatalogSync.path(agent.node()) + "?stale", NodeJson.class, STOP_TIMEOUT)
@@ -279,7 +282,12 @@ final class TurnLoop {
   }
 
   private void publish(List<LocalTurn> next, List<Call> taken, @Nullable RuntimeException failure) {
-    next.stream().filter(this::isInNewPhase).forEach(TurnLoop::log);
+    for (LocalTurn turn : next.stream().filter(this::isInNewPhase).toList()) {
+      log(turn);
+      if (turn.order().reboot() && turn.phase() == LocalTurn.Phase.DONE && isServer()) {
+        var _ = agent.catalog().current(ReadConsistency.LEASE).thenRun(this::releaseRestartLock);
+      }
+    }
     current = next;
     Runnable after = listener;
     if (after != null) {
@@ -298,6 +306,19 @@ final class TurnLoop {
         call.stored().completeExceptionally(failure);
       }
     }
+  }
+
+  /** The command that took it has ended with the reboot. After a failure, its session expires. */
+  private void releaseRestartLock() {
+    var lock = agent.catalog().published().snapshot().kv().find(RestartLock.KEY);
+    if (lock != null
+        && agent.node().equals(new String(lock.value().value(), StandardCharsets.UTF_8))) {
+      var _ = agent.catalog().submit(new Command.SessionDestroy(lock.value().session()));
+    }
+  }
+
+  private boolean isServer() {
+    return agent.backend().serverForwarder() == null;
   }
 
   private boolean isInNewPhase(LocalTurn turn) {
