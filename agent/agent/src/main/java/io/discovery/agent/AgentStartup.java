@@ -96,11 +96,11 @@ final class AgentStartup implements AutoCloseable {
    * @param beforeReady runs after all parts have started, before the agent reports that
    */
   void start(Consumer<AgentControl> beforeReady) throws IOException {
+    logConfigurationProblems();
     parts.start(() -> startParts(beforeReady));
   }
 
   private void startParts(Consumer<AgentControl> beforeReady) throws IOException {
-    logConfigurationProblems();
     // Stopped last: a process that waits until the file is removed finds the ports free.
     parts.started(pid::remove);
     bindDnsEarly();
