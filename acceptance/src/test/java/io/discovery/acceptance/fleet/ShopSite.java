@@ -242,9 +242,10 @@ final class ShopSite implements AutoCloseable {
       String state = hasHead ? (hasBadCommit() ? "failed" : "ok") : "held";
       observer.await(host + " is " + state, () -> observer.stateOnPage(host).equals(state));
       String version = hasHead ? observer.head : observer.last(host, "Commit");
-      shell(
-          FRONT,
-          "discovery fleet | grep -E '^%s\\S* +%s +\\S+ +%s\\b'".formatted(host, version, state));
+      // A machine is ok before a good commit, too, until its report has arrived.
+      String listed =
+          "discovery fleet | grep -E '^%s\\S* +%s +\\S+ +%s\\b'".formatted(host, version, state);
+      observer.await(listed, () -> machines.machine(FRONT).shell(listed).status() == 0);
       states.add(state);
     }
     assertTrue(states.contains(occurring), states::toString);
