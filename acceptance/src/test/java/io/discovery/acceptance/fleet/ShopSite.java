@@ -130,8 +130,9 @@ final class ShopSite implements AutoCloseable {
   }
 
   void bringBack(String host, String script) {
-    shell(host, script);
+    // First, because the instance may be in DNS before the script has ended.
     observer.causes.remove(host);
+    shell(host, script);
   }
 
   /** Runs an action that may restart an agent, on a web server and then on a server. */
