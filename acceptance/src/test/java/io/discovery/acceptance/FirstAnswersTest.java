@@ -1,9 +1,12 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.Texts.assertContains;
 import static io.discovery.acceptance.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +33,29 @@ class FirstAnswersTest {
           "the check has run again", () -> agent.http().get(history).json().elements().size() > 1);
       assertLacks(agent.logged(), "connection refused");
       assertEquals(1, (int) Eventually.await("an answer", () -> healthy(agent), _ -> true));
+    }
+  }
+
+  @Test
+  void afterACrashTheOnlyServerDoesNotAnswerItsUncheckedInstance() throws IOException {
+    try (Agent agent = Agent.server("first_crash")) {
+      try (ServerSocket web = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+        agent.drop(
+            "web.json",
+            """
+            {"service": {"name": "web", "check": {"tcp": "127.0.0.1:%d", "interval": "1h"}}}
+            """
+                .formatted(web.getLocalPort()));
+        Eventually.awaitTrue("web is passing", () -> healthy(agent) == 1);
+        agent.kill();
+      }
+      agent.start();
+      String first =
+          Eventually.await(
+              "an answer",
+              () -> agent.dig().full("web.service.discovery", "A"),
+              answer -> answer.contains("ANSWER: ") && !answer.contains("SERVFAIL"));
+      assertContains(first, "ANSWER: 0");
     }
   }
 

@@ -48,6 +48,9 @@ interface AgentBackend extends AgentParts.Backend {
     return catalog().submit(command);
   }
 
+  /** Lets DNS wait until the catalog has no status of this machine from before a crash. */
+  default void awaitOwnStatuses(CompletionStage<?> written) {}
+
   /** UUID of this agent, kept in its data directory. */
   String id();
 

@@ -243,6 +243,7 @@ final class AgentStartup implements AutoCloseable {
   private CompletableFuture<?> startLocal(LocalLoop local, AgentBackend backend)
       throws IOException {
     local.submitBy(backend::submitOwn);
+    backend.awaitOwnStatuses(local.statusesWritten());
     CompletableFuture<?> restored = local.start().toCompletableFuture();
     var _ = backend.ready().thenRun(local::catalogReady);
     parts.started(() -> ShutdownStack.await(local.stop()));

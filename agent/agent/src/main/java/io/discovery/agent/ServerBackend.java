@@ -247,6 +247,11 @@ final class ServerBackend implements AgentBackend {
   }
 
   @Override
+  public void awaitOwnStatuses(CompletionStage<?> written) {
+    sources.awaitOwnStatuses(written);
+  }
+
+  @Override
   public void acceptServers(Set<String> certnames) throws IOException {
     if (serverTls != null) {
       authorization.identities().acceptServers(certnames);

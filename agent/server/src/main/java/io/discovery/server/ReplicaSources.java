@@ -75,6 +75,7 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
   /** Since when a leader that has returned is asked to confirm the replica. */
   private volatile long unconfirmedSince = Scheduler.NEVER;
 
+  private volatile CompletableFuture<?> ownStatuses = CompletableFuture.completedFuture(null);
   private volatile boolean closed;
   private @Nullable CompletableFuture<?> confirmation;
 
@@ -93,6 +94,16 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
     this.catalog = catalog;
     clock = scheduler::nanos;
     choice = new SourceChoice(scheduler.nanos(), Source.REPLICA, maxStale);
+  }
+
+  /**
+   * Keeps DNS from the replica while that has this machine's statuses from before a crash. The wait
+   * is brief, because the write may be refused.
+   */
+  public void awaitOwnStatuses(CompletionStage<?> written) {
+    CompletableFuture<?> done = written.toCompletableFuture().copy();
+    ownStatuses = done;
+    var _ = catalog.caughtUp().thenRun(() -> scheduler.after(STEP, () -> done.complete(null)));
   }
 
   public void start() {
@@ -229,7 +240,7 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
   @Override
   public @Nullable Snapshot viewForDns(Topic topic) {
     // Until then the replica may be days old, and so may the permissions of DNS.
-    return catalog.hasCaughtUp()
+    return catalog.hasCaughtUp() && ownStatuses.isDone()
         ? choice.choose(catalog.published().snapshot(), followed(topic), clock)
         : null;
   }
@@ -288,7 +299,7 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
     if (confirmation == null || confirmation.isCompletedExceptionally()) {
       confirmation = catalog.current(ReadConsistency.LEASE).toCompletableFuture();
     }
-    return confirmation.copy();
+    return confirmation.thenCombine(ownStatuses, (_, _) -> true);
   }
 
   @Override
