@@ -265,7 +265,8 @@ public final class Reconciliation {
       if (kept && !SerfHealth.isWithoutGossip(registry.nodes().get(name))) {
         propose(register(node, WITHOUT_GOSSIP), arrivals);
       } else if (!kept && health(name) != CheckStatus.CRITICAL) {
-        propose(register(node, CRITICAL), departures);
+        SerfHealth health = unseen.containsKey(name) ? SerfHealth.UNSEEN : SerfHealth.FAILED;
+        propose(register(node, health.check()), departures);
       }
     }
 

@@ -27,6 +27,8 @@ public enum SerfHealth {
       CheckStatus.CRITICAL,
       "rpc",
       "Agent has not joined gossip, and no longer sends requests to the servers"),
+  /** The leader has not seen the agent since its own start, so both may have been rebooted. */
+  UNSEEN(CheckStatus.CRITICAL, "unseen", "Agent not live or unreachable"),
   FAILED(CheckStatus.CRITICAL, "", "Agent not live or unreachable");
 
   /** Longest text of a {@link #refusal}, characters. Even a full state accepts it for each node. */
@@ -70,7 +72,7 @@ public enum SerfHealth {
   /** Whether the leader takes the agent of a node for dead. */
   public static boolean hasFailed(@Nullable NodeEntry node) {
     SerfHealth state = of(node);
-    return state == FAILED || state == UNHEARD;
+    return state != null && state.status == CheckStatus.CRITICAL;
   }
 
   /** Whether a node stays although gossip does not reach its agent. */
@@ -99,6 +101,9 @@ public enum SerfHealth {
     }
     Check check = found.value();
     if (check.status() == CheckStatus.CRITICAL) {
+      if (check.type().equals(UNSEEN.type)) {
+        return UNSEEN;
+      }
       return check.type().equals(UNHEARD.type) ? UNHEARD : FAILED;
     }
     if (check.status() == CheckStatus.WARNING) {

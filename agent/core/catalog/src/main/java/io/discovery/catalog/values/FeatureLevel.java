@@ -104,7 +104,7 @@ public final class FeatureLevel {
   /** The first level at which a reinstalled machine loses its turns. */
   public static final int REINSTALLATIONS = 14;
 
-  /** The first level at which a release ignores a stop that is over. */
+  /** The first level at which the stop of a registered node lasts until its agent is back. */
   public static final int STOPPED_SERVERS = 14;
 
   private FeatureLevel() {}

@@ -14,6 +14,7 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
 import java.time.Duration;
 import java.util.List;
@@ -275,6 +276,7 @@ class ReconciliationTest {
     assertEquals(1, settle());
     assertEquals("PASSING: Agent alive and reachable, services [web]", shown("web1"));
     assertEquals("CRITICAL: Agent not live or unreachable, services [web]", shown("web2"));
+    assertEquals(SerfHealth.UNSEEN, SerfHealth.of(now.registry().findNode("web2")));
     clock += RECONNECT.toNanos();
     assertEquals(1, settle());
     assertEquals("no node", shown("web2"));

@@ -10,7 +10,9 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.values.FoldedNames;
 import io.discovery.catalog.values.Versioned;
 import io.discovery.rolling.part.RollingState;
@@ -111,10 +113,18 @@ final class CatalogView {
     return absentMachines.get(node);
   }
 
-  /** The cluster time until which a failure of the node follows its stop; 0 if that is over. */
-  long stopsUntil(String node) {
-    long until = state.expected().plan(node).stopsUntil();
-    return state.clusterTime() < until ? until : 0;
+  /** Whether the machine is absent, or was stopped without leaving, as a server is. */
+  boolean isShutDown(String node) {
+    // Before that level, nothing but its time ends a stop.
+    long ended = state.featureLevel() < FeatureLevel.STOPPED_SERVERS ? state.clusterTime() : 0;
+    return absence(node) != null
+        || (state.expected().plan(node).stopsUntil() > ended
+            && SerfHealth.hasFailed(nodes.get(node)));
+  }
+
+  /** Whether the machine is shut down, or may have been while no server could record that. */
+  boolean mayBeRebooting(String node) {
+    return isShutDown(node) || SerfHealth.of(nodes.get(node)) == SerfHealth.UNSEEN;
   }
 
   /** For how long a machine has been absent at least, ms. */

@@ -58,13 +58,13 @@ final class MachineIncidents {
   private List<String> due(Map<String, Long> since) {
     Shutdowns shutdowns = new Shutdowns(out, signals);
     Map<String, Long> failed = new LinkedHashMap<>(since);
-    failed.replaceAll((name, at) -> signals.isShutDown(name) ? shutdowns.failsAt(name, at) : at);
+    failed.replaceAll((name, at) -> view.mayBeRebooting(name) ? shutdowns.failsAt(name, at) : at);
     failed.values().removeIf(at -> at > now);
     SortedSet<String> due = new TreeSet<>(Batch.due(now, failed, timing.hold(), timing));
     if (!due.isEmpty()) {
       since.forEach(
           (name, at) -> {
-            if (signals.isShutDown(name) && shutdowns.joins(name, at)) {
+            if (view.mayBeRebooting(name) && shutdowns.joins(name, at)) {
               due.add(name);
             }
           });

@@ -160,7 +160,7 @@ final class ServiceIncidents {
     Signal machine = signals.machines.get(node);
     return machine != null
         && machine.isFailing()
-        && !signals.isShutDown(node)
+        && !view.mayBeRebooting(node)
         && now - machine.changedAt() < timing.batched();
   }
 

@@ -25,7 +25,10 @@ final class Shutdowns {
    */
   long failsAt(String node, long since) {
     Timing timing = out.timing;
-    long at = since + Math.max(0, timing.missing() - timing.hold());
+    // A machine that may as well have crashed gets only the time of a boot.
+    long limit =
+        view.isShutDown(node) ? timing.missing() : Math.min(timing.missing(), timing.grace());
+    long at = since + Math.max(0, limit - timing.hold());
     for (String service : view.servicesOn(node)) {
       if (out.isUnreportedOutage(service, 0)) {
         long began = signals.outage(service).changedAt();

@@ -13,8 +13,6 @@ final class Signal {
   private boolean flapping;
   private long changedAt;
   private long explainedAt = Long.MIN_VALUE;
-  private long lastStop;
-  private boolean followsStop;
 
   void set(long now, boolean fails, Timing timing) {
     if (fails == failing) {
@@ -38,21 +36,6 @@ final class Signal {
     boolean moves = failing && since < changedAt;
     changedAt = moves ? since : changedAt;
     return moves;
-  }
-
-  /**
-   * Notes what precedes a failure that begins now. A stop explains only the first failure after it.
-   *
-   * @param stop identifies a recent stop of the machine's agent; 0 without one
-   */
-  void beginsAfter(long stop) {
-    followsStop = stop > lastStop;
-    lastStop = Math.max(lastStop, stop);
-  }
-
-  /** Whether the present failure has begun with an orderly stop. */
-  boolean followsStop() {
-    return failing && followsStop;
   }
 
   /** Keeps the failures so far from counting as flapping. */

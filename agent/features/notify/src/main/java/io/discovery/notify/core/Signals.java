@@ -140,9 +140,6 @@ final class Signals {
     boolean fails = node != null && Health.fails(node);
     if (fails || machines.containsKey(name)) {
       Signal machine = machines.computeIfAbsent(name, _ -> new Signal());
-      if (fails && !machine.isFailing()) {
-        machine.beginsAfter(view.stopsUntil(name));
-      }
       // The restart of a server must not give an absent machine more time.
       machine.set(now - view.absentFor(name), fails, timing);
     }
@@ -156,19 +153,11 @@ final class Signals {
     }
     on(name).forEach((key, signal) -> signal.set(now, failing.contains(key), timing));
     Absence absence = view.absence(name);
-    if (absence == null ? isShutDown(name) : absence.cause() == Absence.Cause.SHUT_DOWN) {
+    if (absence == null ? view.isShutDown(name) : absence.cause() == Absence.Cause.SHUT_DOWN) {
       // Planned stops are no flapping, nor are the services that stop and start with them.
       Stream.concat(Stream.ofNullable(machines.get(name)), on(name).values().stream())
           .forEach(Signal::forgetFailures);
     }
-  }
-
-  /** Whether the machine is absent, or was stopped without leaving, as a server is. */
-  boolean isShutDown(String name) {
-    Signal machine = machines.get(name);
-    NodeEntry node = view.nodes().get(name);
-    return view.absence(name) != null
-        || (machine != null && machine.followsStop() && node != null && Health.isUnreachable(node));
   }
 
   /** Whether the machine itself works and is not in maintenance, whatever its services do. */

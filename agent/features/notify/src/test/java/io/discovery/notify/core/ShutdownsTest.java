@@ -4,14 +4,19 @@ import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
 import io.discovery.catalog.expected.Absence;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.notify.part.AlertState;
 import io.discovery.rolling.part.RollingCommands;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Machines that leave cleanly. The machine a runs db and web, b and c run web. */
 class ShutdownsTest {
@@ -185,6 +190,27 @@ class ShutdownsTest {
     }
     site.machine("b", false);
     site.expect(35, "[WARNING] b is down; web (2 still answer)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1195", "true, 25"})
+  void aNewLeaderKnowsWhetherAStoppedServerWasBack(boolean wasBack, int silentSeconds) {
+    site.apply(new RollingCommands.Stop("b"));
+    site.machine("b", false);
+    site.machine("b", wasBack);
+    site.machine("b", false);
+    site.expect(1);
+    site.restartServer();
+    site.expect(silentSeconds);
+    site.expect(15, "[WARNING] b is down; web (2 still answer)");
+  }
+
+  @Test
+  void aMachineThatHasGoneWithTheServersGetsTheTimeOfABoot() {
+    Node node = Node.ofAgent("b", "", "192.0.2.1");
+    site.apply(new Command.Register(node, true, List.of(), List.of(SerfHealth.UNSEEN.check())));
+    site.expect(295);
+    site.expect(10, "[WARNING] b is down; web (2 still answer)");
   }
 
   /** Each machine is off for two minutes, and its service needs a further one. */

@@ -76,7 +76,8 @@ public final class ExpectedChange {
     SortedSet<String> keys = new TreeSet<>();
     for (Topic topic : applied.changed()) {
       if (topic instanceof Topic.OfNode(String name)
-          && !onlyChecksDiffer(before, applied.next(), name)) {
+          && (!onlyChecksDiffer(before, applied.next(), name)
+              || NodeTransitions.endsStop(before, applied.next(), name))) {
         nodes.add(name);
       } else if (topic instanceof Topic.Key(String key)
           && key.startsWith(PuppetDeclarations.PREFIX)) {
@@ -87,8 +88,7 @@ public final class ExpectedChange {
       return applied;
     }
     ExpectedDraft draft = new ExpectedDraft(applied.next(), applied.changed());
-    nodes.forEach(
-        name -> new NodeTransitions(draft).followNode(name, before.registry().findNode(name)));
+    nodes.forEach(name -> new NodeTransitions(draft).followNode(name, before));
     keys.forEach(key -> new InstanceDeclarations(draft).followKey(key, before));
     return finish(draft, applied.result());
   }

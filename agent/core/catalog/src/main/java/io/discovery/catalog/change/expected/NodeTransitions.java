@@ -12,6 +12,7 @@ import io.discovery.catalog.expected.Removal.Reason;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.values.Versioned;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -36,10 +37,32 @@ final class NodeTransitions {
             || (!node.node().value().isReinstallationOf(old.node().value())
                 && node.services().size() >= old.services().size()))
         && after.expected().absencesOn(name).isEmpty()
-        && after.expected().removalsOn(name).isEmpty();
+        && after.expected().removalsOn(name).isEmpty()
+        && !endsStop(before, after, name);
   }
 
-  void followNode(String name, @Nullable NodeEntry old) {
+  /**
+   * Whether a stopped agent is back, or fails too late for its stop to be the reason. So a failed
+   * node has a stop in its plan exactly if it is shut down.
+   */
+  static boolean endsStop(Snapshot before, Snapshot after, String name) {
+    long until = after.expected().plan(name).stopsUntil();
+    if (until == 0 || after.featureLevel() < FeatureLevel.STOPPED_SERVERS) {
+      return false;
+    }
+    NodeEntry old = before.registry().findNode(name);
+    NodeEntry node = after.registry().findNode(name);
+    return old != null
+        && node != null
+        && hasFailed(old) != hasFailed(node)
+        && (hasFailed(old) || after.clusterTime() >= until);
+  }
+
+  void followNode(String name, Snapshot before) {
+    if (endsStop(before, draft.at, name)) {
+      draft.next = draft.next.with(name, draft.next.plan(name).stopping(0));
+    }
+    NodeEntry old = before.registry().findNode(name);
     NodeEntry node = draft.at.registry().findNode(name);
     if (node != null) {
       registered(name, old, node);
