@@ -146,8 +146,16 @@ define discovery::service (
       command    => $discovery::command,
       options    => $options,
     }
+    # As a string in a relationship, a title such as `php8.2-fpm` would be a syntax error.
+    $references = [$manages].flatten.map |$one| {
+      $one ? {
+        /\AClass\[(['"]?)(.+)\1\]\z/ => Class[$2],
+        /\A(.+?)\[(['"]?)(.+)\2\]\z/ => Resource[$1, $3],
+        default                      => $one,
+      }
+    }
     discovery_rolling_scope { $title:
-      manages          => [$manages].flatten,
+      manages          => $references,
       whole_run        => $rolling['whole_run'],
       validate_command => if $rolling['validate'] { $rolling['validate'] },
       skip_validation  => if $rolling['validate'] == false { true },
@@ -155,6 +163,6 @@ define discovery::service (
     }
     # A wrong title fails the compilation. The resource is never realized, so the relationship orders nothing.
     @discovery_rolling_scope { "manages of ${title}": }
-    Discovery_rolling_scope["manages of ${title}"] -> [$manages].flatten
+    Discovery_rolling_scope["manages of ${title}"] -> $references
   }
 }

@@ -17,11 +17,11 @@ describe 'discovery::service' do
     end
   end
 
-  with_params(manages: ['Service[nginx]', 'Class[discovery]']) do
+  with_params(manages: ["Service['nginx']", 'Class[::discovery]', 'File[/etc/discovery/puppet.d]']) do
     it 'takes the strings of Hiera, and orders nothing' do
       expect(subject).to compile.with_all_deps
-      expect(resources('Discovery_rolling_scope').map { |scope| scope.to_hash.slice(:manages, :before) })
-        .to eq [{ manages: ['Service[nginx]', 'Class[discovery]'] }]
+      expect(resources('Discovery_rolling_scope').map { |scope| [scope[:manages].map(&:to_s), scope[:before]] })
+        .to eq [[%w[Service[nginx] Class[Discovery] File[/etc/discovery/puppet.d]], nil]]
     end
   end
 
