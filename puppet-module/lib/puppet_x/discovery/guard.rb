@@ -36,7 +36,9 @@ module PuppetX
       def before(resource)
         start
         @applied = false
-        return unless @run.refresh_due?(@catalog.view(resource)) && resource.respond_to?(:refresh)
+        view = @catalog.view(resource)
+        @run.earlier_commands(view)&.then { |earlier| view.commands = earlier }
+        return unless @run.refresh_due?(view) && resource.respond_to?(:refresh)
 
         event = resource.event(name: :refresh_due, status: 'success')
         @transaction.event_manager.queue_events_for_resource(resource, resource, :refresh, [event])

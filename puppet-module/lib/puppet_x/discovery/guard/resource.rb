@@ -21,6 +21,12 @@ module PuppetX
         # A path, a name or a number.
         WORD = %r{(?:/[\w.@-]+)+|[\w.@-]{2,}}n.freeze
 
+        # What a link or a configuration file may mean as a path from its own directory.
+        RELATIVE = %r{(?<![\w.@/-])[\w.@-][\w.@/-]*}n.freeze
+
+        # How Puppet starts a service, and finds out whether it runs.
+        SERVICE_COMMANDS = %w[start binary status pattern].freeze
+
         # The words of each resource are stored. A larger file is data rather than configuration.
         MOST_WORDS = 2000
 
@@ -66,13 +72,15 @@ module PuppetX
           @digest ||= Digest::SHA256.hexdigest([*parameters.sort.flatten, *fragments.map(&:digest).sort].join("\0"))[0, 16]
         end
 
-        # Checksums of the words in its values, and of the declared directories above them; none if it is to be absent or stopped.
+        # Checksums of the words in its values, and of the declared paths that they lead through; none if it is to be absent
+        # or stopped.
         def words
           return [] if puppet.deleting? || stopped?
 
-          values = parameters.reject { |name, _| name == :mode || (name == :ensure && type != :package) }.values
-          own = [puppet.name.to_s.b, *values].join("\n").scan(WORD).uniq.first(MOST_WORDS)
-          (own | own.flat_map { |word| @catalog.directories_of(word) }).map { |word| Zlib.crc32(word) } | fragments.flat_map(&:words)
+          values = parameters.reject { |name, _| name == :mode || (name == :ensure && type != :package) }.values.join("\n").b
+          own = "#{puppet.name.to_s.b}\n#{values}".b.scan(WORD).uniq.first(MOST_WORDS)
+          directories = (own + relative_paths(values)).flat_map { |word| @catalog.directories_of(word) }
+          (own | directories).map { |word| Zlib.crc32(word) } | fragments.flat_map(&:words)
         end
 
         def path_word
@@ -272,6 +280,18 @@ module PuppetX
           false
         end
 
+        # Those of a service, unless they are secret or not known yet.
+        def commands
+          return unless type == :service
+
+          given = SERVICE_COMMANDS.filter_map { |name| puppet.parameter(name.to_sym) }
+          given.to_h { |one| [one.name.to_s, one.value] } if given.all? { |one| one.value.is_a?(String) && !one.sensitive }
+        end
+
+        def commands=(earlier)
+          SERVICE_COMMANDS.each { |name| earlier[name] ? puppet[name] = earlier[name] : puppet.parameters.delete(name.to_sym) }
+        end
+
         # Whether this is a service that should run, and that an earlier run has seen.
         def kept_running?
           type == :service && puppet.should(:ensure) == :running && @checked
@@ -282,6 +302,13 @@ module PuppetX
         def parameters
           @parameters ||= puppet.original_parameters.reject { |name, _| puppet.class.metaparam?(name) }
                                 .transform_values { |value| text(value) }
+        end
+
+        # With `/.` at the end, so that each counts among its own directories.
+        def relative_paths(values)
+          return [] unless path
+
+          values.scan(RELATIVE).uniq.first(MOST_WORDS).map { |word| "#{File.expand_path(word, File.dirname(path).b)}/.".b }
         end
 
         def text(value)

@@ -29,6 +29,8 @@ class PlainResource
 
   def origin; end
 
+  def commands; end
+
   def restarts?
     type != :exec || @facts[:restarts?]
   end

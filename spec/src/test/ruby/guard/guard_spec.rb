@@ -38,6 +38,37 @@ RSpec.describe 'the guard of rolling changes' do
     2.times { expect(run(2, no_turn, instance, worker.call('running'))).to eq %w[started refused] }
   end
 
+  it 'starts a crashed program with its old command while the new one is held' do
+    worker = ->(version) { <<~PUPPET }
+      class app::worker {
+        file { '#{machine.path("done/start#{version}")}': mode => '0755', content => "#!/bin/sh\necho #{version} >#{machine.path('run/worker')}" }
+        -> service { 'worker':
+          ensure => running, provider => base, start => '#{machine.path("done/start#{version}")}',
+          status => '/usr/bin/test -e #{machine.path('run/worker')}',
+        }
+      }
+      include app::worker
+    PUPPET
+    run(1, no_turn, instance, worker.call(1))
+    File.delete(machine.path('run/worker'))
+    expect(run(1, no_turn, instance, worker.call(2)).grep(/\Aerror/)).to be_empty
+    expect(machine.read('run/worker')).to eq "1\n"
+  end
+
+  it 'keeps a file that a held link names by a relative path' do
+    release = ->(name) { <<~PUPPET }
+      class releases {
+        file { '#{machine.path('www')}': ensure => directory, recurse => true, purge => true }
+        file { '#{machine.path("www/#{name}")}': content => '' }
+      }
+      class app::link { file { '#{machine.path('done/current')}': ensure => link, target => '../www/#{name}' } }
+      include releases, app::link
+    PUPPET
+    run(1, no_turn, instance, release.call('1.4.0'))
+    run(1, no_turn, instance, release.call('1.5.0'))
+    expect(Dir.children(machine.path('www'))).to eq ['1.4.0']
+  end
+
   it 'stores as much during a turn for many resources as for few' do
     sizes = [1, 200].map do |count|
       paths = Array.new(count) { |number| machine.path("www/#{number}") }

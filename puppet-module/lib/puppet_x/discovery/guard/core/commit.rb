@@ -40,6 +40,11 @@ module PuppetX
           @applied.dig(resource.key, 1) == ''
         end
 
+        # {Resource#commands}, as they were last applied.
+        def commands(resource)
+          @applied.dig(resource.key, 2)
+        end
+
         # The sets of keys that gain or lose the same word. A word counts only if it enters or leaves the catalog as a
         # whole, because unrelated resources share words such as `root`.
         #
@@ -56,11 +61,15 @@ module PuppetX
         # @param pending the keys whose change has not happened
         def applied(pending)
           done = @changed_keys - pending
-          entries = done.select { |key| @declared.key?(key) }.to_h { |key| [key, [digest(key), [@words[key].pack('N*')].pack('m0')]] }
+          entries = done.select { |key| @declared.key?(key) }.to_h { |key| [key, entry(key)] }
           @applied.slice(*(@applied.keys - done)).merge(entries)
         end
 
         private
+
+        def entry(key)
+          [digest(key), [@words[key].pack('N*')].pack('m0'), resources(key).first.commands].compact
+        end
 
         def digest(key)
           resources(key).map(&:digest).join

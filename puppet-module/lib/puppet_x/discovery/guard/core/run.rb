@@ -59,6 +59,11 @@ module PuppetX
           waits?(resource) && !should_be_running?(resource)
         end
 
+        # The commands with which a service goes on, because its new ones may need a held change.
+        def earlier_commands(resource)
+          @commit.commands(resource) if waits?(resource)
+        end
+
         # Notes a refresh, which Puppet would forget.
         def owe(resource, units = [])
           @state.refreshes[resource.ref] = @state.refreshes.fetch(resource.ref, []) | units.flat_map(&:ids)

@@ -16,7 +16,7 @@ module PuppetX
         # @return [Hash] the ids of the instances that guarded a resource in the last run, by its key
         attr_accessor :guarded
 
-        # @return [Hash] the digest and the words of each resource as it was last applied, by its key
+        # @return [Hash] the digest, words and commands of each resource as it was last applied, by its key
         attr_accessor :applied
 
         # @return [Hash] the ids of the instances concerned, by the reference of a resource. Puppet sends a refresh only
