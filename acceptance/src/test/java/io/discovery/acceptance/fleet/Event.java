@@ -97,7 +97,11 @@ enum Event {
 
   private static void leave(ShopSite site, String host) {
     site.observer.undrained = true;
-    site.shell(host, "discovery leave; systemctl stop discovery; systemctl start discovery");
+    // Only a leader can remove a server.
+    String mayFail = site.hasLeader() || !host.equals(FRONT) ? "" : " || true";
+    site.shell(
+        host,
+        "discovery leave" + mayFail + "; systemctl stop discovery; systemctl start discovery");
   }
 
   private static void upgrade(ShopSite site) {

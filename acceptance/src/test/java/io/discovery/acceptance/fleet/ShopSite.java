@@ -110,6 +110,10 @@ final class ShopSite implements AutoCloseable {
     return hosts;
   }
 
+  boolean hasLeader() {
+    return off.size() < 2;
+  }
+
   void shell(String hosts, String script) {
     observer.during(() -> machines.shell(hosts, script));
   }

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.fleet;
 
 import static java.util.stream.Collectors.toSet;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
@@ -131,7 +131,9 @@ final class SiteObserver {
   }
 
   void assertPromisesKept() {
-    assertEquals(Set.of(), takeFindings(), () -> "mails: " + mails);
+    Set<String> findings = takeFindings();
+    // The findings are first, because the summary of a run cuts long messages.
+    assertTrue(findings.isEmpty(), () -> findings + "; mails: " + mails);
   }
 
   private boolean observeUntil(BooleanSupplier condition, Duration timeout) {
