@@ -65,9 +65,9 @@ class LeadershipTransferTest {
     cluster.propose(leader);
     cluster.run(10 * Cluster.MILLI);
     int before = follower.sent.size();
-    long first = cluster.read(follower);
-    long second = cluster.read(follower);
-    long third = cluster.read(follower);
+    long first = cluster.read(follower, ReadConsistency.QUORUM);
+    long second = cluster.read(follower, ReadConsistency.QUORUM);
+    long third = cluster.read(follower, ReadConsistency.QUORUM);
     cluster.run(15 * Cluster.MILLI);
     assertTrue(follower.reads.keySet().containsAll(List.of(first, second, third)));
     long requests =

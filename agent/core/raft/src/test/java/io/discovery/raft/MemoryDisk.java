@@ -144,7 +144,7 @@ final class MemoryDisk {
         wanted.to(), wanted.index(), wanted.offset(), bytes, end == all.length);
   }
 
-  void store(Output.ChunkToStore chunk) {
+  Input store(Output.ChunkToStore chunk) {
     check(chunk.offset() == 0 || chunk.offset() == receiving.length, "a gap in a snapshot");
     byte[] before = chunk.offset() == 0 ? new byte[0] : receiving;
     receiving =
@@ -157,6 +157,7 @@ final class MemoryDisk {
           new Image(chunk.index(), chunk.term(), chunk.configuration(), Image.commands(receiving)));
       receiving = new byte[0];
     }
+    return new Input.ChunkStored(chunk.index(), chunk.offset() + chunk.bytes().length);
   }
 
   private void install(Image whole) {

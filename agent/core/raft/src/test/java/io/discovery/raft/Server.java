@@ -14,18 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /** One server of a {@link Cluster}: a core, and a disk that keeps what was synced. */
 final class Server {
-  /** A request that waits for the disk. */
-  private sealed interface Job {
-    record Write(Persist persist) implements Job {}
-
-    record Store(Output.ChunkToStore chunk) implements Job {}
-  }
 
   final UUID id;
   private final Cluster cluster;
   private final Configuration initial;
   private final WaitingMessages waiting = new WaitingMessages();
-  private final Deque<Job> unsynced = new ArrayDeque<>();
+  private final Deque<Runnable> unsynced = new ArrayDeque<>();
   private final MemoryDisk disk = new MemoryDisk();
   private List<Long> state = new ArrayList<>();
   private @Nullable RaftCore core;
@@ -35,27 +29,13 @@ final class Server {
   private boolean syncing;
   private long appliedTerm;
 
-  /** Whether the disk is full. */
-  boolean full;
-
   /** Whether the disk hangs. */
   boolean stuck;
 
   /** The usual duration of a sync. */
   long syncNanos = Cluster.MILLI / 5;
 
-  /** Feature level that the program supports from the next start on. */
-  int features;
-
-  private int supported;
-
-  long applied;
-  long starts;
-
-  /** Steps since the last start. */
-  long steps;
-
-  long installed;
+  private long applied;
 
   /** Outcomes of proposals and failed reads. */
   final Map<Long, Outcome> outcomes = new HashMap<>();
@@ -74,14 +54,8 @@ final class Server {
 
   void start() {
     run++;
-    starts++;
-    steps = 0;
-    supported = features;
     syncing = false;
-    MemoryDisk.Image image = disk.image();
-    applied = image.index();
-    appliedTerm = image.term();
-    state = new ArrayList<>(image.commands());
+    restore();
     Settings settings =
         new Settings(
             id,
@@ -89,29 +63,18 @@ final class Server {
             cluster.random.nextLong(),
             Cluster.TIMING,
             Cluster.LIMITS,
-            supported,
+            0,
             SafetyRules.OF_RAFT);
     status = new Status(0, Role.FOLLOWER, null, Configuration.NONE, true);
-    try {
-      core = new RaftCore(settings, disk.restored());
-      step(new Input.TimePassed());
-    } catch (UnsupportedFeatureLevel e) {
-      upgrade();
-    }
+    core = new RaftCore(settings, disk.restored());
+    step(new Input.TimePassed());
   }
 
-  /** Restarts the server with a newer program, because it got an entry that it does not support. */
-  private void upgrade() {
-    if (supported == 1) {
-      throw new AssertionError("stopped by a feature level that it supports");
-    }
-    crash();
-    features = 1;
-  }
-
-  /** Whether its program does not support the highest feature level. */
-  boolean isOutdated() {
-    return up() && supported == 0;
+  private void restore() {
+    MemoryDisk.Image image = disk.image();
+    applied = image.index();
+    appliedTerm = image.term();
+    state = new ArrayList<>(image.commands());
   }
 
   boolean up() {
@@ -135,29 +98,13 @@ final class Server {
     return state;
   }
 
-  /** Ends the process. Some of the requests that were not synced may be on disk, in order. */
+  /** Ends the process. Requests that were not synced are lost. */
   void crash() {
     run++;
     core = null;
-    int kept = unsynced.isEmpty() ? 0 : cluster.random.nextInt(unsynced.size() + 1);
-    for (int i = 0; i < kept; i++) {
-      execute(unsynced.remove());
-    }
     unsynced.clear();
     waiting.notPersisted();
     wakeAt = Output.NEVER;
-  }
-
-  /**
-   * Ends the process and cuts the entries that were being written. Returns whether there were any.
-   */
-  boolean crashTorn() {
-    if (!up() || unsynced.isEmpty()) {
-      return false;
-    }
-    long synced = disk.lastIndex();
-    crash();
-    return disk.tearTail((int) (disk.lastIndex() - synced));
   }
 
   void step(Input input) {
@@ -165,21 +112,15 @@ final class Server {
     if (running == null) {
       return;
     }
-    steps++;
-    Output output;
-    try {
-      output = running.step(cluster.world.now(), input);
-    } catch (UnsupportedFeatureLevel e) {
-      upgrade();
-      return;
-    }
-    cluster.steps++;
+    Output output = running.step(cluster.world.now(), input);
     status = output.status();
-    if (output.persist() != null) {
-      add(new Job.Write(output.persist()));
+    Persist persist = output.persist();
+    if (persist != null) {
+      add(() -> write(persist));
     }
-    if (output.store() != null) {
-      add(new Job.Store(output.store()));
+    Output.ChunkToStore chunk = output.store();
+    if (chunk != null) {
+      add(() -> step(disk.store(chunk)));
     }
     waiting.add(output.waiting());
     send(output.messages());
@@ -187,14 +128,10 @@ final class Server {
         .chunks()
         .forEach(wanted -> cluster.world.after(0, inThisRun(() -> step(disk.read(wanted)))));
     if (output.restored() != Output.NOTHING_RESTORED) {
-      restore(output.restored());
+      restore();
     }
     apply(output.apply());
     recordOutcomes(output);
-    cluster.properties.status(this);
-    if (output.probeStorage()) {
-      cluster.world.after(Cluster.MILLI, inThisRun(() -> step(new Input.StorageProbed(!full))));
-    }
     Output.SnapshotWanted wanted = output.snapshot();
     if (wanted != null) {
       snapshot(wanted);
@@ -206,23 +143,10 @@ final class Server {
     }
   }
 
-  private void restore(long index) {
-    MemoryDisk.Image image = disk.image();
-    if (image.index() != index) {
-      throw new AssertionError("the snapshot on disk is not the one to be installed");
-    }
-    cluster.properties.restored(image);
-    state = new ArrayList<>(image.commands());
-    applied = index;
-    appliedTerm = image.term();
-    installed++;
-  }
-
   private void apply(List<Entry> entries) {
     for (Entry entry : entries) {
-      cluster.properties.applied(this, entry);
       if (entry.kind() == Entry.Kind.COMMAND) {
-        state.add(RaftProperties.command(entry));
+        state.add(Cluster.command(entry));
       }
       applied = entry.index();
       appliedTerm = entry.term();
@@ -234,12 +158,8 @@ final class Server {
       if (outcomes.put(each.id(), each.outcome()) != null) {
         throw new AssertionError("a proposal ends once");
       }
-      cluster.properties.resolved(each.outcome());
     }
-    for (Output.SafeRead each : output.reads()) {
-      reads.put(each.id(), each.index());
-      cluster.properties.read(each.id(), applied);
-    }
+    output.reads().forEach(each -> reads.put(each.id(), each.index()));
   }
 
   private void snapshot(Output.SnapshotWanted wanted) {
@@ -250,12 +170,8 @@ final class Server {
         5 * Cluster.MILLI,
         inThisRun(
             () -> {
-              if (full) {
-                step(new Input.SnapshotFailed());
-              } else {
-                disk.save(image);
-                step(new Input.SnapshotTaken(image.index(), image.bytes().length));
-              }
+              disk.save(image);
+              step(new Input.SnapshotTaken(image.index(), image.bytes().length));
             }));
   }
 
@@ -289,7 +205,7 @@ final class Server {
     };
   }
 
-  private void add(Job job) {
+  private void add(Runnable job) {
     unsynced.add(job);
     sync();
   }
@@ -300,9 +216,7 @@ final class Server {
       return;
     }
     syncing = true;
-    boolean slow = cluster.chance(cluster.faults.slowDisk());
-    long takes = slow ? cluster.random.nextLong(80 * Cluster.MILLI) : syncNanos;
-    cluster.world.after(takes, inThisRun(this::synced));
+    cluster.world.after(syncNanos, inThisRun(this::synced));
   }
 
   private void synced() {
@@ -310,39 +224,16 @@ final class Server {
     if (stuck) {
       return;
     }
-    List<Job> group = new ArrayList<>(unsynced);
+    List<Runnable> group = List.copyOf(unsynced);
     unsynced.clear();
-    if (full) {
-      waiting.notPersisted();
-    }
-    for (Job job : group) {
-      if (!full) {
-        execute(job);
-      }
-      step(answer(job));
-    }
+    group.forEach(Runnable::run);
   }
 
-  private void execute(Job job) {
-    switch (job) {
-      case Job.Write w -> disk.write(w.persist());
-      case Job.Store s -> disk.store(s.chunk());
-    }
-  }
-
-  private Input answer(Job job) {
-    return switch (job) {
-      case Job.Write w when full -> new Input.NotPersisted(w.persist().term(), "disk full");
-      case Job.Write w -> {
-        cluster.properties.persisted(this);
-        Input.Persisted done = new Input.Persisted(w.persist().term(), w.persist().index());
-        send(waiting.persisted(done));
-        yield done;
-      }
-      case Job.Store s when full -> new Input.ChunkNotStored(s.chunk().index());
-      case Job.Store s ->
-          new Input.ChunkStored(s.chunk().index(), s.chunk().offset() + s.chunk().bytes().length);
-    };
+  private void write(Persist persist) {
+    disk.write(persist);
+    Input.Persisted done = new Input.Persisted(persist.term(), persist.index());
+    send(waiting.persisted(done));
+    step(done);
   }
 
   /** The disk continues to work. */

@@ -201,7 +201,7 @@ final class TranscriptCluster {
     }
     for (Entry entry : output.apply()) {
       if (entry.kind() == Entry.Kind.COMMAND) {
-        node.state.add(RaftProperties.command(entry));
+        node.state.add(Cluster.command(entry));
       }
     }
     execute(node, output);
@@ -216,8 +216,7 @@ final class TranscriptCluster {
     }
     Output.ChunkToStore store = output.store();
     if (store != null) {
-      node.disk.store(store);
-      step(node, new Input.ChunkStored(store.index(), store.offset() + store.bytes().length));
+      step(node, node.disk.store(store));
     }
     if (!output.apply().isEmpty()) {
       step(node, new Input.Applied(output.apply().getLast().index()));
@@ -314,7 +313,7 @@ final class TranscriptCluster {
         out.append(
             switch (entry.kind()) {
               case TERM_START -> "start";
-              case COMMAND -> String.valueOf(RaftProperties.command(entry));
+              case COMMAND -> String.valueOf(Cluster.command(entry));
               case CONFIGURATION -> of(Configuration.decode(entry.payload()));
             });
       }
