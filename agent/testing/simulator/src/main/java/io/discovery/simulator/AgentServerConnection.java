@@ -8,6 +8,7 @@ import io.discovery.world.RandomSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ final class AgentServerConnection implements ServerConnection {
   private final int slot;
   private final Cluster cluster;
   private final RandomSource random;
-  private final Map<Long, Consumer<CommandOutcome>> callbacks = new HashMap<>();
+  private final Map<Long, Consumer<Call>> callbacks = new HashMap<>();
 
   private long nextCall;
   private long cutUntil;
@@ -52,13 +53,20 @@ final class AgentServerConnection implements ServerConnection {
 
   @Override
   public void submit(Command command, Consumer<CommandOutcome> callback) {
-    long call = nextCall++;
-    callbacks.put(call, callback);
+    send(
+        number -> new Call.Write(number, command),
+        TIMEOUT_NANOS,
+        it -> callback.accept(outcome(it)));
+  }
+
+  /** Without an answer in time, the callback gets {@link Call.Unknown}. */
+  void send(LongFunction<Call> request, long timeoutNanos, Consumer<Call> callback) {
+    long number = nextCall++;
+    callbacks.put(number, callback);
     if (!isCut()) {
-      cluster.clientNetwork.send(slot, target, new Call.Write(call, command));
+      cluster.clientNetwork.send(slot, target, request.apply(number));
     }
-    cluster.world.after(
-        TIMEOUT_NANOS, () -> complete(call, new CommandOutcome.Failed("no answer")));
+    cluster.world.after(timeoutNanos, () -> complete(new Call.Unknown(number)));
   }
 
   @Override
@@ -75,37 +83,31 @@ final class AgentServerConnection implements ServerConnection {
     cluster.world.log(() -> "place " + slot + " uses s" + target);
   }
 
-  private void complete(long call, CommandOutcome outcome) {
-    Consumer<CommandOutcome> callback = callbacks.remove(call);
-
-    if (callback != null) {
-      if (outcome instanceof CommandOutcome.Failed) {
-        changeServer();
-      }
-      callback.accept(outcome);
+  private void receive(Call answer) {
+    if (!isCut()) {
+      complete(answer);
     }
   }
 
-  private void receive(Call answer) {
-    if (!isCut()) {
-      complete(
-          answer.number(),
-          switch (answer) {
-            case Call.Applied applied ->
-                applied.result() instanceof Command.Result.Refused no
-                    ? new CommandOutcome.Refused(no.why())
-                    : new CommandOutcome.Done(applied.index());
-            case Call.Refused no -> new CommandOutcome.Failed(no.why());
-            case Call.Unknown _ -> new CommandOutcome.Failed("outcome unknown");
-            case Call.Forwarded _,
-                Call.Replied _,
-                Call.Read _,
-                Call.Write _,
-                Call.Renew _,
-                Call.Shown _,
-                Call.Renewed _ ->
-                throw new IllegalStateException("not an answer to an agent: " + answer);
-          });
+  private void complete(Call answer) {
+    Consumer<Call> callback = callbacks.remove(answer.number());
+    if (callback != null) {
+      if (answer instanceof Call.Refused || answer instanceof Call.Unknown) {
+        changeServer();
+      }
+      callback.accept(answer);
     }
+  }
+
+  private static CommandOutcome outcome(Call answer) {
+    return switch (answer) {
+      case Call.Applied applied ->
+          applied.result() instanceof Command.Result.Refused no
+              ? new CommandOutcome.Refused(no.why())
+              : new CommandOutcome.Done(applied.index());
+      case Call.Refused no -> new CommandOutcome.Failed(no.why());
+      case Call.Unknown _ -> new CommandOutcome.Failed("outcome unknown");
+      default -> throw new IllegalStateException("not an answer to an agent: " + answer);
+    };
   }
 }

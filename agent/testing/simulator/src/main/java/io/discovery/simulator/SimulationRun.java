@@ -93,7 +93,8 @@ final class SimulationRun {
     faults = new FaultSchedule(cluster, clients, mix);
     diskFaults = new SingleDiskFaults(cluster);
     for (int i = 0; i < kind.lockClients; i++) {
-      LockServerConnection connection = new LockServerConnection(FIRST_LOCK_CLIENT + i, cluster);
+      var connection =
+          new LockServerConnection(new AgentServerConnection(FIRST_LOCK_CLIENT + i, cluster));
       lockClients.add(new LockClient("locker-" + i, world, connection, cluster.locks));
     }
     agents = kind.agents > 0 ? agents(seams) : null;

@@ -2,101 +2,51 @@ package io.discovery.simulator;
 
 import io.discovery.raft.log.Disk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.UUID;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import org.jspecify.annotations.Nullable;
 
 /** A disk that omits one effect, as if the log had not requested it. */
-record LossyDisk(Disk disk, String prefix, Effect omitted) implements Disk {
-  /** The effects that can be omitted. */
+record LossyDisk(Object real, String prefix, Effect omitted) implements InvocationHandler {
+  /** The effects that can be omitted, each with the method that has it. */
   enum Effect {
-    SYNC,
-    SYNC_OF_NAMES,
-    TRUNCATION,
-    FAILURE_OF_SYNC
-  }
+    SYNC("sync"),
+    SYNC_OF_NAMES("syncNames"),
+    TRUNCATION("truncate"),
+    FAILURE_OF_SYNC("");
 
-  @Override
-  public UUID boot() throws IOException {
-    return disk.boot();
-  }
+    final String method;
 
-  @Override
-  public List<String> names() throws IOException {
-    return disk.names();
-  }
-
-  @Override
-  public Handle open(String name) throws IOException {
-    return wrap(name, disk.open(name));
-  }
-
-  @Override
-  public Handle create(String name) throws IOException {
-    return wrap(name, disk.create(name));
-  }
-
-  @Override
-  public void rename(String from, String to) throws IOException {
-    disk.rename(from, to);
-  }
-
-  @Override
-  public void delete(String name) throws IOException {
-    disk.delete(name);
-  }
-
-  @Override
-  public void syncNames() throws IOException {
-    if (omitted != Effect.SYNC_OF_NAMES) {
-      disk.syncNames();
+    Effect(String method) {
+      this.method = method;
     }
   }
 
-  private Handle wrap(String name, Handle handle) {
-    return name.startsWith(prefix) ? new LossyHandle(handle, omitted) : handle;
+  /** Only the files whose names have the prefix lose their effects. */
+  static Disk of(Disk disk, String prefix, Effect omitted) {
+    return (Disk) new LossyDisk(disk, prefix, omitted).as(Disk.class);
   }
 
-  private record LossyHandle(Handle handle, Effect omitted) implements Handle {
-    @Override
-    public long size() throws IOException {
-      return handle.size();
-    }
+  private Object as(Class<?> type) {
+    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this);
+  }
 
-    @Override
-    public int read(ByteBuffer into, long position) throws IOException {
-      return handle.read(into, position);
-    }
-
-    @Override
-    public void write(ByteBuffer from, long position) throws IOException {
-      handle.write(from, position);
-    }
-
-    @Override
-    public void truncate(long size) throws IOException {
-      if (omitted != Effect.TRUNCATION) {
-        handle.truncate(size);
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+    try {
+      Object result =
+          method.getName().equals(omitted.method) ? null : method.invoke(real, arguments);
+      return result instanceof Disk.Handle file && arguments[0].toString().startsWith(prefix)
+          ? new LossyDisk(file, prefix, omitted).as(Disk.Handle.class)
+          : result;
+    } catch (InvocationTargetException e) {
+      boolean ofSync = method.getName().equals("sync") && e.getCause() instanceof IOException;
+      if (ofSync && omitted == Effect.FAILURE_OF_SYNC) {
+        return null;
       }
-    }
-
-    @Override
-    public void sync() throws IOException {
-      if (omitted == Effect.SYNC) {
-        return;
-      }
-      try {
-        handle.sync();
-      } catch (IOException e) {
-        if (omitted != Effect.FAILURE_OF_SYNC) {
-          throw e;
-        }
-      }
-    }
-
-    @Override
-    public void close() throws IOException {
-      handle.close();
+      throw e.getTargetException();
     }
   }
 }

@@ -143,12 +143,12 @@ enum ServerBug implements BugSeams {
   @Override
   public Disk disk(Disk disk) {
     return switch (this) {
-      case LOG_NOT_SYNCED -> new LossyDisk(disk, "log-", LossyDisk.Effect.SYNC);
-      case HARD_STATE_NOT_SYNCED -> new LossyDisk(disk, "hardstate", LossyDisk.Effect.SYNC);
-      case NAMES_NOT_SYNCED -> new LossyDisk(disk, "", LossyDisk.Effect.SYNC_OF_NAMES);
-      case SNAPSHOT_NOT_SYNCED -> new LossyDisk(disk, "snapshot-", LossyDisk.Effect.SYNC);
-      case FAILED_SYNC_IGNORED -> new LossyDisk(disk, "", LossyDisk.Effect.FAILURE_OF_SYNC);
-      case REFUSED_WRITE_NOT_CUT -> new LossyDisk(disk, "log-", LossyDisk.Effect.TRUNCATION);
+      case LOG_NOT_SYNCED -> LossyDisk.of(disk, "log-", LossyDisk.Effect.SYNC);
+      case HARD_STATE_NOT_SYNCED -> LossyDisk.of(disk, "hardstate", LossyDisk.Effect.SYNC);
+      case NAMES_NOT_SYNCED -> LossyDisk.of(disk, "", LossyDisk.Effect.SYNC_OF_NAMES);
+      case SNAPSHOT_NOT_SYNCED -> LossyDisk.of(disk, "snapshot-", LossyDisk.Effect.SYNC);
+      case FAILED_SYNC_IGNORED -> LossyDisk.of(disk, "", LossyDisk.Effect.FAILURE_OF_SYNC);
+      case REFUSED_WRITE_NOT_CUT -> LossyDisk.of(disk, "log-", LossyDisk.Effect.TRUNCATION);
       default -> disk;
     };
   }
