@@ -1,6 +1,7 @@
 package io.discovery.acceptance;
 
 import io.discovery.freeports.Ports;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -175,6 +176,11 @@ public final class Agent implements AutoCloseable {
   /** Returns the port of the DNS server. */
   public int dnsPort() {
     return dnsPort;
+  }
+
+  /** Returns the id of its node. */
+  public String id() throws IOException {
+    return http.json("/v1/agent/self").get("Config").get("NodeID").text();
   }
 
   /** Returns the process, which is the Java runtime itself. */

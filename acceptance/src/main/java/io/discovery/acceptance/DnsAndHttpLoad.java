@@ -1,6 +1,5 @@
 package io.discovery.acceptance;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -9,12 +8,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.SocketTimeoutException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /**
  * Sends DNS queries to an agent, one after the other. Each query is sent once, because the retry of
@@ -31,36 +34,19 @@ public final class DnsAndHttpLoad implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration REQUEST_INTERVAL = Duration.ofMillis(50);
-  private static final int TYPE_SRV = 33;
-  private static final int CLASS_IN = 1;
-  private static final int RECURSION_DESIRED = 0x100;
-  private static final int HEADER = 12;
-  private static final int FLAGS = 2;
-  private static final int ANSWERS = 6;
-  private static final int CODE = 0xF;
   private static final int LONGEST = 4_096;
 
   private final List<String> results = new ArrayList<>();
   private final InetSocketAddress agent;
-  private final byte[] name;
+  private final Record question;
   private final Thread asking;
   private volatile boolean over;
 
   /** Starts to query a service's SRV records at once. */
   public DnsAndHttpLoad(Agent agent, String name) {
     this.agent = new InetSocketAddress(InetAddress.getLoopbackAddress(), agent.dnsPort());
-    this.name = labels(name);
+    question = Record.newRecord(Name.fromConstantString(name + "."), Type.SRV, DClass.IN);
     asking = Thread.ofVirtual().start(this::ask);
-  }
-
-  private static byte[] labels(String name) {
-    ByteArrayOutputStream labels = new ByteArrayOutputStream();
-    for (String label : name.split("\\.", -1)) {
-      labels.write(label.length());
-      labels.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
-    }
-    labels.write(0);
-    return labels.toByteArray();
   }
 
   /**
@@ -71,8 +57,8 @@ public final class DnsAndHttpLoad implements AutoCloseable {
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.connect(agent);
       socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
-      for (short id = 1; !over; id++) {
-        String answer = answer(socket, id);
+      while (!over) {
+        String answer = answer(socket);
         synchronized (results) {
           results.add(answer);
         }
@@ -83,23 +69,24 @@ public final class DnsAndHttpLoad implements AutoCloseable {
     }
   }
 
-  private String answer(DatagramSocket socket, short id) throws IOException {
-    ByteBuffer question = ByteBuffer.allocate(HEADER + name.length + 2 * Short.BYTES);
-    question.putShort(id).putShort((short) RECURSION_DESIRED).putShort((short) 1);
-    question.position(HEADER).put(name).putShort((short) TYPE_SRV).putShort((short) CLASS_IN);
-    ByteBuffer answer = ByteBuffer.allocate(LONGEST);
+  private String answer(DatagramSocket socket) throws IOException {
+    Message query = Message.newQuery(question);
+    byte[] sent = query.toWire();
+    byte[] received = new byte[LONGEST];
+    Message answer;
     try {
-      socket.send(new DatagramPacket(question.array(), question.capacity()));
+      socket.send(new DatagramPacket(sent, sent.length));
       do {
-        socket.receive(new DatagramPacket(answer.array(), LONGEST));
-      } while (answer.getShort(0) != id);
+        socket.receive(new DatagramPacket(received, LONGEST));
+        answer = new Message(received);
+      } while (answer.getHeader().getID() != query.getHeader().getID());
     } catch (PortUnreachableException e) {
       return REFUSED;
     } catch (SocketTimeoutException e) {
       return NO_ANSWER;
     }
-    int code = answer.getShort(FLAGS) & CODE;
-    return code == 0 ? answer.getShort(ANSWERS) + " answers" : "rcode " + code;
+    int code = answer.getRcode();
+    return code == 0 ? answer.getSection(Section.ANSWER).size() + " answers" : "rcode " + code;
   }
 
   /** Returns the results so far, in order, such as {@code 3 answers}. */
@@ -112,11 +99,7 @@ public final class DnsAndHttpLoad implements AutoCloseable {
   /** Stops the queries and returns once the last one has its result. */
   public void end() {
     over = true;
-    try {
-      asking.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Unchecked.run(asking::join);
   }
 
   @Override

@@ -86,6 +86,11 @@ public final class Eventually {
     return await(wanted, poll, text -> Stream.of(parts).allMatch(text::contains));
   }
 
+  /** Polls until the value is the expected one. */
+  public static <T> void awaitEqual(T expected, Probe<T> poll) {
+    await(String.valueOf(expected), poll, expected::equals);
+  }
+
   /** Polls until the condition is true. */
   public static void awaitTrue(String wanted, Probe<Boolean> poll) {
     await(wanted, poll, seen -> seen);

@@ -23,11 +23,6 @@ public interface HostNetwork {
   /** Returns the IP address at which other agents reach the agent of that slot. */
   String address(int slot);
 
-  /** Returns the agent's own IP address. */
-  default String bound(int slot) {
-    return address(slot);
-  }
-
   /** Returns the distribution that is started there. */
   default Distribution distribution(int slot) {
     return Distribution.BUILT;
@@ -37,9 +32,8 @@ public interface HostNetwork {
    * Called before an agent starts. Makes the ports of its loopback reachable from here by TCP,
    * under the same numbers.
    *
-   * @param server port for other servers, at its address
    * @param http port of its HTTP API, on the loopback there
    * @param dns port of its DNS, on the loopback there
    */
-  default void open(int slot, int server, int http, int dns) {}
+  default void open(int slot, int http, int dns) {}
 }

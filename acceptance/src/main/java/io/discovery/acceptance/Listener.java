@@ -38,11 +38,7 @@ public final class Listener implements AutoCloseable {
   @Override
   public void close() throws IOException {
     socket.close();
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Unchecked.run(thread::join);
   }
 
   private void accept() {

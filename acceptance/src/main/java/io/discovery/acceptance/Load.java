@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -26,6 +27,7 @@ public final class Load implements AutoCloseable {
   private static final Duration REQUEST_INTERVAL =
       Duration.ofMillis(Long.getLong("load.pause", 100));
 
+  private final String prefix = "load/" + UUID.randomUUID() + "/";
   private final List<Http> servers;
   private final AtomicInteger next = new AtomicInteger();
   private final List<Integer> acknowledged = Collections.synchronizedList(new ArrayList<>());
@@ -58,7 +60,7 @@ public final class Load implements AutoCloseable {
     while (!over) {
       int i = next.getAndIncrement();
       try {
-        if (server(at).put("/v1/kv/load/" + i, "value " + i).status() == 200) {
+        if (server(at).put("/v1/kv/" + prefix + i, "value " + i).status() == 200) {
           acknowledged.add(i);
         }
       } catch (IOException e) {
@@ -111,10 +113,10 @@ public final class Load implements AutoCloseable {
   /** Returns the acknowledged keys that this server does not have. */
   public List<Integer> lost(Http server) throws IOException {
     Set<String> there =
-        server.get("/v1/kv/load/?keys").requireSuccess().json().elements().stream()
+        server.json("/v1/kv/load/?keys").elements().stream()
             .map(Json::text)
             .collect(Collectors.toSet());
-    return acknowledged().stream().filter(i -> !there.contains("load/" + i)).toList();
+    return acknowledged().stream().filter(i -> !there.contains(prefix + i)).toList();
   }
 
   /** Returns the number of completed reads. */
@@ -135,13 +137,7 @@ public final class Load implements AutoCloseable {
   /** Stops the clients and waits for pending requests. */
   public void end() {
     over = true;
-    for (Thread each : clients) {
-      try {
-        each.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    clients.forEach(each -> Unchecked.run(each::join));
   }
 
   @Override

@@ -1,12 +1,9 @@
 package io.discovery.acceptance;
 
 import io.discovery.freeports.Ports;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,14 +34,9 @@ public final class Serf implements AutoCloseable {
     line.addAll(List.of("-bind=" + address + ":" + Ports.free(), "-rpc-addr=" + rpc));
     line.add("-retry-join=" + member);
     line.addAll(List.of(more));
-    try {
-      Path log = Distribution.directory(name).resolve("serf.log");
-      Process process =
-          new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-      return new Serf(name, rpc, log, process);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Path log = Distribution.directory(name).resolve("serf.log");
+    ProcessBuilder serf = new ProcessBuilder(line).redirectErrorStream(true);
+    return new Serf(name, rpc, log, Unchecked.get(serf.redirectOutput(log.toFile())::start));
   }
 
   /** Returns the name of the agent. */
@@ -74,14 +66,7 @@ public final class Serf implements AutoCloseable {
 
   /** Kills the process with SIGKILL, as a power failure would. */
   public void kill() {
-    process.destroyForcibly();
-    try {
-      if (!process.waitFor(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-        throw new AssertionError("serf does not end");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Unchecked.run(process.destroyForcibly()::waitFor);
   }
 
   @Override

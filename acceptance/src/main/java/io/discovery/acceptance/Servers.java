@@ -2,14 +2,10 @@ package io.discovery.acceptance;
 
 import io.discovery.freeports.Ports;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /** The servers of one cluster, each with its own address: 127.0.0.1, 127.0.0.2 … */
 public final class Servers implements AutoCloseable {
@@ -94,9 +90,10 @@ public final class Servers implements AutoCloseable {
     int http = Ports.free();
     int dns = Ports.free();
     Path own = directory.resolve("server" + slot);
-    TextFiles.directory(own.resolve("conf.d"));
-    TextFiles.write(own.resolve("agent.json"), configuration(slot, http, dns, own));
-    network.open(slot, serverPort, http, dns);
+    String keys =
+        "\"server\": true, \"bootstrap_expect\": %d, \"advertise_addr\": \"%s\", %s %s"
+            .formatted(expect, network.address(slot), timing, more.apply(slot));
+    configure(own, slot, http, dns, keys);
     Distribution there = network.distribution(slot);
     List<String> arguments = new ArrayList<>(options);
     arguments.add("-config-file=" + own.resolve("agent.json"));
@@ -130,31 +127,7 @@ public final class Servers implements AutoCloseable {
     int http = Ports.free();
     int dns = Ports.free();
     Path own = directory.resolve(node);
-    String text =
-        """
-        {
-          "retry_join": [%s],
-          "bind_addr": "%s",
-          "node_name": "%s",
-          "datacenter": "home",
-          "data_dir": "%s",
-          "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d},
-          %s
-        }
-        """
-            .formatted(
-                addresses(),
-                network.bound(slot),
-                node,
-                own.resolve("data"),
-                http,
-                dns,
-                serverPort,
-                gossipPort,
-                keys);
-    TextFiles.directory(own.resolve("conf.d"));
-    TextFiles.write(own.resolve("agent.json"), text);
-    network.open(slot, serverPort, http, dns);
+    configure(own, slot, http, dns, keys);
     Agent started =
         Agent.of(
             network.distribution(slot),
@@ -175,35 +148,30 @@ public final class Servers implements AutoCloseable {
     return String.join(", ", addresses);
   }
 
-  private String configuration(int slot, int http, int dns, Path own) {
-    return """
-    {
-      "server": true,
-      "bootstrap_expect": %d,
-      "retry_join": [%s],
-      "bind_addr": "%s",
-      "advertise_addr": "%s",
-      "node_name": "server%d",
-      "datacenter": "home",
-      %s
-      "data_dir": "%s",
-      "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d},
-      %s
-    }
-    """
-        .formatted(
-            expect,
-            addresses(),
-            network.bound(slot),
-            network.address(slot),
-            slot,
-            timing,
-            own.resolve("data"),
-            http,
-            dns,
-            serverPort,
-            gossipPort,
-            more.apply(slot));
+  /** Writes agent.json into a directory, whose name is that of the node. */
+  private void configure(Path own, int slot, int http, int dns, String keys) {
+    String text =
+        """
+        {
+          "retry_join": [%s], "bind_addr": "%s", "node_name": "%s", "datacenter": "home",
+          "data_dir": "%s/data",
+          "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d},
+          %s
+        }
+        """
+            .formatted(
+                addresses(),
+                network.address(slot),
+                own.getFileName(),
+                own,
+                http,
+                dns,
+                serverPort,
+                gossipPort,
+                keys);
+    TextFiles.directory(own.resolve("conf.d"));
+    TextFiles.write(own.resolve("agent.json"), text);
+    network.open(slot, http, dns);
   }
 
   /** Returns the gossip port. */
@@ -228,13 +196,7 @@ public final class Servers implements AutoCloseable {
 
   /** Deletes all data of the stopped server at that slot. */
   public void wipe(int slot) {
-    try (Stream<Path> all = Files.walk(data(slot))) {
-      for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(each);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Command.of("rm", "-r", data(slot).toString()).check();
   }
 
   /** Returns the leader, as reported by the first server that has one; waits for an election. */

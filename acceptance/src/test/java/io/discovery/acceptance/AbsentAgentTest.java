@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertLacks;
 
 import io.discovery.freeports.Ports;
 import java.io.IOException;

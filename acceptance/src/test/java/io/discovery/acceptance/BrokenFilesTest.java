@@ -37,10 +37,7 @@ class BrokenFilesTest {
       agent.awaitEnd();
       agent.start().ready();
       Eventually.await("the bystander answers", () -> bystander(agent), ANSWER::equals);
-      Eventually.await(
-          "the log names all files after a cold start",
-          () -> unnamed(kinds, agent.logged().substring(before)),
-          List::isEmpty);
+      Eventually.awaitEqual(List.of(), () -> unnamed(kinds, agent.logged().substring(before)));
       validateNamesAll(kinds, agent.definitions());
     }
   }

@@ -1,7 +1,6 @@
 package io.discovery.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
@@ -47,32 +46,19 @@ class ClientAgentsTest extends Scenario {
     assertEquals("Restarted.\n", one.command("restart", "-safe").text());
   }
 
-  /** Changes made during the outage take effect afterwards; everything else is unchanged. */
+  /** {@code faults/ClientAgentsTest} checks DNS, and changes that are made meanwhile. */
   @Test
   @Order(3)
   @Prerequisite
-  void clientAgentsAnswerWhileAllServersAreDown() throws Exception {
-    one.drop("old.json", "{\"service\": {\"name\": \"old\", \"port\": 81}}");
-    String old = "old.service.consul";
-    Eventually.awaitTrue("the service is in DNS", () -> ports(other, old).equals(List.of("81")));
+  void onlyCachedAnswersRemainWhileAllServersAreDown() throws Exception {
     servers.all().forEach(Agent::kill);
     Eventually.awaitTrue("the answer has an age", () -> age(other) > 1);
-    assertEquals(List.of("80"), ports(other, WEB));
     Http.Reply refused = other.http().get("/v1/catalog/nodes");
     assertEquals("500 No known Consul servers", refused.status() + " " + refused.body());
-    one.remove("old.json");
     other.drop("new.json", "{\"service\": {\"name\": \"new\", \"port\": 82}}");
-    Eventually.awaitTrue("the age grows", () -> age(other) > 5);
-    assertEquals(List.of("81"), ports(other, old), "no server could report the change");
+
     servers.all().forEach(server -> server.start());
-    Eventually.await(
-        "the new service is in DNS",
-        () -> ports(one, "new.service.consul"),
-        found -> found.equals(List.of("82")));
-    Eventually.awaitTrue("the removed service is not in DNS", () -> ports(other, old).isEmpty());
-    assertEquals(List.of("80"), ports(other, WEB));
     Eventually.awaitTrue("the answer is current", () -> age(other) == 0);
-    assertTrue(other.http().text("/v1/catalog/nodes").contains("\"one\""));
   }
 
   /** Agents that were members of another cluster for long register with the new one. */

@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -30,14 +30,13 @@ class CopiedDataDirectoryTest {
 
   private static void awaitPeers(Agent at, Integer... slots) {
     List<String> wanted = List.of(slots).stream().map(each -> "127.0.0." + each).toList();
-    Eventually.await(
-        "the servers are " + wanted,
+    Eventually.awaitEqual(
+        wanted,
         () ->
             at.http().json("/v1/status/peers").elements().stream()
                 .map(each -> each.text().replaceFirst(":.*", ""))
                 .sorted()
-                .toList(),
-        wanted::equals);
+                .toList());
   }
 
   private static void assertStops(Agent copy, String original) {

@@ -88,14 +88,10 @@ class CrashTest {
     Http.Reply keys = agent.http().get("/v1/kv/crash/?keys").requireSuccess();
     assertTrue(keys.index() >= highestIndex.get(), keys.index() + " after " + highestIndex.get());
     List<String> there = keys.json().elements().stream().map(Json::text).toList();
-    Eventually.await(
-        "all acknowledged keys are present",
-        () -> lost(there, agent.http().json("/v1/agent/services").names()),
-        List::isEmpty);
-    Eventually.await(
-        "all services are in the catalog",
-        () -> lost(there, agent.http().json("/v1/catalog/services").names()),
-        List::isEmpty);
+    Eventually.awaitEqual(
+        List.of(), () -> lost(there, agent.http().json("/v1/agent/services").names()));
+    Eventually.awaitEqual(
+        List.of(), () -> lost(there, agent.http().json("/v1/catalog/services").names()));
   }
 
   private List<Integer> lost(List<String> keys, List<String> services) {

@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -73,13 +73,12 @@ class DatacenterTrustTest {
   }
 
   private static void awaitDatacenters(Agent in, Set<String> names) {
-    Eventually.await(
-        "the datacenters are " + names,
+    Eventually.awaitEqual(
+        names,
         () ->
             in.http().get("/v1/catalog/datacenters").json().elements().stream()
                 .map(Json::text)
-                .collect(Collectors.toSet()),
-        names::equals);
+                .collect(Collectors.toSet()));
   }
 
   @Test

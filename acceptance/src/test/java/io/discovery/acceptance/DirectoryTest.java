@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -107,10 +107,7 @@ class DirectoryTest {
   }
 
   private void answers(String name, int port) {
-    Eventually.await(
-        name + " at " + port,
-        () -> srv(name),
-        List.of("1 1 " + port + " nodea.node.home.discovery.")::equals);
+    Eventually.awaitEqual(List.of("1 1 " + port + " nodea.node.home.discovery."), () -> srv(name));
   }
 
   private void gone(String name) {

@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,10 +28,8 @@ class DistributionTest {
     Distribution copy = copy("copy of it");
     assertContains(copy.command("version", "-v").text(), IN_USE);
     try (Agent agent = Agent.server(copy, Distribution.directory("copied"), List.of()).ready()) {
-      Eventually.await(
-          "the node is in DNS",
-          () -> agent.dig().brief("nodea.node.home.discovery.", "A"),
-          List.of("127.0.0.1")::equals);
+      Eventually.awaitEqual(
+          List.of("127.0.0.1"), () -> agent.dig().brief("nodea.node.home.discovery.", "A"));
       assertTrue(isMapped(agent, "agent.aot"), "the agent's own cache is not in use");
     }
   }

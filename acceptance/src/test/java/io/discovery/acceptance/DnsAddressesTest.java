@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -135,14 +135,10 @@ class DnsAddressesTest {
         Agent rome = datacenter("rome", romePort, parisPort, "127.0.1.2", false, overHttp)) {
       paris.ready();
       rome.ready();
-      Eventually.await(
-          "paris answers the WAN address",
-          () -> paris.dig().brief("a.node.rome.consul", "A"),
-          List.of("127.0.1.2")::equals);
-      Eventually.await(
-          "rome answers the address",
-          () -> rome.dig().brief("a.node.paris.consul", "A"),
-          List.of("127.0.0.1")::equals);
+      Eventually.awaitEqual(
+          List.of("127.0.1.2"), () -> paris.dig().brief("a.node.rome.consul", "A"));
+      Eventually.awaitEqual(
+          List.of("127.0.0.1"), () -> rome.dig().brief("a.node.paris.consul", "A"));
       assertEquals(List.of("127.0.0.1"), paris.dig().brief("a.node.paris.consul", "A"));
       assertAddressOverHttp(paris, rome, "rome", overHttp ? "127.0.1.2" : "127.0.0.1");
       assertAddressInTemplate(paris, "127.0.1.2");

@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -103,12 +103,11 @@ class ExternalServicesTest extends Scenario {
           """
               .formatted(TARGET, port, other.port());
       server.http().put("/v1/catalog/register", body.replace('\'', '"')).requireSuccess();
-      Eventually.await(
-          "the listed check passes",
-          () -> client.http().get("/v1/health/node/esm").json().texts("Status"),
-          List.of("passing", "critical", "critical")::equals);
-      Eventually.await(
-          "the other checks are listed as refused",
+      Eventually.awaitEqual(
+          List.of("passing", "critical", "critical"),
+          () -> client.http().get("/v1/health/node/esm").json().texts("Status"));
+      Eventually.awaitEqual(
+          List.of("db false", "listed false", "other true", "program true"),
           () ->
               listed().elements().stream()
                   .map(
@@ -117,8 +116,7 @@ class ExternalServicesTest extends Scenario {
                               + " "
                               + (each.get("Runner").text().isEmpty()
                                   && each.get("Problem").text().contains("external_check_targets")))
-                  .toList(),
-          List.of("db false", "listed false", "other true", "program true")::equals);
+                  .toList());
       Eventually.awaitText(
           "a server names the refusal",
           () -> server.command("why", "box").run().output(),
@@ -172,10 +170,8 @@ class ExternalServicesTest extends Scenario {
   @Order(7)
   void theNodeGoesWithItsFile() throws IOException {
     Files.delete(files.resolve("db.json"));
-    Eventually.await(
-        "the node is gone",
-        () -> client.http().get("/v1/catalog/node/db.example.lan").body().strip(),
-        "null"::equals);
+    Eventually.awaitEqual(
+        "null", () -> client.http().get("/v1/catalog/node/db.example.lan").body().strip());
   }
 
   private static String declaration(String name, String keys) {
@@ -192,10 +188,8 @@ class ExternalServicesTest extends Scenario {
   }
 
   private void awaitAnswer(String service, String... addresses) {
-    Eventually.await(
-        "the answer for " + service,
-        () -> client.dig().brief(service + ".service.consul", "A"),
-        List.of(addresses)::equals);
+    Eventually.awaitEqual(
+        List.of(addresses), () -> client.dig().brief(service + ".service.consul", "A"));
   }
 
   private Json listed() throws IOException {

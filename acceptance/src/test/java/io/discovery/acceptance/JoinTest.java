@@ -78,10 +78,7 @@ class JoinTest {
     };
     try (Agent first = Agent.server("join-first");
         Agent second = Agent.withOptions(home, Ports.free(), gossip, options)) {
-      Eventually.await(
-          "it answers without a leader",
-          () -> second.http().get("/v1/status/leader").body().strip(),
-          "\"\""::equals);
+      Eventually.awaitEqual("\"\"", () -> second.http().get("/v1/status/leader").body().strip());
       Eventually.awaitTrue(
           "it is joined", () -> first.command("join", "127.0.0.1:" + gossip).run().status() == 0);
       Eventually.awaitText(

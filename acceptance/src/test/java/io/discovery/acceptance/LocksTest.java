@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -130,10 +130,8 @@ class LocksTest {
                 return ask("?acquire=" + brief, "") ? brief : "";
               },
               taken -> !taken.isEmpty());
-      Eventually.await(
-          "the session ends after twice its TTL",
-          () -> agent.http().get("/v1/session/info/" + id).json().elements(),
-          List::isEmpty);
+      Eventually.awaitEqual(
+          List.of(), () -> agent.http().get("/v1/session/info/" + id).json().elements());
       assertEquals("null", entry().get("Session").text());
       assertEquals(404, agent.http().put("/v1/session/renew/" + id, "").status());
     }

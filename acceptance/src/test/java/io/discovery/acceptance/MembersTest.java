@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -92,10 +92,7 @@ class MembersTest extends Scenario {
     assertFalse(nodes(other).contains("web1"));
     other.command("leave").check();
     Agent first = servers.all().getFirst();
-    Eventually.await(
-        "only the servers are in the catalog",
-        () -> nodes(first),
-        List.of("server1", "server2", "server3")::equals);
+    Eventually.awaitEqual(List.of("server1", "server2", "server3"), () -> nodes(first));
   }
 
   @Test

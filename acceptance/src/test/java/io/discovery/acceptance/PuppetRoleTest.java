@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -114,8 +114,7 @@ class PuppetRoleTest extends Scenario {
   }
 
   private static void answers(Agent agent) {
-    Eventually.await(
-        "the expected answer", () -> agent.dig().brief(NAME, "SRV"), List.of(ANSWER)::equals);
+    Eventually.awaitEqual(List.of(ANSWER), () -> agent.dig().brief(NAME, "SRV"));
     List<String> address = List.of("127.0.0.1");
     assertEquals(address, agent.dig().brief("puppetmaster.example.lan.node.home.consul.", "A"));
     assertEquals(address, agent.dig().brief("puppet." + NAME, "A"));
@@ -163,10 +162,8 @@ class PuppetRoleTest extends Scenario {
       assertEquals(List.of(), files.toList());
     }
     Eventually.await("no answer", () -> agent.dig().brief(NAME, "SRV"), List::isEmpty);
-    Eventually.await(
-        "gone from the catalog",
-        () -> agent.http().json("/v1/catalog/services").names(),
-        List.of("consul")::equals);
+    Eventually.awaitEqual(
+        List.of("consul"), () -> agent.http().json("/v1/catalog/services").names());
     assertEquals(0, agent.http().json(HEALTH).elements().size());
     assertTrue(agent.dig().full(NAME, "SRV").contains("status: NXDOMAIN"));
   }

@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -104,18 +104,16 @@ class QueriesTest {
 
   private void bothAnswer(String query, String... addresses) {
     for (Agent agent : List.of(server, client)) {
-      Eventually.await(
-          query + " is " + List.of(addresses),
-          () -> agent.dig().brief(query + ".query.discovery", "A").stream().sorted().toList(),
-          List.of(addresses)::equals);
-      Eventually.await(
-          "why agrees with DNS about " + query,
+      Eventually.awaitEqual(
+          List.of(addresses),
+          () -> agent.dig().brief(query + ".query.discovery", "A").stream().sorted().toList());
+      Eventually.awaitEqual(
+          List.of(addresses),
           () ->
               why(agent, query).get("Instances").select("Answered", "true").elements().stream()
                   .map(each -> each.get("Address").text())
                   .sorted()
-                  .toList(),
-          List.of(addresses)::equals);
+                  .toList());
     }
   }
 

@@ -1,5 +1,7 @@
 package io.discovery.acceptance;
 
+import static io.discovery.acceptance.ReleasedData.read;
+import static io.discovery.acceptance.ReleasedData.unpack;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.freeports.Ports;
@@ -18,7 +20,7 @@ class ReleasedChangesTest {
 
   @Test
   void aServerContinuesWhereItWasAndRestoresItsSnapshot() throws IOException {
-    Path directory = unpack("server");
+    Path directory = unpack("server-0.4.0");
     // Otherwise an incident could end while the agent starts.
     replace(directory.resolve("conf.d/agent.json"), "\"1s\"", "\"1h\"");
     try (Agent agent = Agent.server(directory).ready()) {
@@ -42,7 +44,7 @@ class ReleasedChangesTest {
 
   @Test
   void aClientAgentWithoutServersAnswersFromItsDisk() throws IOException {
-    Path directory = unpack("client");
+    Path directory = unpack("client-0.4.0");
     Path lastGood = directory.resolve("data/last-good-definitions.jsonl");
     replace(lastGood, "/mnt/released/c", directory.toString());
     String[] options = {
@@ -84,18 +86,7 @@ class ReleasedChangesTest {
     Eventually.await(name, () -> agent.dig().brief(name, type), List.of(record)::equals);
   }
 
-  private static Json read(Http http, String path) {
-    return Eventually.await(path, () -> http.get(path).requireSuccess(), _ -> true).json();
-  }
-
   private static void replace(Path file, String text, String replacement) throws IOException {
     Files.writeString(file, Files.readString(file).replace(text, replacement));
-  }
-
-  private static Path unpack(String role) {
-    Path directory = Distribution.directory("released-changes-" + role);
-    String archive = "src/test/resources/released/" + role + "-0.4.0.tar.gz";
-    Command.of("tar", "-C", directory.toString(), "-xzf", archive).check();
-    return directory;
   }
 }

@@ -1,6 +1,8 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.acceptance.ReleasedData.resource;
+import static io.discovery.acceptance.ReleasedData.unpack;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -144,16 +146,5 @@ class ReleasedDataTest extends Scenario {
     arguments.add("-config-file=" + resource("key.json"));
     arguments.addAll(List.of(more));
     return Agent.withOptions(directory, rpc, gossip, arguments.toArray(String[]::new));
-  }
-
-  private static Path unpack(String name) {
-    Path directory = Distribution.directory("released-" + name);
-    Path archive = resource(name + ".tar.gz");
-    Command.of("tar", "-C", directory.toString(), "-xzf", archive.toString()).check();
-    return directory;
-  }
-
-  private static Path resource(String name) {
-    return Path.of("src/test/resources/released", name).toAbsolutePath();
   }
 }

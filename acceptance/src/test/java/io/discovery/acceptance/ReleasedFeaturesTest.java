@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -13,16 +13,14 @@ import org.junit.jupiter.api.Test;
 /** This version opens the tokens, policies, queries, Git sources and incidents of 0.2.0. */
 @Tag("main-job")
 class ReleasedFeaturesTest {
-  private static final String ARCHIVE = "src/test/resources/released/server-0.2.0.tar.gz";
   private static final String MANAGEMENT = "?token=49ec0e38-2823-4a66-b1b0-38aa5eb19adf";
   private static final String SHOP = "?token=22222222-2222-4222-8222-222222222222";
   private static final String INCIDENT = "1798348086889.7.0";
 
-  private final Path directory = Distribution.directory("released-features");
+  private final Path directory = ReleasedData.unpack("server-0.2.0");
 
   @Test
   void everyFeatureContinuesWhereItWas() throws IOException {
-    Command.of("tar", "-C", directory.toString(), "-xzf", ARCHIVE).check();
     try (Agent agent = Agent.server(directory).ready()) {
       Http http = agent.http();
       tokensAndPolicies(http);
@@ -33,8 +31,7 @@ class ReleasedFeaturesTest {
   }
 
   private static Json read(Http http, String path) {
-    return Eventually.await(path, () -> http.get(path + MANAGEMENT).requireSuccess(), _ -> true)
-        .json();
+    return ReleasedData.read(http, path + MANAGEMENT);
   }
 
   /** An entry of a file would also exist if it had been lost, but with a later index. */

@@ -11,18 +11,16 @@ import org.junit.jupiter.api.Test;
 /** This version opens the turns, pauses, external services and templated policies of 0.3.0. */
 @Tag("main-job")
 class ReleasedTurnsTest {
-  private static final String ARCHIVE = "src/test/resources/released/server-0.3.0.tar.gz";
   private static final String MANAGEMENT = "?token=ce73dbb0-e213-48cf-afe1-47d44d314c65";
   private static final String SHOP = "?token=33333333-3333-4333-8333-333333333333";
   private static final String FAILED_TURN = "a701bc61-6433-405b-a9db-4d964ffb5c72";
   private static final String PENDING_TURN = "9742571c-42df-4529-865f-5246f80933ba";
   private static final String STATUS = "/v1/rolling/status";
 
-  private final Path directory = Distribution.directory("released-turns");
+  private final Path directory = ReleasedData.unpack("server-0.3.0");
 
   @Test
   void everyFeatureContinuesWhereItWas() throws IOException {
-    Command.of("tar", "-C", directory.toString(), "-xzf", ARCHIVE).check();
     try (Agent agent = Agent.server(directory).ready()) {
       Http http = agent.http();
       turns(http);
@@ -33,8 +31,7 @@ class ReleasedTurnsTest {
   }
 
   private static Json read(Http http, String path) {
-    return Eventually.await(path, () -> http.get(path + MANAGEMENT).requireSuccess(), _ -> true)
-        .json();
+    return ReleasedData.read(http, path + MANAGEMENT);
   }
 
   private static Json rollout(Http http, String service) {
@@ -82,10 +79,9 @@ class ReleasedTurnsTest {
     Json check = read(http, "/v1/health/checks/printer").where("CheckID", "printer-program");
     assertEquals(6, check.get("CreateIndex").number());
     assertEquals("passing", check.get("Status").text());
-    Eventually.await(
-        "the server runs the check",
-        () -> read(http, "/v1/external/services").where("ID", "printer").get("Runner").text(),
-        "nodea"::equals);
+    Eventually.awaitEqual(
+        "nodea",
+        () -> read(http, "/v1/external/services").where("ID", "printer").get("Runner").text());
   }
 
   private static void templatedPolicies(Http http) throws IOException {

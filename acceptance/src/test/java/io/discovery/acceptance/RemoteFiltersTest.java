@@ -54,15 +54,14 @@ class RemoteFiltersTest {
   /** Follows the answer with blocking queries until it has these services. */
   private static void follow(Agent client, String target, List<String> services) {
     long[] index = {0};
-    Eventually.await(
-        target + " has " + services,
+    Eventually.awaitEqual(
+        services,
         () -> {
           Http.Reply reply = client.http().get(target + "&wait=2s&index=" + index[0]);
           boolean changed = reply.requireSuccess().index() != index[0];
           index[0] = reply.index();
           return changed ? reply.json().names() : List.of("unchanged");
-        },
-        services::equals);
+        });
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.acceptance.Command.Finished;
@@ -131,10 +131,9 @@ class ReservationsTest extends Scenario {
   }
 
   private void awaitNodes(String service, String... nodes) {
-    Eventually.await(
-        "the nodes of " + service,
-        () -> server.http().get("/v1/catalog/service/" + service).json().texts("Node"),
-        List.of(nodes)::equals);
+    Eventually.awaitEqual(
+        List.of(nodes),
+        () -> server.http().get("/v1/catalog/service/" + service).json().texts("Node"));
   }
 
   private static String json(String text) {

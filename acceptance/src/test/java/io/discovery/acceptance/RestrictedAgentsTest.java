@@ -115,9 +115,8 @@ class RestrictedAgentsTest {
         "the join is refused",
         () -> outside.command("join", "127.0.0.1:" + servers.gossipPort()).run().err(),
         "127.0.0.3 is not in serf_lan_allowed_cidrs of server1");
-    Eventually.await(
-        "only the allowed agent joins",
-        () -> server.http().get("/v1/agent/members").json().texts("Name"),
-        List.of("server1", "web1")::equals);
+    Eventually.awaitEqual(
+        List.of("server1", "web1"),
+        () -> server.http().get("/v1/agent/members").json().texts("Name"));
   }
 }

@@ -68,8 +68,7 @@ class ReturningServerTest {
   }
 
   private static void awaitVote(Agent agent) throws IOException {
-    String id =
-        agent.ready().http().get("/v1/agent/self").json().get("Config").get("NodeID").text();
+    String id = agent.ready().id();
     Eventually.await(
         id + " is one of three healthy voters",
         () ->

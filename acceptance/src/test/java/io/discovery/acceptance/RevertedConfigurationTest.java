@@ -153,10 +153,9 @@ class RevertedConfigurationTest extends Scenario {
     for (Agent each : List.of(changed, first)) {
       Eventually.await("the members", () -> alive(each), all::equals);
     }
-    Eventually.await(
-        "three voters and no other server",
-        () -> first.http().json("/v1/operator/raft/configuration").get("Servers").texts("Voter"),
-        List.of("true", "true", "true")::equals);
+    Eventually.awaitEqual(
+        List.of("true", "true", "true"),
+        () -> first.http().json("/v1/operator/raft/configuration").get("Servers").texts("Voter"));
     Eventually.await(
         "the healthy nodes",
         () ->

@@ -1,7 +1,7 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,8 +35,7 @@ class SerfTest {
       try (Serf serf = Serf.start("stranger", SERF, slot)) {
         bothSeeEachOther(serf, one, two);
         two.kill();
-        Eventually.await(
-            "serf has detected the failure", () -> serf.sees("server2"), "failed"::equals);
+        Eventually.awaitEqual("failed", () -> serf.sees("server2"));
         two.start();
         Eventually.await("server2 is alive again", () -> serf.sees("server2"), "alive"::equals);
         serf.ask("leave").requireSuccess();

@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 /** {@code operator raft transfer-leader} succeeds only if the named server leads afterwards. */
 class TransferLeaderTest {
   private static Command transfer(Agent at, Agent to) throws IOException {
-    String id = to.http().get("/v1/agent/self").json().get("Config").get("NodeID").text();
-    return at.command("operator", "raft", "transfer-leader", "-id=" + id);
+    return at.command("operator", "raft", "transfer-leader", "-id=" + to.id());
   }
 
   @Test

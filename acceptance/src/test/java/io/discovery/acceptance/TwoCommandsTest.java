@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static java.nio.file.attribute.PosixFilePermission.GROUP_WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -112,10 +112,7 @@ class TwoCommandsTest {
   }
 
   private static void breakable(Dig dig, List<String> answer) {
-    Eventually.await(
-        "breakable answers " + answer,
-        () -> dig.brief("breakable.service.discovery.", "SRV"),
-        answer::equals);
+    Eventually.awaitEqual(answer, () -> dig.brief("breakable.service.discovery.", "SRV"));
   }
 
   /** Returns the name of this machine's node from the server's own service. */

@@ -1,8 +1,8 @@
 package io.discovery.spec;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.spec.HieraSpec.endpoint;
 import static io.discovery.spec.HieraSpec.value;
-import static io.discovery.spec.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,7 +1,7 @@
 package io.discovery.spec;
 
-import static io.discovery.spec.Texts.assertContains;
-import static io.discovery.spec.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;

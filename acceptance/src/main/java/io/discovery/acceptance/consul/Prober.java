@@ -1,7 +1,6 @@
 package io.discovery.acceptance.consul;
 
 import io.discovery.acceptance.Unchecked;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -9,8 +8,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
@@ -20,6 +17,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /**
  * Queries a resolver for the addresses of all names, ten times a second, without waiting for
@@ -37,17 +40,7 @@ public final class Prober implements AutoCloseable {
   /** The id of a query is its number in 16 bits; an answer is for the last query with its id. */
   private static final int ID = 0xFFFF;
 
-  private static final int HEADER = 12;
-  private static final int FLAGS = 2;
-  private static final int ANSWERS = 6;
-  private static final int CODE = 0xF;
-  private static final int RECURSION_DESIRED = 0x100;
-  private static final int TYPE_A = 1;
-  private static final int CLASS_IN = 1;
   private static final int LONGEST = 4_096;
-
-  /** The parts of a record between its name, a pointer of two bytes, and its data. */
-  private static final int RECORD = 2 + 2 + 2 + 4 + 2;
 
   private static final String NOTHING = "no answer";
 
@@ -96,16 +89,10 @@ public final class Prober implements AutoCloseable {
   }
 
   private static byte[] question(int id, String name) {
-    ByteArrayOutputStream labels = new ByteArrayOutputStream();
-    for (String label : name.split("\\.", -1)) {
-      labels.write(label.length());
-      labels.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
-    }
-    labels.write(0);
-    ByteBuffer question = ByteBuffer.allocate(HEADER + labels.size() + 2 * Short.BYTES);
-    question.putShort((short) id).putShort((short) RECURSION_DESIRED).putShort((short) 1);
-    question.position(HEADER).put(labels.toByteArray());
-    return question.putShort((short) TYPE_A).putShort((short) CLASS_IN).array();
+    Message query =
+        Message.newQuery(Record.newRecord(Name.fromConstantString(name + "."), Type.A, DClass.IN));
+    query.getHeader().setID(id & ID);
+    return query.toWire();
   }
 
   private void receive() {
@@ -114,10 +101,10 @@ public final class Prober implements AutoCloseable {
       try {
         DatagramPacket packet = new DatagramPacket(bytes, LONGEST);
         socket.receive(packet);
-        ByteBuffer answer = ByteBuffer.wrap(bytes, 0, packet.getLength());
+        Message answer = new Message(bytes);
         synchronized (answers) {
           int last = questions.size() - 1;
-          int id = last - ((last - answer.getShort(0)) & ID);
+          int id = last - ((last - answer.getHeader().getID()) & ID);
           answers.set(id, evaluated(answer, questions.get(id).expected()));
         }
       } catch (SocketException e) {
@@ -129,24 +116,12 @@ public final class Prober implements AutoCloseable {
   }
 
   /** Returns an empty text if the answer has exactly these addresses. */
-  private static String evaluated(ByteBuffer answer, Set<String> expected) throws IOException {
-    int code = answer.getShort(FLAGS) & CODE;
-    if (code != 0) {
-      return "rcode " + code;
+  private static String evaluated(Message answer, Set<String> expected) {
+    if (answer.getRcode() != 0) {
+      return "rcode " + answer.getRcode();
     }
-    int at = HEADER;
-    while (answer.get(at) != 0) {
-      at += 1 + answer.get(at);
-    }
-    at += 1 + 2 * Short.BYTES;
     Set<String> found = new TreeSet<>();
-    for (int left = answer.getShort(ANSWERS); left > 0; left--) {
-      int length = answer.getShort(at + RECORD - Short.BYTES);
-      byte[] data = new byte[length];
-      answer.get(at + RECORD, data);
-      at += RECORD + length;
-      found.add(InetAddress.getByAddress(data).getHostAddress());
-    }
+    answer.getSection(Section.ANSWER).forEach(each -> found.add(each.rdataToString()));
     return found.equals(expected) ? "" : "has " + found;
   }
 
@@ -180,11 +155,7 @@ public final class Prober implements AutoCloseable {
   /** Stops the queries, waits for the last answers, and returns all faults. */
   public List<String> end() {
     over = true;
-    try {
-      asking.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Unchecked.run(asking::join);
     long until = System.nanoTime() + TIMEOUT.toNanos();
     while (!allAnswered() && System.nanoTime() < until) {
       LockSupport.parkNanos(INTERVAL.toNanos());

@@ -195,8 +195,8 @@ final class OperatedCluster implements AutoCloseable {
   private void awaitHealth() {
     for (Agent each : agents) {
       Http http = each.http();
-      Eventually.await(
-          "all are back, as seen from " + each.definitions().getParent(),
+      Eventually.awaitEqual(
+          "4 members, 3 voters, 4 services, 0 critical checks",
           () ->
               "%d members, %d voters, %d services, %d critical checks"
                   .formatted(
@@ -206,13 +206,11 @@ final class OperatedCluster implements AutoCloseable {
                           "Voter",
                           "true"),
                       count(read(http, "health/state/passing"), "CheckID", "service:web-"),
-                      read(http, "health/state/critical").elements().size()),
-          "4 members, 3 voters, 4 services, 0 critical checks"::equals);
+                      read(http, "health/state/critical").elements().size()));
       for (String node : NODES) {
-        Eventually.await(
-            node + " is in DNS",
-            () -> each.dig().brief(service(NODES.indexOf(node)), "SRV"),
-            List.of("1 1 80 " + node + ".node.home.consul.")::equals);
+        Eventually.awaitEqual(
+            List.of("1 1 80 " + node + ".node.home.consul."),
+            () -> each.dig().brief(service(NODES.indexOf(node)), "SRV"));
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.discovery.acceptance.faults;
 
 import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Unchecked;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,11 +38,7 @@ final class Clients implements AutoCloseable {
 
   /** Pauses for this time; returns whether the clients were stopped. */
   boolean runFor(Duration time) {
-    try {
-      return over.await(time.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+    return Unchecked.get(() -> over.await(time.toNanos(), TimeUnit.NANOSECONDS));
   }
 
   /** Waits until each client was served once more. */
@@ -73,12 +70,6 @@ final class Clients implements AutoCloseable {
   @Override
   public void close() {
     over.countDown();
-    try {
-      for (Thread thread : threads) {
-        thread.join();
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+    threads.forEach(each -> Unchecked.run(each::join));
   }
 }

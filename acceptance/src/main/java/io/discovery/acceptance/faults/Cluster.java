@@ -25,7 +25,7 @@ final class Cluster implements AutoCloseable {
 
   private final int size;
   private final List<Integer> slots;
-  private final Network network;
+  private final Namespaces network;
   private final Servers servers;
   private final List<Agent> clients = new ArrayList<>();
   private final List<SmallDisk> disks = new ArrayList<>();
@@ -49,7 +49,7 @@ final class Cluster implements AutoCloseable {
   Cluster(String name, int size, int expect, int clients) {
     this.size = size;
     slots = IntStream.rangeClosed(1, size + clients).boxed().toList();
-    network = Network.of(slots.size());
+    network = new Namespaces(slots.size());
     // Client agents without certificates are admitted by their addresses.
     String trusted =
         IntStream.rangeClosed(size + 1, size + clients)
@@ -64,9 +64,7 @@ final class Cluster implements AutoCloseable {
   /** Starts all servers. */
   void start() {
     for (int slot = 1; slot <= size; slot++) {
-      if (Namespaces.ALLOWED) {
-        disks.add(new SmallDisk(servers.data(slot - 1)));
-      }
+      disks.add(new SmallDisk(servers.data(slot - 1)));
       servers.start();
     }
   }
@@ -162,12 +160,10 @@ final class Cluster implements AutoCloseable {
     slots.subList(0, size).forEach(this::kill);
   }
 
-  /** Fills the disk of a server, if this process may mount file systems. */
+  /** Fills the disk of a server. */
   void fillDisk(int slot) {
-    if (!disks.isEmpty()) {
-      disks.get(slot - 1).fill();
-      useUpReserve(new Http(at(slot).httpPort(), SHORT_TIMEOUT));
-    }
+    disks.get(slot - 1).fill();
+    useUpReserve(new Http(at(slot).httpPort(), SHORT_TIMEOUT));
   }
 
   /**

@@ -2,10 +2,10 @@ package io.discovery.acceptance.faults;
 
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
+import io.discovery.acceptance.HostNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * packets. This machine's own network is not affected; clients connect through sockets that are
  * created inside the namespaces.
  */
-public final class Namespaces implements Network {
+public final class Namespaces implements HostNetwork, AutoCloseable {
   /** Whether this process may create network namespaces. */
   public static final boolean ALLOWED = allowed();
 
@@ -85,19 +85,15 @@ public final class Namespaces implements Network {
   }
 
   @Override
-  public void open(int slot, int server, int http, int dns) {
+  public void open(int slot, int http, int dns) {
     Namespace there = slots.get(slot - 1);
     for (int port : new int[] {http, dns}) {
-      relays.add(
-          new Relay(
-              new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-              _ ->
-                  new Relay.Upstream(there.connect(port), Relay.Hold.NOTHING, Relay.Hold.NOTHING)));
+      relays.add(new Relay(port, () -> there.connect(port)));
     }
   }
 
-  @Override
-  public void lose(Losses losses) {
+  /** Replaces all current losses by these. */
+  void lose(Losses losses) {
     // The table is declared first so that the deletion succeeds; all statements take effect at
     // once.
     String rules =
@@ -115,13 +111,7 @@ public final class Namespaces implements Network {
                 losses.percent().entrySet().stream()
                     .map(each -> rule(each.getKey(), each.getValue()))
                     .collect(Collectors.joining("\n")));
-    try {
-      Path file = Files.writeString(Files.createTempFile("faults", ".nft"), rules);
-      Command.of("ip", "netns", "exec", hub.name(), "nft", "-f", file.toString()).check();
-      Files.delete(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Command.of("ip", "netns", "exec", hub.name(), "nft", rules).check();
   }
 
   private String rule(Losses.Link way, int percent) {

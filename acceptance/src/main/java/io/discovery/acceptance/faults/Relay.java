@@ -2,46 +2,24 @@ package io.discovery.acceptance.faults;
 
 import io.discovery.acceptance.Unchecked;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.Callable;
 
-/** Listens at an address and forwards connections in both directions. */
+/** Listens at a port of the loopback and forwards connections in both directions. */
 final class Relay implements AutoCloseable {
   private static final int CHUNK = 16 * 1024;
 
   private final ServerSocketChannel listener;
-  private final Route route;
+  private final Callable<SocketChannel> target;
 
-  /** Delays one direction of a connection while a fault affects it. */
-  interface Hold {
-    Hold NOTHING = () -> {};
-
-    void await() throws InterruptedException;
-  }
-
-  /**
-   * The target of a connection.
-   *
-   * @param outbound called before each chunk to the target
-   * @param inbound called before each chunk from the target
-   */
-  record Upstream(SocketChannel socket, Hold outbound, Hold inbound) {}
-
-  /** Determines the target of a connection. */
-  interface Route {
-    Upstream from(SocketChannel accepted) throws IOException;
-  }
-
-  Relay(InetSocketAddress at, Route route) {
-    this.route = route;
-    try {
-      listener = ServerSocketChannel.open().bind(at);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot listen at " + at, e);
-    }
+  Relay(int port, Callable<SocketChannel> target) {
+    this.target = target;
+    InetSocketAddress at = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    listener = Unchecked.get(() -> ServerSocketChannel.open().bind(at));
     var _ = Thread.ofVirtual().start(this::listen);
   }
 
@@ -57,33 +35,29 @@ final class Relay implements AutoCloseable {
   }
 
   private void connect(SocketChannel accepted) {
-    try (accepted) {
-      Upstream upstream = route.from(accepted);
-      try (SocketChannel outbound = upstream.socket()) {
-        Thread inbound =
-            Thread.ofVirtual().start(() -> carry(outbound, accepted, upstream.inbound()));
-        carry(accepted, outbound, upstream.outbound());
-        inbound.join();
-      }
-    } catch (IOException | InterruptedException e) {
+    try (accepted;
+        SocketChannel outbound = target.call()) {
+      Thread inbound = Thread.ofVirtual().start(() -> carry(outbound, accepted));
+      carry(accepted, outbound);
+      inbound.join();
+    } catch (Exception e) {
       // The client sees a closed connection.
     }
   }
 
   /** Copies until one side closes, which closes both. */
-  private static void carry(SocketChannel from, SocketChannel to, Hold hold) {
+  private static void carry(SocketChannel from, SocketChannel to) {
     ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
     try (from;
         to) {
       while (from.read(chunk) >= 0) {
-        hold.await();
         chunk.flip();
         while (chunk.hasRemaining()) {
           to.write(chunk);
         }
         chunk.clear();
       }
-    } catch (IOException | InterruptedException e) {
+    } catch (IOException e) {
       // Handled like the end of the connection.
     }
   }

@@ -4,8 +4,6 @@
  *
  * <p>The faults are real: the kernel's filter drops packets between network namespaces ({@link
  * io.discovery.acceptance.faults.Namespaces}), signals stop and kill processes, disks are full.
- * Where the process lacks the permissions, a proxy for each direction delays what would be lost
- * ({@link io.discovery.acceptance.faults.Proxies}), and no disk is filled.
  *
  * <p>{@link io.discovery.acceptance.faults.Cluster} injects the faults. Meanwhile {@link
  * io.discovery.acceptance.faults.Clients} runs clients, each at its own server, and their histories

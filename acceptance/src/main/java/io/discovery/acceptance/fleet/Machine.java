@@ -7,6 +7,7 @@ import io.discovery.acceptance.Command.Finished;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Facter;
+import io.discovery.acceptance.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -182,15 +183,9 @@ final class Machine implements AutoCloseable {
     bounded[0] = "timeout";
     bounded[1] = TIMEOUT.toSeconds() + "s";
     System.arraycopy(line, 0, bounded, 2, line.length);
-    try {
-      ExecResult result = container.execInContainer(StandardCharsets.UTF_8, bounded);
-      return new Finished(result.getExitCode(), result.getStdout(), result.getStderr());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
+    ExecResult result =
+        Unchecked.get(() -> container.execInContainer(StandardCharsets.UTF_8, bounded));
+    return new Finished(result.getExitCode(), result.getStdout(), result.getStderr());
   }
 
   /** Sends a signal to process 1. It accepts a stop signal only from outside the container. */

@@ -5,9 +5,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Json;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -34,13 +33,9 @@ final class Receiver implements AutoCloseable {
 
   private final Map<String, List<Request>> requests = new ConcurrentHashMap<>();
   private final Map<String, Function<Request, Reply>> replies = new ConcurrentHashMap<>();
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final HttpServer server = Exchanges.serve("/", this::serve);
 
-  Receiver() throws IOException {
-    server.createContext("/", this::serve);
-    server.start();
-  }
+  Receiver() throws IOException {}
 
   String url(String path) {
     return "http://127.0.0.1:" + server.getAddress().getPort() + path;
@@ -73,10 +68,7 @@ final class Receiver implements AutoCloseable {
     Reply reply = replies.getOrDefault(path, _ -> Reply.OK).apply(request);
     requests.computeIfAbsent(path, _ -> new CopyOnWriteArrayList<>()).add(request);
     reply.header().forEach(exchange.getResponseHeaders()::set);
-    byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
-    exchange.getResponseBody().write(body);
-    exchange.close();
+    Exchanges.respond(exchange, reply.status(), reply.body());
   }
 
   @Override

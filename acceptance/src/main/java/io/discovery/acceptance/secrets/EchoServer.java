@@ -2,9 +2,8 @@ package io.discovery.acceptance.secrets;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,13 +19,9 @@ final class EchoServer implements AutoCloseable {
   record Request(String target, String body) {}
 
   private final List<Request> requests = new CopyOnWriteArrayList<>();
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final HttpServer server = Exchanges.serve("/", this::answer);
 
-  EchoServer() throws IOException {
-    server.createContext("/", this::answer);
-    server.start();
-  }
+  EchoServer() throws IOException {}
 
   /** Host and port. */
   String address() {
@@ -42,13 +37,9 @@ final class EchoServer implements AutoCloseable {
     String target = exchange.getRequestURI().toString();
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     requests.add(new Request(target, body));
-    byte[] echo =
-        (target + " " + exchange.getRequestHeaders().entrySet() + " " + body)
-            .getBytes(StandardCharsets.UTF_8);
+    String echo = target + " " + exchange.getRequestHeaders().entrySet() + " " + body;
     exchange.getResponseHeaders().set("Location", "/500" + target.substring(STATUS_END));
-    exchange.sendResponseHeaders(Integer.parseInt(target.substring(1, STATUS_END)), echo.length);
-    exchange.getResponseBody().write(echo);
-    exchange.close();
+    Exchanges.respond(exchange, Integer.parseInt(target.substring(1, STATUS_END)), echo);
   }
 
   @Override

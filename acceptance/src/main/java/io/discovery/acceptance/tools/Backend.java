@@ -2,11 +2,8 @@ package io.discovery.acceptance.tools;
 
 import com.sun.net.httpserver.HttpServer;
 import io.discovery.acceptance.Http;
-import io.discovery.freeports.Ports;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 
 /** An instance of a service that answers every request with its id. */
 public final class Backend implements AutoCloseable {
@@ -15,18 +12,7 @@ public final class Backend implements AutoCloseable {
 
   public Backend(String id) throws IOException {
     this.id = id;
-    server =
-        HttpServer.create(
-            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), Ports.free()), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          byte[] body = id.getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(200, body.length);
-          exchange.getResponseBody().write(body);
-          exchange.close();
-        });
-    server.start();
+    server = Exchanges.serve("/", exchange -> Exchanges.respond(exchange, 200, id));
   }
 
   /** Returns the port on 127.0.0.1. */

@@ -1,6 +1,6 @@
 package io.discovery.acceptance.consul;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -323,10 +323,9 @@ class AclTutorialTest extends Scenario {
   }
 
   private static void awaitDns(Agent agent) {
-    Eventually.await(
-        "DNS answers",
-        () -> agent.dig().brief("dashboard.service.consul", "SRV"),
-        List.of("1 1 9002 web.node.home.consul.")::equals);
+    Eventually.awaitEqual(
+        List.of("1 1 9002 web.node.home.consul."),
+        () -> agent.dig().brief("dashboard.service.consul", "SRV"));
   }
 
   private void awaitRefusal(String reason, Agent agent, String token, String words) {

@@ -95,15 +95,14 @@ class HclFilesTest extends Scenario {
     int http = Ports.free();
     int dns = Ports.free();
     try (Agent agent = Agent.of(home, http, dns, options(hcl, http, dns)).ready()) {
-      Eventually.await(
-          "all services and checks are as in Consul",
+      Eventually.awaitEqual(
+          List.of(),
           () -> {
             View ours = View.of(agent.http());
             List<String> all = new ArrayList<>(differences(consul.services(), ours.services()));
             all.addAll(differences(consul.checks(), ours.checks()));
             return all;
-          },
-          List::isEmpty);
+          });
       Map<String, String> ours = View.of(agent.http()).configuration();
       ours.keySet().retainAll(consul.configuration().keySet());
       ours.keySet().removeAll(Set.of("/Version", "/LogLevel", "/DNSAltDomain"));

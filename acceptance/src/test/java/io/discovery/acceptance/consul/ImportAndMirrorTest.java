@@ -1,7 +1,7 @@
 package io.discovery.acceptance.consul;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -235,10 +235,7 @@ class ImportAndMirrorTest extends Scenario {
   @Order(7)
   void switchingTheMirrorOffRemovesWhatWasNotImported() throws IOException {
     ours.drop("mirror.json", "{\"consul_mirror\": {\"enabled\": false}}");
-    Eventually.await(
-        "Consul's server is gone",
-        () -> get(ours, "catalog/nodes").texts("Node"),
-        List.of("nas", "nodea")::equals);
+    Eventually.awaitEqual(List.of("nas", "nodea"), () -> get(ours, "catalog/nodes").texts("Node"));
     awaitPassing("web", 0);
     awaitPassing("nfs", 1);
   }

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.consul;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.acceptance.Eventually;
@@ -275,9 +275,6 @@ class MoveFromConsulTest extends Scenario {
     String why = asking.run("discovery why frail" + BESIDE).output();
     assertContains(why, "it comes from Consul", "frail_works");
     unhealthy.run("rm /run/frail-is-down").requireSuccess();
-    Eventually.await(
-        "the service is in DNS again",
-        () -> ask(asking, name),
-        actual -> actual.equals(List.of(unhealthy.address())));
+    Eventually.awaitEqual(List.of(unhealthy.address()), () -> ask(asking, name));
   }
 }

@@ -83,10 +83,9 @@ class PreparedQueriesTest extends Scenario {
   @Order(2)
   void dnsAnswersQueriesWithTheInstancesOfParis() {
     for (String name : List.of("nearest.query.consul", "_remote._tcp.query.paris.consul")) {
-      Eventually.await(
-          name + " has the instances of paris",
-          () -> Set.copyOf(agent.dig().brief(name, "SRV")),
-          Set.of("1 1 80 a.node.paris.consul.", "1 1 80 p.node.paris.consul.")::equals);
+      Eventually.awaitEqual(
+          Set.of("1 1 80 a.node.paris.consul.", "1 1 80 p.node.paris.consul."),
+          () -> Set.copyOf(agent.dig().brief(name, "SRV")));
     }
   }
 

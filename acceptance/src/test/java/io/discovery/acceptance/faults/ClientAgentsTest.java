@@ -171,10 +171,8 @@ class ClientAgentsTest extends Scenario {
       answered(each, "web", ONE, TWO);
       answered(each, "new", NEW);
       answered(each, "old");
-      Eventually.await(
-          "the services",
-          () -> each.http().json("/v1/catalog/services").names(),
-          List.of("consul", "new", "web")::equals);
+      Eventually.awaitEqual(
+          List.of("consul", "new", "web"), () -> each.http().json("/v1/catalog/services").names());
     }
   }
 

@@ -1,6 +1,6 @@
 package io.discovery.acceptance.faults;
 
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.acceptance.Agent;
@@ -283,7 +283,7 @@ class DoctorTest extends Scenario {
                 http,
                 dns);
     Path file = write(slot, AGENT_JSON, configuration);
-    network.open(slot, 0, http, dns);
+    network.open(slot, http, dns);
     return Agent.of(
         network.distribution(slot),
         machine(slot),

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,11 @@ class FaultsTest {
   private static final Duration A_WHILE = Duration.ofSeconds(3);
 
   private static final int FAULTS_OF_A_CLUSTER = 12;
+
+  @BeforeAll
+  static void requireRoot() {
+    Assumptions.assumeTrue(Namespaces.ALLOWED, "the machines are network namespaces");
+  }
 
   @Test
   void overlappingGroupsFormOneCluster_andHistoriesAreConsistentUnderEveryFault() throws Exception {

@@ -1,6 +1,6 @@
 package io.discovery.acceptance.faults;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

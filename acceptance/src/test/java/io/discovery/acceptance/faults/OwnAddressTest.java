@@ -111,7 +111,7 @@ class OwnAddressTest extends Scenario {
         """
             .formatted(keys, slot, http, dns);
     Path file = Files.writeString(machine.resolve("agent.hcl"), configuration.replace('\'', '"'));
-    network.open(slot, 0, http, dns);
+    network.open(slot, http, dns);
     Agent agent = Agent.of(network.distribution(slot), machine, http, dns, "-config-file=" + file);
     closeAtEnd(agent::kill);
     agents.add(agent);
@@ -122,16 +122,15 @@ class OwnAddressTest extends Scenario {
   }
 
   private void awaitAnswer(int slot, String type, String... addresses) {
-    Eventually.await(
-        "DNS answers " + List.of(addresses),
+    Eventually.awaitEqual(
+        List.of(addresses),
         () ->
             agent(slot)
                 .dig()
                 .full("web.service.discovery.", type, "+tcp", "+short")
                 .lines()
                 .sorted()
-                .toList(),
-        List.of(addresses)::equals);
+                .toList());
   }
 
   private void addInterface(int slot, String name, String address) {

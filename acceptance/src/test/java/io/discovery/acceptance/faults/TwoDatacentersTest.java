@@ -1,7 +1,7 @@
 package io.discovery.acceptance.faults;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -88,7 +88,7 @@ class TwoDatacentersTest extends Scenario {
          "access": {"trusted_addresses": ["10.0.0.4"]}, "ports": {"http": %d, "dns": %d}}
         """
             .formatted(site == PARIS ? "paris" : "rome", slot, role, http, dns));
-    network.site(site).open(slot, 0, http, dns);
+    network.site(site).open(slot, http, dns);
     Agent started =
         Agent.of(
             network.site(site).distribution(slot),

@@ -1,6 +1,6 @@
 package io.discovery.acceptance.fleet;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -235,8 +235,8 @@ class BridgesTest {
 
   /** On a busy machine the agent may miss the deadline, and the catalog lacks the data or fails. */
   private static void knows(Node node) {
-    Eventually.await(
-        "the catalog has the agent's data",
+    Eventually.awaitEqual(
+        "stored [8140] [8140]",
         () -> {
           PuppetRun run = node.puppet();
           if (run.status() == 1 && run.output().contains("did not answer within")) {
@@ -244,8 +244,7 @@ class BridgesTest {
           }
           run.requireSuccess();
           return node.read("/etc/probe");
-        },
-        "stored [8140] [8140]"::equals);
+        });
   }
 
   private static void refused(PuppetRun run, String why) {

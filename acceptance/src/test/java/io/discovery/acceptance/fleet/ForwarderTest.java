@@ -1,6 +1,6 @@
 package io.discovery.acceptance.fleet;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -256,8 +256,7 @@ class ForwarderTest {
     assertEquals(before, node.shell(FILES).requireSuccess().out());
     awaitAddress(node, SystemResolver.OUTSIDE, SystemResolver.OUTSIDE_ADDRESS);
     assertEquals("", lookUp(node, WEB));
-    Eventually.await(
-        "the self-test is gone", () -> node.http("/v1/agent/checks").names(), List::isEmpty);
+    Eventually.awaitEqual(List.of(), () -> node.http("/v1/agent/checks").names());
   }
 
   /** Returns the first address that programs get for a name; empty if there is none. */

@@ -121,10 +121,9 @@ class OtherLayoutsTest extends Scenario {
   @Test
   @Order(6)
   void unboundOnDebian11AnswersWithTheClientsService() {
-    Eventually.await(
-        "unbound on Debian 11 answers with the client's service",
-        () -> server.run("dig", "+short", "@127.0.0.1", "web.service.discovery").out().strip(),
-        client.address()::equals);
+    Eventually.awaitEqual(
+        client.address(),
+        () -> server.run("dig", "+short", "@127.0.0.1", "web.service.discovery").out().strip());
   }
 
   @Test

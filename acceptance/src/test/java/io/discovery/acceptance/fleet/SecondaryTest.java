@@ -1,7 +1,7 @@
 package io.discovery.acceptance.fleet;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -221,9 +221,6 @@ class SecondaryTest extends Scenario {
   }
 
   private static void awaitAnswer(Node node, String server, String name, String... addresses) {
-    Eventually.await(
-        server + " answers " + name + " with " + List.of(addresses),
-        () -> answer(node, server, name),
-        List.of(addresses)::equals);
+    Eventually.awaitEqual(List.of(addresses), () -> answer(node, server, name));
   }
 }

@@ -1,9 +1,9 @@
 package io.discovery.acceptance.fleet;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
 import static io.discovery.acceptance.fleet.ShopSite.FIRST;
 import static io.discovery.acceptance.fleet.SiteObserver.FRONT;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 

@@ -82,10 +82,8 @@ class TemplateSpeedTest {
         """);
     node.run("nomad", "run", "-detach", "/srv/files/many.nomad").requireSuccess();
     String peer = "/srv/nomad/data/alloc/*/many/local/many";
-    Eventually.await(
-        "both files are complete",
-        () -> node.shell("grep -hc server /srv/many " + peer).output(),
-        "5000\n5000\n"::equals);
+    Eventually.awaitEqual(
+        "5000\n5000\n", () -> node.shell("grep -hc server /srv/many " + peer).output());
     System.out.print(
         node.shell(
                 "ruby /srv/files/changes.rb latency many-ours=/srv/many many-peer=$(ls %s)"

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.git;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.acceptance.Agent;
@@ -83,10 +83,7 @@ class GitFilesTest {
 
       declare(
           agent, "application", repository, "interval: 1s, validate: true, exclude: ['broken.*']");
-      Eventually.await(
-          "the commit",
-          () -> agent.http().get("/v1/kv/application/crlf?raw").body(),
-          "new"::equals);
+      Eventually.awaitEqual("new", () -> agent.http().get("/v1/kv/application/crlf?raw").body());
     }
   }
 

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.git;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -180,8 +180,7 @@ class GitOverSshTest extends Scenario {
   }
 
   private static void awaitValue(Agent agent, String value) {
-    Eventually.await(
-        "the key", () -> agent.http().get("/v1/kv/hiera/common.yaml?raw").body(), value::equals);
+    Eventually.awaitEqual(value, () -> agent.http().get("/v1/kv/hiera/common.yaml?raw").body());
   }
 
   /** Returns the status. */

@@ -161,8 +161,7 @@ class HostFormsTest {
                   sshd.url(repository.bare()).replace("127.0.0.1", "git.test"),
                   home.resolve("client"),
                   known));
-      Eventually.await(
-          "the key", () -> agent.http().get("/v1/kv/g/motd?raw").body(), "one"::equals);
+      Eventually.awaitEqual("one", () -> agent.http().get("/v1/kv/g/motd?raw").body());
     }
   }
 

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.install;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -140,10 +140,9 @@ class OldHostsTest {
     // ls opens the last descriptor itself.
     assertEquals("0 1 2 3\nown session\nold kernel", check.get("Output").text());
     assertEquals("passing", check.get("Status").text());
-    Eventually.await(
-        "web is answered",
-        () -> agent.dig().brief("web.service.discovery", "SRV"),
-        List.of("1 1 80 nodea.node.home.discovery.")::equals);
+    Eventually.awaitEqual(
+        List.of("1 1 80 nodea.node.home.discovery."),
+        () -> agent.dig().brief("web.service.discovery", "SRV"));
   }
 
   private static void aTimeoutKillsAndCollectsTheWholeSession(Agent agent) throws IOException {

@@ -1,6 +1,6 @@
 package io.discovery.acceptance.install;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -102,10 +102,9 @@ class OtherHostsTest {
           """
           {"service": {"name": "web", "port": 80, "check": {"args": ["/bin/true"], "interval": "5s"}}}
           """);
-      Eventually.await(
-          "web is answered",
-          () -> agent.dig().brief("web.service.discovery", "SRV"),
-          List.of("1 1 80 nodea.node.home.discovery.")::equals);
+      Eventually.awaitEqual(
+          List.of("1 1 80 nodea.node.home.discovery."),
+          () -> agent.dig().brief("web.service.discovery", "SRV"));
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.discovery.acceptance.notify;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -19,13 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release")
 class AlertmanagerTest {
   private static void awaitFiring(Alertmanager alertmanager, String... severities) {
-    Eventually.await(
-        "the alerts " + List.of(severities),
+    Eventually.awaitEqual(
+        List.of(severities),
         () ->
             alertmanager.alerts().stream()
                 .map(each -> each.get("labels").get("severity").text())
-                .toList(),
-        List.of(severities)::equals);
+                .toList());
   }
 
   private static void awaitStatus(Agent agent, int status, String words) {

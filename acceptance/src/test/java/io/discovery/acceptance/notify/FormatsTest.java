@@ -1,6 +1,6 @@
 package io.discovery.acceptance.notify;
 
-import static io.discovery.acceptance.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -109,10 +109,7 @@ class FormatsTest {
   }
 
   private static void awaitOpen(Map<String, String> open, String... severities) {
-    Eventually.await(
-        "the alerts " + List.of(severities),
-        () -> List.copyOf(open.values()),
-        List.of(severities)::equals);
+    Eventually.awaitEqual(List.of(severities), () -> List.copyOf(open.values()));
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.notify;
 
-import static io.discovery.acceptance.Texts.assertContains;
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertContains;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -127,10 +127,9 @@ class LostMessagesTest {
   }
 
   private static void awaitFailing(Agent agent, String... contacts) {
-    Eventually.await(
-        "the failures of " + List.of(contacts),
-        () -> agent.http().get("/v1/notify/status").json().get("Failures").texts("Contact"),
-        List.of(contacts)::equals);
+    Eventually.awaitEqual(
+        List.of(contacts),
+        () -> agent.http().get("/v1/notify/status").json().get("Failures").texts("Contact"));
   }
 
   @Test

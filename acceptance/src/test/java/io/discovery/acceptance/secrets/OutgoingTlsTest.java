@@ -108,8 +108,7 @@ class OutgoingTlsTest {
       notifyChannels(agent);
       runCommands(agent, ca);
       String ofModules = runModules(home, ca);
-      Eventually.await(
-          "every connection is tried; the modules say: " + ofModules, this::untried, List::isEmpty);
+      Eventually.awaitEqual(List.of(), this::untried);
     }
     assertEquals(
         servers.keySet().stream().filter(name -> name.endsWith(RIGHT)).toList(),

@@ -1,7 +1,7 @@
 package io.discovery.acceptance.setup;
 
-import static io.discovery.acceptance.Texts.assertContains;
 import static io.discovery.acceptance.setup.ScriptedHost.QUESTION;
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

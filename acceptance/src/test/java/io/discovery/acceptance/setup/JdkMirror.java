@@ -3,10 +3,9 @@ package io.discovery.acceptance.setup;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.discovery.acceptance.Command;
+import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,9 +36,7 @@ final class JdkMirror implements AutoCloseable {
     // The JDK of a package links to files of its host.
     String pack = "tar -chf \"$0\" -I 'gzip -1' --ignore-failed-read -C \"${1%/*}\" \"${1##*/}\"";
     Command.of("sh", "-c", pack, archive.toString(), jdk.toString()).check();
-    server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
-    server.createContext("/", this::serve);
-    server.start();
+    server = Exchanges.serve("/", this::serve);
   }
 
   private void serve(HttpExchange exchange) throws IOException {

@@ -87,10 +87,7 @@ class AnsibleTest {
           play("state: present, port: 81, lock: true"));
 
       http.put("/v1/agent/check/pass/heartbeat", "").requireSuccess();
-      Eventually.await(
-          "the service is in DNS",
-          () -> agent.ports("v1.shop.service.consul"),
-          List.of(81)::equals);
+      Eventually.awaitEqual(List.of(81), () -> agent.ports("v1.shop.service.consul"));
       assertEquals(Json.of("[\"shop/port\"]"), http.get("/v1/kv/?keys").json());
       assertEquals("81", http.get("/v1/kv/shop/port?raw").body());
       Json token = http.get("/v1/acl/token/" + accessor).json();

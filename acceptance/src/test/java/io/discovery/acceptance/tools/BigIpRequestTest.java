@@ -37,16 +37,14 @@ class BigIpRequestTest {
       String search =
           "import jmespath, json, sys; print(json.dumps(jmespath.search(sys.argv[1],"
               + " json.loads(sys.argv[2]))))";
-      Eventually.await(
-          "one member",
+      Eventually.awaitEqual(
+          "[{\"id\": \"nodea\", \"ip\": {\"private\": \"127.0.0.1\", \"public\": \"127.0.0.1\"}, \"port\": %d}]"
+              .formatted(up.port()),
           () -> {
             String body = appliance.get(uri.getPath() + "?" + uri.getQuery()).body();
             String query = member.get("jmesPathQuery").text();
             return Command.of("/usr/bin/python3", "-c", search, query, body).run().out().strip();
-          },
-          "[{\"id\": \"nodea\", \"ip\": {\"private\": \"127.0.0.1\", \"public\": \"127.0.0.1\"}, \"port\": %d}]"
-                  .formatted(up.port())
-              ::equals);
+          });
       assertNotEquals(200, appliance.put("/v1/agent/service/deregister/up", "").status());
     }
   }

@@ -128,12 +128,6 @@ class PrometheusTest {
   }
 
   private static List<Json> targets(Http prometheus) throws IOException {
-    return prometheus
-        .get("/api/v1/targets")
-        .requireSuccess()
-        .json()
-        .get("data")
-        .get("activeTargets")
-        .elements();
+    return prometheus.json("/api/v1/targets").get("data").get("activeTargets").elements();
   }
 }

@@ -1,6 +1,6 @@
 package io.discovery.acceptance.web;
 
-import static io.discovery.acceptance.Texts.assertLacks;
+import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -35,10 +35,8 @@ class SingleAgentPageTest {
             """
                 .formatted(readOnly));
     try (Agent agent = Agent.server(directory, "-config-file=" + config).ready()) {
-      Eventually.await(
-          "a write",
-          () -> agent.http().put("/v1/kv/db?token=root", "s3cr3t").body(),
-          "true"::equals);
+      Eventually.awaitEqual(
+          "true", () -> agent.http().put("/v1/kv/db?token=root", "s3cr3t").body());
       browser.open(readOnly, "");
       browser.await("h1", "The health is unknown");
       browser.await(".problem.unknown", "you may not read all");
