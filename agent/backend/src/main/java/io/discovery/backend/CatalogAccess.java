@@ -28,6 +28,14 @@ public interface CatalogAccess {
     return published();
   }
 
+  /**
+   * Returns a number that changes when this agent finds that the servers were rebuilt or reverted,
+   * so that they lack earlier writes. The indexes of the state do not show that.
+   */
+  default long history() {
+    return 0;
+  }
+
   /** Converts the cluster times of the state. Only a server knows how. */
   default WallTimes wallTimes() {
     return WallTimes.NONE;

@@ -154,6 +154,11 @@ public final class RemoteCatalog
   }
 
   @Override
+  public long history() {
+    return cache().toLocalIndex(0);
+  }
+
+  @Override
   public boolean canHold(List<Topic> topics) {
     return topics.size() == 1 && follower.canHold(topics.getFirst());
   }

@@ -3,7 +3,6 @@ package io.discovery.fleet;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.fleet.part.FleetCommands;
 import io.discovery.runtime.retry.Backoff;
@@ -37,7 +36,7 @@ final class Reporter {
   private @Nullable Sent sent;
   private long pausedUntil;
   private long nodeCreated;
-  private long lastIndex;
+  private long history;
 
   Reporter(
       AgentParts agent,
@@ -103,11 +102,11 @@ final class Reporter {
 
   /** Returns whether this machine has its node. A new node may be in a cluster without records. */
   private boolean followNode() {
-    Snapshot state = agent.state();
-    NodeEntry node = state.registry().findNode(agent.node());
     // Servers that were rebuilt or reverted may give the node the same index again.
-    nodeCreated = state.index() < lastIndex ? 0 : nodeCreated;
-    lastIndex = state.index();
+    long now = agent.catalog().history();
+    nodeCreated = now == history ? nodeCreated : 0;
+    history = now;
+    NodeEntry node = agent.state().registry().findNode(agent.node());
     if (node == null || !node.node().value().id().equals(agent.info().identity().nodeId())) {
       return false;
     }

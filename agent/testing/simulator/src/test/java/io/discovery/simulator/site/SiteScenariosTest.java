@@ -1,5 +1,6 @@
 package io.discovery.simulator.site;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,6 +72,19 @@ class SiteScenariosTest {
       site.run(40);
       site.toggle(failing);
     }
+  }
+
+  @Test
+  void aClientAgentReportsItsLastRunAgainAfterARevert() {
+    Runnable revert = site.backUp();
+    site.head = new Puppet.Commit("second", Puppet.Effect.NONE);
+    var _ = site.clients.getLast().puppet.start(Puppet.Mode.WHOLE);
+    site.run(120);
+    revert.run();
+    site.run(90);
+    var fleet = site.clients.getLast().request("GET", "/v1/fleet/puppet");
+    site.run(1);
+    assertContains(fleet.join().text(), "client6\",\"Version\":\"second");
   }
 
   @Test
