@@ -1,6 +1,7 @@
 package io.discovery.rolling.part;
 
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.rolling.part.TurnGrants.OnNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,9 +132,15 @@ final class RolloutOrder {
           RollingState.in(state).nodes().values().stream()
               .flatMap(it -> it.turns().stream())
               .filter(this::isProof)
+              .filter(this::widens)
               .toList();
     }
     return proofs;
+  }
+
+  /** Nobody could connect to an instance that was down, so a closed port does not fail its turn. */
+  private boolean widens(Turn proof) {
+    return state.featureLevel() < FeatureLevel.REPAIRS || proof.admission().exempt().isEmpty();
   }
 
   private boolean isProof(Turn turn) {

@@ -247,6 +247,17 @@ class RolloutRulesTest {
   }
 
   @Test
+  void theProofOfAnInstanceThatWasDownWidensNothing() {
+    a.set(CRITICAL);
+    a.change();
+    a.set(PASSING);
+    b.ask(0);
+    c.ask(0);
+    prove(a);
+    assertEquals(List.of("b"), holders());
+  }
+
+  @Test
   void anInstanceThatWasBrokenBeforeStopsNoRollout() {
     a.set(CRITICAL);
     a.change();
