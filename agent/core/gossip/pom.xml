@@ -29,10 +29,5 @@
       <artifactId>msgpack-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-catalog</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -12,6 +12,7 @@ import io.discovery.raft.persistent.Member;
 import io.discovery.raft.persistent.Persist;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the inputs and outputs of a step as one line, which is the same in every run. */
@@ -82,21 +83,16 @@ final class Trace {
   }
 
   private static String of(List<Entry> entries) {
-    if (entries.isEmpty()) {
-      return "";
-    }
-    StringBuilder text = new StringBuilder(" [");
-    for (Entry entry : entries) {
-      text.append(entry.index()).append('/').append(entry.term());
-      switch (entry.kind()) {
-        case COMMAND -> {}
-        case TERM_START -> text.append("start");
-        case CONFIGURATION -> text.append(of(Configuration.decode(entry.payload())));
-      }
-      text.append(' ');
-    }
-    text.setCharAt(text.length() - 1, ']');
-    return text.toString();
+    return entries.stream().map(Trace::of).collect(Collectors.joining(" ", " [", "]"));
+  }
+
+  private static String of(Entry entry) {
+    String place = entry.index() + "/" + entry.term();
+    return switch (entry.kind()) {
+      case COMMAND -> place;
+      case TERM_START -> place + "start";
+      case CONFIGURATION -> place + of(Configuration.decode(entry.payload()));
+    };
   }
 
   static String of(Configuration configuration) {

@@ -64,8 +64,11 @@ final class AnswerChecker {
     if (process.host.has(Host.Fault.SMALL_MTU)) {
       stallsUntil = now + NOTICE_NANOS;
     }
-    process.host.knowsAgeOfCache |=
-        freshness.state() == Freshness.State.CURRENT && process.host.clockOffsetMillis == 0;
+    if (answer.inMemory()
+        && freshness.state() == Freshness.State.CURRENT
+        && process.host.clockOffsetMillis == 0) {
+      process.host.cached.add(answer.service());
+    }
     if (freshness.isRisk()) {
       site.count("reported data");
     }
@@ -98,7 +101,8 @@ final class AnswerChecker {
     Freshness freshness = answer.freshness();
     boolean present = answer.hosts().get(instance.host.number);
     if (freshness.source() == Source.DISK
-        && (instance.host.equals(process.host) || !process.host.knowsAgeOfCache)) {
+        && (instance.host.equals(process.host)
+            || !process.host.cached.contains(answer.service()))) {
       // Its own instance comes from the agent's checks.
       return;
     }

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -68,8 +70,8 @@ final class Host {
   long clockOffsetMillis;
   int boots;
 
-  /** False on a new machine, which has none, and after a step of its clock. */
-  boolean knowsAgeOfCache;
+  /** The services that it has fetched since its installation and the last step of its clock. */
+  final Set<String> cached = new HashSet<>();
 
   /** Whether it is off for a reboot. */
   boolean reboots;
@@ -165,7 +167,7 @@ final class Host {
     deleteData();
     delete(directory);
     puppet = new Puppet(this);
-    knowsAgeOfCache = false;
+    cached.clear();
     site.promises.files(name, "");
   }
 
@@ -200,11 +202,13 @@ final class Host {
     return faults.contains(fault);
   }
 
-  /** Whether its agent runs, and nothing but gossip may be wrong with it. */
+  /**
+   * Whether its agent runs, and nothing but gossip may be wrong with it. Rebuilt servers need
+   * gossip, because it is their only proof that an agent belongs to them.
+   */
   boolean isSound() {
-    return serves()
-        && cutFrom.isEmpty()
-        && faults.size() == Collections.frequency(faults, Fault.GOSSIP_BLOCKED);
+    int harmless = site.rebuilds > 0 ? 0 : Collections.frequency(faults, Fault.GOSSIP_BLOCKED);
+    return serves() && cutFrom.isEmpty() && faults.size() == harmless;
   }
 
   boolean hasFault() {

@@ -209,7 +209,7 @@ final class Operator {
       case RESTORE -> restore(host);
       case CLOCK_STEP -> {
         host.clockOffsetMillis = random.of(List.of(0L, -3_600_000L, 3_600_000L));
-        host.knowsAgeOfCache = false;
+        host.cached.clear();
       }
       case RESTART_IN_TURN -> host.puppet.script(null);
       case REBOOT_IN_TURN ->

@@ -63,7 +63,7 @@ final class Site implements AutoCloseable {
 
   boolean hasPuppetServer = true;
   boolean restores;
-  private int rebuilds;
+  int rebuilds;
   private long withheldUntil;
   private long events;
 

@@ -76,12 +76,23 @@ public enum SiteBug {
   BELIEVES_BLOCKED_GOSSIP(
       "NO_GOSSIP",
       "a healthy instance stays unlisted",
-      Source.OUTAGE.edit("name -> runs(seen, name)", "name -> !BUG && runs(seen, name)"));
+      Source.OUTAGE.edit("name -> runs(seen, name)", "name -> !BUG && runs(seen, name)")),
+  NEVER_FORGETS_A_CALLER(
+      "POWERED_OFF",
+      "a dead instance stays listed",
+      Source.CALLS.edit(
+          "return node != null && contacts", "return BUG || node != null && contacts")),
+  HIDES_BLOCKED_GOSSIP(
+      "NO_GOSSIP",
+      "blocked gossip is not reported",
+      Source.MEMBERS.edit("if (kept && !Serf", "if (!BUG && kept && !Serf"));
 
   private enum Source {
     CHOICE("core/federation", "federation/source/SourceChoice"),
     SURVEY("core/catalog", "catalog/leader/DoubtSurvey"),
     OUTAGE("core/catalog", "catalog/leader/GossipOutage"),
+    MEMBERS("core/catalog", "catalog/leader/Reconciliation"),
+    CALLS("core/catalog", "catalog/leader/Observation"),
     BUDGET("features/rolling", "rolling/part/RestartBudget"),
     ORDER("features/rolling", "rolling/part/RolloutOrder"),
     EXTERNAL("features/external", "external/part/ExternalChange"),

@@ -1,6 +1,8 @@
 package io.discovery.simulator.site;
 
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.world.Violation;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -38,6 +40,7 @@ final class Truth {
   private long index;
   private @Nullable AgentProcess leader;
   private long stableSince;
+  private long blockedSince;
 
   Truth(Site site) {
     this.site = site;
@@ -102,7 +105,16 @@ final class Truth {
         site.servers.stream().filter(Host::isSound).count() * 2 > site.servers.size();
     stableSince = majority && !site.restores ? stableSince() : now;
     leader = current;
-    boolean blocked = site.hosts.stream().allMatch(each -> each.has(Host.Fault.GOSSIP_BLOCKED));
+    boolean blocked =
+        site.hosts.stream().allMatch(each -> each.has(Host.Fault.GOSSIP_BLOCKED))
+            && site.clients.stream().filter(Host::isSound).count() > 1;
+    blockedSince = blocked ? blockedSince : now;
+    if (current != null && now - Math.max(blockedSince, stableSince) >= SETTLE_NANOS) {
+      Registry registry = current.catalog().published().snapshot().registry();
+      Violation.unless(
+          registry.nodes().values().stream().anyMatch(SerfHealth::isWithoutGossip),
+          () -> "blocked gossip is not reported");
+    }
     boolean open =
         site.servers.stream()
             .noneMatch(
@@ -113,10 +125,7 @@ final class Truth {
           line.lastAbsent = line.listed && instance.works() ? line.lastAbsent : now;
           boolean gossips = open && !instance.host.has(Host.Fault.GOSSIP_BLOCKED);
           line.lastFault = gossips && !site.restores ? lastFault(instance) : now;
-          Verdict verdict =
-              verdict(
-                  instance,
-                  gossips || (blocked && site.clients.stream().filter(Host::isSound).count() > 1));
+          Verdict verdict = verdict(instance, gossips || blocked);
           if (verdict != line.verdict) {
             line.verdict = verdict;
             line.since = now;
