@@ -113,10 +113,10 @@ enum Event {
         });
   }
 
-  /** The snapshot is older than all events, and sessions are lost with Consul, too. */
+  /** The snapshot is older than most events, and sessions are lost with Consul, too. */
   private static void restore(ShopSite site) {
     site.condition(Condition.DISTURBED, true);
-    site.shell(FRONT, "discovery snapshot restore /root/first.snap");
+    site.shell(FRONT, "discovery snapshot restore /root/saved.snap");
     site.condition(Condition.DISTURBED, false);
   }
 

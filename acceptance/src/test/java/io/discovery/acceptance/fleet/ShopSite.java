@@ -27,6 +27,7 @@ final class ShopSite implements AutoCloseable {
   /** Longer than a turn with its extra run, and than the delay of most messages. */
   private static final Duration BETWEEN_RUNS = Duration.ofMinutes(4);
 
+  private static final String SAVE = "discovery snapshot save /root/saved.snap";
   private static final int MAX_RUNS = 4;
 
   final TutorialSite machines = new TutorialSite();
@@ -80,7 +81,7 @@ final class ShopSite implements AutoCloseable {
     machines.run("puppet", tutorial, "puppetmaster");
     machines.boot(webServers());
     enrol(webServers());
-    machines.shell(FRONT, "discovery snapshot save /root/first.snap");
+    machines.shell(FRONT, SAVE);
   }
 
   private void enrol(String hosts) {
@@ -183,6 +184,10 @@ final class ShopSite implements AutoCloseable {
     observer.during(() -> machines.boot(second));
     observer.during(() -> enrol(second));
     observer.watch(machines.machine(second));
+    // An older snapshot would bring the old machine back, as one that is down.
+    if (hasLeader()) {
+      shell(FRONT, SAVE);
+    }
   }
 
   /** Returns a number that is higher than all earlier ones. */
@@ -259,6 +264,7 @@ final class ShopSite implements AutoCloseable {
   /** Lets time pass, with regular runs of Puppet, until the checker has decided. */
   void awaitEffects() {
     for (int runs = 0; !observer.decides(BETWEEN_RUNS) && runs < MAX_RUNS; runs++) {
+      System.out.println("Puppet runs again, because " + observer.takeFindings());
       runPuppet(webServers());
     }
   }

@@ -177,9 +177,8 @@ final class SiteObserver {
     if (answer.get("Serves").text().equals("true")) {
       state = Instance.WORKS;
     }
-    if (state != Instance.FAILED) {
-      state = causes.getOrDefault(host, state);
-    }
+    // A failure during maintenance is expected, also that of a bad commit.
+    state = causes.getOrDefault(host, state);
     facts.instance(host, state);
     if (state == Instance.STOPPED) {
       pending.add("nginx does not run on " + host);
