@@ -183,6 +183,12 @@ public final class Agent implements AutoCloseable {
     return http.json("/v1/agent/self").get("Config").get("NodeID").text();
   }
 
+  /** Returns the ids of the servers that vote. */
+  public List<String> voters() throws IOException {
+    Json servers = http.json("/v1/operator/raft/configuration").get("Servers");
+    return servers.select("Voter", "true").texts("ID");
+  }
+
   /** Returns the process, which is the Java runtime itself. */
   public Process process() {
     return process;

@@ -9,8 +9,8 @@ import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
@@ -36,7 +36,7 @@ public final class DnsAndHttpLoad implements AutoCloseable {
   private static final Duration REQUEST_INTERVAL = Duration.ofMillis(50);
   private static final int LONGEST = 4_096;
 
-  private final List<String> results = new ArrayList<>();
+  private final List<String> results = new CopyOnWriteArrayList<>();
   private final InetSocketAddress agent;
   private final Record question;
   private final Thread asking;
@@ -58,10 +58,7 @@ public final class DnsAndHttpLoad implements AutoCloseable {
       socket.connect(agent);
       socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
       while (!over) {
-        String answer = answer(socket);
-        synchronized (results) {
-          results.add(answer);
-        }
+        results.add(answer(socket));
         LockSupport.parkNanos(REQUEST_INTERVAL.toNanos());
       }
     } catch (IOException e) {
@@ -91,9 +88,7 @@ public final class DnsAndHttpLoad implements AutoCloseable {
 
   /** Returns the results so far, in order, such as {@code 3 answers}. */
   public List<String> results() {
-    synchronized (results) {
-      return List.copyOf(results);
-    }
+    return List.copyOf(results);
   }
 
   /** Stops the queries and returns once the last one has its result. */

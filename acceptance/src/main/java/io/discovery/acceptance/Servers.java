@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The servers of one cluster, each with its own address: 127.0.0.1, 127.0.0.2 … */
 public final class Servers implements AutoCloseable {
@@ -141,11 +143,9 @@ public final class Servers implements AutoCloseable {
   }
 
   private String addresses() {
-    List<String> addresses = new ArrayList<>();
-    for (int i = 1; i <= (withoutJoin ? 0 : slots); i++) {
-      addresses.add('"' + network.address(i) + '"');
-    }
-    return String.join(", ", addresses);
+    return IntStream.rangeClosed(1, withoutJoin ? 0 : slots)
+        .mapToObj(slot -> '"' + network.address(slot) + '"')
+        .collect(Collectors.joining(", "));
   }
 
   /** Writes agent.json into a directory, whose name is that of the node. */

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -41,10 +42,8 @@ class BridgesTest {
       "--modulepath=" + modules,
       "--color=false"
     };
-    String[] line = new String[1 + words.length + slots.length];
-    line[0] = "puppet";
-    System.arraycopy(words, 0, line, 1, words.length);
-    System.arraycopy(slots, 0, line, 1 + words.length, slots.length);
+    String[] line =
+        Stream.of(new String[] {"puppet"}, words, slots).flatMap(Stream::of).toArray(String[]::new);
     // No proxy listens there, so a request that used it would fail.
     return Command.of(line)
         .with("LC_ALL", "C.UTF-8")
@@ -210,7 +209,7 @@ class BridgesTest {
   }
 
   private Command.Finished lookup(Path modules, int port, String key, String... options) {
-    Path configuration =
+    Path hiera =
         write(
             "hiera.yaml",
             """
@@ -227,14 +226,10 @@ class BridgesTest {
             """
                 .formatted(port, timeoutSeconds));
     Path facts = write("facts.yaml", "{\"kernel\": \"Linux\"}");
-    String[] line = new String[5 + options.length];
-    line[0] = "lookup";
-    line[1] = key;
-    line[2] = "--node=node.example.lan";
-    line[3] = "--facts=" + facts;
-    line[4] = "--hiera_config=" + configuration;
-    System.arraycopy(options, 0, line, 5, options.length);
-    return puppet(modules, line);
+    String[] words = {
+      "lookup", key, "--node=node.example.lan", "--facts=" + facts, "--hiera_config=" + hiera
+    };
+    return puppet(modules, Stream.of(words, options).flatMap(Stream::of).toArray(String[]::new));
   }
 
   private Path write(String name, String text) {

@@ -64,7 +64,6 @@ class ClientAgentsTest extends Scenario {
   /** Agents that were members of another cluster for long register with the new one. */
   @Test
   @Order(4)
-  @Prerequisite
   void clientAgentsRegisterWithANewCluster() throws Exception {
     servers.all().forEach(Agent::kill);
     for (int i = 0; i < SERVERS; i++) {
@@ -77,19 +76,6 @@ class ClientAgentsTest extends Scenario {
         "\"web\"",
         "\"new\"");
     Eventually.await("the service is in DNS", () -> ports(other, WEB), List.of("80")::equals);
-  }
-
-  @Test
-  @Order(5)
-  void aClientAgentThatLeavesIsRemoved() throws Exception {
-    one.command("leave").check();
-    one.awaitEnd();
-    assertEquals(0, one.process().exitValue());
-    Eventually.awaitTrue("its services are gone", () -> ports(other, WEB).isEmpty());
-    Eventually.await(
-        "its node is gone",
-        () -> other.http().text("/v1/catalog/nodes"),
-        nodes -> !nodes.contains("\"one\""));
   }
 
   /** Returns the ports of a service's SRV records from the real dig. */

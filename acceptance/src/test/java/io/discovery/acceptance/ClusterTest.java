@@ -5,7 +5,6 @@ import static io.discovery.fixtures.Texts.assertLacks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -53,14 +52,14 @@ class ClusterTest extends Scenario {
   @Prerequisite
   void aFourthServerJoinsAndIsRemoved() throws Exception {
     Agent fourth = servers.start().ready();
-    Eventually.awaitTrue("the new server is a voter", () -> voters(fourth).size() == SERVERS + 1);
+    Eventually.awaitTrue("the new server is a voter", () -> fourth.voters().size() == SERVERS + 1);
     assertEquals(List.of(), load.lost(fourth.http()));
     String id = fourth.id();
     fourth.kill();
     String removed =
         servers.all().getFirst().command("operator", "raft", "remove-peer", "-id=" + id).text();
     assertEquals("Removed peer with id \"" + id + "\"", removed.strip());
-    assertEquals(SERVERS, voters(servers.all().getFirst()).size());
+    assertEquals(SERVERS, servers.all().getFirst().voters().size());
     String listed = servers.all().getFirst().command("operator", "raft", "list-peers").text();
     assertLacks(listed, id);
   }
@@ -76,9 +75,9 @@ class ClusterTest extends Scenario {
     String after = wiped.id();
     assertNotEquals(before, after);
     Eventually.awaitTrue(
-        "the new server is a voter", () -> voters(servers.leader()).contains(after));
+        "the new server is a voter", () -> servers.leader().voters().contains(after));
     Eventually.awaitTrue(
-        "the former server is removed", () -> !voters(servers.leader()).contains(before));
+        "the former server is removed", () -> !servers.leader().voters().contains(before));
     assertEquals(List.of(), load.lost(wiped.http()));
   }
 
@@ -99,12 +98,5 @@ class ClusterTest extends Scenario {
     for (Agent each : servers.all()) {
       assertEquals(List.of(), load.lost(each.ready().http()), "lost at " + each.definitions());
     }
-  }
-
-  private static List<String> voters(Agent at) throws IOException {
-    return at.http().json("/v1/operator/raft/configuration").get("Servers").elements().stream()
-        .filter(server -> Boolean.TRUE.equals(server.get("Voter").value()))
-        .map(server -> server.get("ID").text())
-        .toList();
   }
 }

@@ -91,6 +91,8 @@ class MembersTest extends Scenario {
     other.http().put("/v1/agent/force-leave/web1?prune", "").requireSuccess();
     assertFalse(nodes(other).contains("web1"));
     other.command("leave").check();
+    other.awaitEnd();
+    assertEquals(0, other.process().exitValue());
     Agent first = servers.all().getFirst();
     Eventually.awaitEqual(List.of("server1", "server2", "server3"), () -> nodes(first));
   }

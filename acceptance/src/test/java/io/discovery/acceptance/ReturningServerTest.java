@@ -71,15 +71,10 @@ class ReturningServerTest {
     String id = agent.ready().id();
     Eventually.await(
         id + " is one of three healthy voters",
-        () ->
-            agent
-                .http()
-                .get("/v1/operator/autopilot/health")
-                .json()
-                .get("Servers")
-                .select("Voter", "true")
-                .select("Healthy", "true")
-                .texts("ID"),
-        voters -> voters.size() == 3 && voters.contains(id));
+        () -> agent.http().json("/v1/operator/autopilot/health").get("Servers"),
+        all -> {
+          var voters = all.select("Voter", "true").select("Healthy", "true").texts("ID");
+          return voters.size() == 3 && voters.contains(id);
+        });
   }
 }

@@ -25,11 +25,7 @@ public final class Fleet {
 
   private final Images images = Images.made(Products.PROJECT);
   private final Products products = Products.built();
-  private final Network network =
-      Network.builder()
-          .createNetworkCmdModifier(
-              command -> command.withInternal(true).withLabels(Machine.labels()))
-          .build();
+  private final Network network = Machine.network();
 
   private Fleet() {}
 

@@ -143,6 +143,13 @@ final class Machine implements AutoCloseable {
     awaitBoot("running|degraded");
   }
 
+  /** Creates a network without a way out. */
+  static Network network() {
+    return Network.builder()
+        .createNetworkCmdModifier(command -> command.withInternal(true).withLabels(labels()))
+        .build();
+  }
+
   /** The label that distinguishes the containers of this run. */
   static Map<String, String> labels() {
     return Map.of("io.discovery.acceptance", System.getProperty("acceptance.run", "by-hand"));

@@ -34,11 +34,7 @@ class InstallTest {
     archives = published.buildModules();
     published.modules(archives.resolve("modules")).check();
     published.packages("apt", "1.0", Distribution.BUILT.home()).check();
-    network =
-        Network.builder()
-            .createNetworkCmdModifier(
-                command -> command.withInternal(true).withLabels(Machine.labels()))
-            .build();
+    network = Machine.network();
   }
 
   @Test

@@ -54,11 +54,7 @@ final class TutorialSite implements AutoCloseable {
 
   private final Images images = Images.made(Products.PROJECT);
   private final Map<String, Machine> machines = new ConcurrentHashMap<>();
-  private final Network network =
-      Network.builder()
-          .createNetworkCmdModifier(
-              command -> command.withInternal(true).withLabels(Machine.labels()))
-          .build();
+  private final Network network = Machine.network();
 
   void bootPuppetServer() {
     PuppetServer.start(prepare(Machine.of(network, images.server(), "puppet")));

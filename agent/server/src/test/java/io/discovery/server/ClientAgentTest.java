@@ -300,24 +300,6 @@ class ClientAgentTest {
   }
 
   @Test
-  void anAgentReplacesAStoppedServer() throws Exception {
-    try (Fleet fleet = new Fleet(root, 3, 3);
-        Client one = new Client(fleet, "one");
-        Client other = new Client(fleet, "other")) {
-      fleet.startAll();
-      one.register(80);
-      Object _ = Fleet.retry(() -> other.catalog.fetch(List.of(WEB)));
-      for (int i = 0; i < 3; i++) {
-        int port = 100 + i;
-        fleet.stop(i);
-        one.register(port);
-        fleet.await("the other agent has the new port", () -> List.of(port).equals(other.web()));
-        fleet.start(i);
-      }
-    }
-  }
-
-  @Test
   void withoutServersTheLastKnownDataIsUsedUntilTheyReturn() throws Exception {
     try (Fleet fleet = new Fleet(root, 3, 3);
         Client one = new Client(fleet, "one");

@@ -1,7 +1,7 @@
 package io.discovery.raft;
 
-import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
 import io.discovery.world.World;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -42,10 +42,7 @@ final class Cluster {
     for (int i = 1; i <= size; i++) {
       ids.add(new UUID(0, i));
     }
-    Configuration initial = Configuration.of(ids);
-    for (UUID id : ids) {
-      servers.put(id, new Server(this, id, initial));
-    }
+    ids.forEach(id -> servers.put(id, new Server(this, id, Configuration.of(ids))));
     ids.forEach(id -> server(id).start());
   }
 
