@@ -117,7 +117,9 @@ final class OperatedCluster implements AutoCloseable {
     boolean planned = target == leader || operation.kind() == Operation.Kind.TRANSFER_LEADER;
     if (!consul && term() > term + (planned ? 1 : 0)) {
       System.out.println("an unplanned election during " + operation + ": " + symptoms);
-      symptoms.keySet().removeIf(each -> each.value().equals("500"));
+      // It also makes a transfer fail, with 400.
+      String excused = operation.kind() == Operation.Kind.TRANSFER_LEADER ? "400|500" : "500";
+      symptoms.keySet().removeIf(each -> each.value().matches(excused));
     }
     return symptoms;
   }
