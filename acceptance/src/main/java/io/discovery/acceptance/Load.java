@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -27,7 +26,6 @@ public final class Load implements AutoCloseable {
   private static final Duration REQUEST_INTERVAL =
       Duration.ofMillis(Long.getLong("load.pause", 100));
 
-  private final String prefix = "load/" + UUID.randomUUID() + "/";
   private final List<Http> servers;
   private final AtomicInteger next = new AtomicInteger();
   private final List<Integer> acknowledged = Collections.synchronizedList(new ArrayList<>());
@@ -60,7 +58,7 @@ public final class Load implements AutoCloseable {
     while (!over) {
       int i = next.getAndIncrement();
       try {
-        if (server(at).put("/v1/kv/" + prefix + i, "value " + i).status() == 200) {
+        if (server(at).put("/v1/kv/load/" + i, "value " + i).status() == 200) {
           acknowledged.add(i);
         }
       } catch (IOException e) {
@@ -112,11 +110,10 @@ public final class Load implements AutoCloseable {
 
   /** Returns the acknowledged keys that this server does not have. */
   public List<Integer> lost(Http server) throws IOException {
-    Set<String> there =
-        server.json("/v1/kv/load/?keys").elements().stream()
-            .map(Json::text)
-            .collect(Collectors.toSet());
-    return acknowledged().stream().filter(i -> !there.contains(prefix + i)).toList();
+    List<Integer> before = acknowledged();
+    List<Json> keys = server.json("/v1/kv/load/?keys").elements();
+    Set<String> there = keys.stream().map(Json::text).collect(Collectors.toSet());
+    return before.stream().filter(i -> !there.contains("load/" + i)).toList();
   }
 
   /** Returns the number of completed reads. */

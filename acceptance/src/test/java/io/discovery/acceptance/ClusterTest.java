@@ -23,6 +23,7 @@ class ClusterTest extends Scenario {
   @BeforeAll
   void start() {
     servers.formCluster(SERVERS);
+    load = closeAtEnd(new Load(servers.all()));
   }
 
   @Test
@@ -85,18 +86,19 @@ class ClusterTest extends Scenario {
    * Writes to all servers, kills some, continues to write if a quorum is left, and restarts them.
    */
   private void killUnderLoad(List<Agent> victims) throws Exception {
-    load = closeAtEnd(new Load(servers.all()));
-    Eventually.awaitTrue("writes are acknowledged", () -> load.acknowledged().size() >= 60);
+    awaitWrites();
     victims.forEach(Agent::kill);
     if (victims.size() < SERVERS) {
-      int then = load.acknowledged().size();
-      Eventually.awaitTrue(
-          "the other servers acknowledge writes", () -> load.acknowledged().size() >= then + 60);
+      awaitWrites();
     }
-    load.end();
     victims.forEach(victim -> victim.start());
     for (Agent each : servers.all()) {
       assertEquals(List.of(), load.lost(each.ready().http()), "lost at " + each.definitions());
     }
+  }
+
+  private void awaitWrites() {
+    int before = load.acknowledged().size();
+    Eventually.awaitTrue("writes succeed", () -> load.acknowledged().size() >= before + 60);
   }
 }

@@ -108,7 +108,8 @@ class OutgoingTlsTest {
       notifyChannels(agent);
       runCommands(agent, ca);
       String ofModules = runModules(home, ca);
-      Eventually.awaitEqual(List.of(), this::untried);
+      Eventually.await(
+          "every connection is tried; the modules say: " + ofModules, this::untried, List::isEmpty);
     }
     assertEquals(
         servers.keySet().stream().filter(name -> name.endsWith(RIGHT)).toList(),
