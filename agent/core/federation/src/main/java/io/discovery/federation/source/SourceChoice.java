@@ -187,6 +187,11 @@ public final class SourceChoice {
     dataAge.reported(now, now - state.behindMillis() * MILLI, good);
   }
 
+  /** Returns for how long the data in memory has not been updated. */
+  public synchronized long outdatedMillis(long now) {
+    return dataAge.sinceCurrent(now) / MILLI;
+  }
+
   /** Returns the time since this agent has started. */
   public long uptimeMillis(long now) {
     return (now - startedAt) / MILLI;
