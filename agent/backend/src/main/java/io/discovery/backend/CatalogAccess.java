@@ -41,6 +41,11 @@ public interface CatalogAccess {
     return WallTimes.NONE;
   }
 
+  /** Returns the leader's time of day, continued from its last entry. Only a server knows it. */
+  default OptionalLong leaderMillis() {
+    return OptionalLong.empty();
+  }
+
   /**
    * Returns whether this agent can hold these topics. A client agent holds only the parts of the
    * catalog that were requested from it, and some parts cannot be requested.

@@ -166,6 +166,8 @@ final class NotifyLoop {
       repetitionAt = 0;
       sweepAt = 0;
       deliveries.resume();
+      leaderWatch.restart(monotonicMillis() + offset);
+      commitWatch.restart(monotonicMillis() + offset);
     }
     return monotonicMillis() + clockOffset;
   }
@@ -248,7 +250,9 @@ final class NotifyLoop {
         present,
         commitWatch.step(
             now, !server.isStalled().getAsBoolean(), true, timing, present.contacts()));
-    if (published.knownLeader()) {
+    // By another clock, a silence is over or a turn is overdue. That difference is a risk already.
+    long ahead = now - agent.catalog().leaderMillis().orElse(now);
+    if (published.knownLeader() && Math.abs(ahead) < timing.unreported()) {
       long version = AlertState.in(published.snapshot()).version();
       addOwn(
           present,

@@ -1,5 +1,6 @@
 package io.discovery.server.replica;
 
+import java.util.OptionalLong;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.LeaderRetry;
@@ -347,6 +348,14 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   @Override
   public WallTimes wallTimes() {
     return applier.wallTimes();
+  }
+
+  @Override
+  public OptionalLong leaderMillis() {
+    ClusterClock now = clock;
+    return now == null
+        ? OptionalLong.empty()
+        : OptionalLong.of(wallTimes().of(now.stamp(scheduler.nanos())));
   }
 
   @Override

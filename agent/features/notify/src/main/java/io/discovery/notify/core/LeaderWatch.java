@@ -86,6 +86,11 @@ public final class LeaderWatch {
     return null;
   }
 
+  /** Begins the present wait again, after the clock was set. */
+  public void restart(long now) {
+    since = now;
+  }
+
   /** The incident that it has reported, until its recovery. */
   public @Nullable Incident open() {
     return reported;

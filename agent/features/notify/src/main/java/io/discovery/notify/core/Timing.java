@@ -20,7 +20,7 @@ public record Timing(long hold, long remind, long missing) {
   }
 
   /** Time for which the leader has not opened a due incident, after which that is reported. */
-  long unreported() {
+  public long unreported() {
     return Math.max(10 * hold, MIN_UNREPORTED);
   }
 

@@ -61,7 +61,7 @@ public final class UnreportedWatch {
     return null;
   }
 
-  /** Called instead of {@link #step} while there is no leader, whose successor needs time, too. */
+  /** Called instead of {@link #step} while the leader's decisions cannot be judged. */
   public void restart(long now) {
     since = now;
   }

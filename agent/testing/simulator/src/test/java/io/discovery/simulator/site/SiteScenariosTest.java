@@ -1,5 +1,6 @@
 package io.discovery.simulator.site;
 
+import java.time.Duration;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -149,7 +150,7 @@ class SiteScenariosTest {
   @Test
   void aServerThatOnlyGetsHeartbeatsAfterAnOutageKnowsThatItIsBehind() {
     Host leader = Objects.requireNonNull(site.leader()).process.host;
-    Host behind = site.servers.get((site.servers.indexOf(leader) + 1) % 3);
+    Host behind = follower();
     site.cut(leader, behind, 220);
     for (int i = 0; i < 30; i++) {
       // Enough entries that it needs a snapshot, which the leader cannot read.
@@ -255,5 +256,21 @@ class SiteScenariosTest {
     site.inject(site.servers.subList(1, 3), Host.Fault.AGENT_KILLED, 60);
     site.inject(site.clients.subList(0, 1), Host.Fault.AGENT_KILLED, 1);
     site.run(40);
+  }
+
+
+  @Test
+  void aFollowerWhoseClockIsAheadKeepsASilence() {
+    var _ = follower().request("PUT", "/v1/notify/silence/service/web?reason=work");
+    site.run(5);
+    site.toggle(site.clients.getLast().web());
+    follower().clockOffsetMillis = Duration.ofDays(1).toMillis();
+    site.run(400);
+    assertFalse(site.counts.containsKey("mail"));
+  }
+
+  private Host follower() {
+    Host leader = Objects.requireNonNull(site.leader()).process.host;
+    return site.servers.get((site.servers.indexOf(leader) + 1) % 3);
   }
 }
