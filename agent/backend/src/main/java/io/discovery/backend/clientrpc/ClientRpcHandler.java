@@ -131,6 +131,11 @@ public final class ClientRpcHandler {
       return Reply.NO_LEADER.now();
     }
     if (from.client() && authorization.access().settings().acls()) {
+      // Without an answer to AUTHORIZE, it would not know that its old tokens read nothing here.
+      if (catalog.published().snapshot().featureLevel() == 0
+          && !authorization.permissions(from, call).readsRegistry()) {
+        return Reply.NO_LEADER.now();
+      }
       LocalPolls.decode(call).topics().stream()
           .findFirst()
           .ifPresent(wanted -> authorization.recordPoll(from, call.token(), wanted.topic()));

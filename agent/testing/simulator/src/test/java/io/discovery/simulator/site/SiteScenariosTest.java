@@ -50,6 +50,17 @@ class SiteScenariosTest {
   }
 
   @Test
+  void namesStayWhileRebuiltServersDoNotKnowTheVersionOfOne() {
+    site.rebuild();
+    site.inject(site.servers.subList(1, 2), Host.Fault.PARTITIONED, 80);
+    while (site.servers.stream().anyMatch(it -> it.agent == null || it.agent.catalog().log() == null)) {
+      site.world.runUntil(site.world.now() + Site.MILLI);
+    }
+    site.inject(site.servers.subList(2, 3), Host.Fault.PARTITIONED, 100);
+    site.run(90);
+  }
+
+  @Test
   void anAgentRegistersAgainAfterARevertThatAlsoChangesItsPermissions() {
     Host client = site.clients.getLast();
     Runnable revert = site.backUp();
