@@ -193,7 +193,8 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public LastKnown lastKnown() {
-    return LastKnown.ofServer(Scheduler.SYSTEM, catalog, sources.choice(), authorization.identities());
+    return LastKnown.ofServer(
+        Scheduler.SYSTEM, catalog, sources.choice(), authorization.identities());
   }
 
   @Override

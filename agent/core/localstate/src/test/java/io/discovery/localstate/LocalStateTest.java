@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Samples;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
@@ -151,18 +152,7 @@ class LocalStateTest {
 
   @Test
   void theClustersOwnCheckIsNeverChanged() {
-    Check serf =
-        new Check(
-            Check.SERF_HEALTH,
-            "Serf Health Status",
-            CheckStatus.PASSING,
-            "",
-            "Agent alive and reachable",
-            "",
-            "",
-            List.of(),
-            "",
-            0);
+    Check serf = Samples.alive();
     m.apply(new Command.Register(SimulatedMachine.NODE, true, List.of(), List.of(serf)));
     m.observe();
     m.passAndCommit(120 * SECOND);

@@ -20,6 +20,8 @@ import io.discovery.localstate.definition.Declaration;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A machine that was registered through the catalog API gets its own agent. */
 class TakeoverTest {
@@ -37,13 +39,6 @@ class TakeoverTest {
   }
 
   @Test
-  void aRegisteredUnhealthyServiceStaysUnhealthy() {
-    registered("web_tcp", "web", CheckStatus.CRITICAL);
-    agentStarts(tcp("web_tcp", "web"));
-    assertEquals(CheckStatus.CRITICAL, m.status("web_tcp"));
-  }
-
-  @Test
   void aRegisteredCheckThatNoFileDeclaresIsDeregistered() {
     registered("other", "web", CheckStatus.PASSING);
     agentStarts(tcp("web_tcp", "web"));
@@ -51,9 +46,10 @@ class TakeoverTest {
     assertEquals(CheckStatus.CRITICAL, m.status("web_tcp"));
   }
 
-  @Test
-  void theStatusOfACheckOfAnotherServiceIsNotUsed() {
-    registered("web_tcp", "", CheckStatus.PASSING);
+  @ParameterizedTest
+  @CsvSource({"web, CRITICAL", "'', PASSING"})
+  void onlyAPassingCheckOfTheSameServiceMakesItHealthy(String service, CheckStatus status) {
+    registered("web_tcp", service, status);
     agentStarts(tcp("web_tcp", "web"));
     assertEquals(CheckStatus.CRITICAL, m.status("web_tcp"));
   }

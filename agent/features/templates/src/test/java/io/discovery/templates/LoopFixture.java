@@ -158,4 +158,14 @@ abstract class LoopFixture {
     pass(5);
     var _ = wakeups();
   }
+
+  /** The query "near" finds no instance here, and names these datacenters. */
+  void respondWithFailover(String... datacenters) {
+    Source.Selector there =
+        new Source.Selector(
+            Source.Kind.SERVICE, "web", List.of(), "", true, false, List.of(), false);
+    var failover = new Source.Failover(List.of(datacenters), false, there, Map.of(), Map.of());
+    Source.Found empty = new Source.Found(List.of(), List.of(), "", List.of(), failover);
+    respond("near", 200, Json.write(new Source.Answer(++index, Map.of(Template.INSTANCES, empty))));
+  }
 }

@@ -3,12 +3,9 @@ package io.discovery.templates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.api.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,18 +22,8 @@ class SilentDatacenterTest extends LoopFixture {
   }
 
   private void failOver() {
-    Source.Selector there =
-        new Source.Selector(
-            Source.Kind.SERVICE, "web", List.of(), "", true, false, List.of(), false);
-    Source.Found empty =
-        new Source.Found(
-            List.of(),
-            List.of(),
-            "",
-            List.of(),
-            new Source.Failover(List.of("oslo"), false, there, Map.of(), Map.of()));
     declare(query);
-    respond("near", 200, Json.write(new Source.Answer(++index, Map.of(Template.INSTANCES, empty))));
+    respondWithFailover("oslo");
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.api.json.Json;
 import io.discovery.catalog.registry.InstanceKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -176,18 +174,8 @@ class TemplateLoopTest extends LoopFixture {
         Declarations.template(
             "'path': '/etc/q', 'query': 'near', 'failover': true, 'interval': '0s', 'content':"
                 + " '{{#instances}}{{node}}{{/instances}}'");
-    Source.Selector there =
-        new Source.Selector(
-            Source.Kind.SERVICE, "web", List.of(), "", true, false, List.of(), false);
-    Source.Found empty =
-        new Source.Found(
-            List.of(),
-            List.of(),
-            "",
-            List.of(),
-            new Source.Failover(List.of("oslo", "rome"), false, there, Map.of(), Map.of()));
     declare(query);
-    respond("near", 200, Json.write(new Source.Answer(++index, Map.of(Template.INSTANCES, empty))));
+    respondWithFailover("oslo", "rome");
     respond("dc=oslo", 500, "No path".getBytes(StandardCharsets.UTF_8));
     instances("dc=rome", "r");
     respond("dc=rome", 500, "No leader".getBytes(StandardCharsets.UTF_8));

@@ -1,6 +1,5 @@
 package io.discovery.server.replica;
 
-import java.util.OptionalLong;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.LeaderRetry;
@@ -27,6 +26,7 @@ import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

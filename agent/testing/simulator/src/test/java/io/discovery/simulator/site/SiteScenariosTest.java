@@ -1,6 +1,5 @@
 package io.discovery.simulator.site;
 
-import java.time.Duration;
 import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +9,7 @@ import io.discovery.catalog.registry.Registry;
 import io.discovery.history.promises.Facts;
 import io.discovery.world.World;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +53,8 @@ class SiteScenariosTest {
   void namesStayWhileRebuiltServersDoNotKnowTheVersionOfOne() {
     site.rebuild();
     site.inject(site.servers.subList(1, 2), Host.Fault.PARTITIONED, 80);
-    while (site.servers.stream().anyMatch(it -> it.agent == null || it.agent.catalog().log() == null)) {
+    while (site.servers.stream()
+        .anyMatch(it -> it.agent == null || it.agent.catalog().log() == null)) {
       site.world.runUntil(site.world.now() + Site.MILLI);
     }
     site.inject(site.servers.subList(2, 3), Host.Fault.PARTITIONED, 100);
@@ -268,7 +269,6 @@ class SiteScenariosTest {
     site.inject(site.clients.subList(0, 1), Host.Fault.AGENT_KILLED, 1);
     site.run(40);
   }
-
 
   @Test
   void aFollowerWhoseClockIsAheadKeepsASilence() {
