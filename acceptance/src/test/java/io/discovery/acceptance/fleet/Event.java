@@ -142,8 +142,10 @@ enum Event {
     site.shell(host, "systemctl stop puppet");
     site.shell("puppet", "puppetserver ca clean --certname " + host + ".example.test");
     var _ = site.observer.decides(Limits.DEFAULTS.message());
-    site.shell(host, "puppet ssl clean; puppet ssl bootstrap; systemctl start puppet");
+    site.shell(host, "puppet ssl clean");
+    // First, because the instance is in DNS as soon as the machine has its certificate.
     site.observer.watch(site.machines.machine(host));
+    site.shell(host, "puppet ssl bootstrap; systemctl start puppet");
   }
 
   private static void revert(ShopSite site) {
