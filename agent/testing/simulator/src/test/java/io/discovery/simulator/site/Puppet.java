@@ -61,6 +61,7 @@ final class Puppet {
 
   private final Host host;
   private final Site site;
+  private Commit compiled = Commit.FIRST;
   private boolean refreshDue;
   private boolean changed;
   private boolean withoutSlot;
@@ -92,8 +93,9 @@ final class Puppet {
     return run != null || scripts > 0;
   }
 
+  /** Also a run that waited for its turn while its commit was replaced. */
   boolean restartsWithoutCommit() {
-    return scripts > 0 || (run != null && refreshDue);
+    return scripts > 0 || (run != null && (refreshDue || !compiled.equals(site.head)));
   }
 
   /** Returns whether a run has begun. */
@@ -123,6 +125,7 @@ final class Puppet {
     }
     long began = site.world.now();
     Commit catalog = site.head;
+    compiled = catalog;
     process.log(() -> "PUPPET " + mode + " " + catalog);
     process.pause(2 * Site.SECOND, 8 * Site.SECOND);
     applies = true;
