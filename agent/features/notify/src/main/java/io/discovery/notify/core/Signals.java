@@ -151,7 +151,17 @@ final class Signals {
         instances.putIfAbsent(key, new Signal());
       }
     }
-    on(name).forEach((key, signal) -> signal.set(now, failing.contains(key), timing));
+    on(name)
+        .forEach(
+            (key, signal) -> {
+              signal.set(now, failing.contains(key), timing);
+              // Each turn that tries a repair drains the instance, and so interrupts its failure.
+              if (node != null
+                  && node.services().containsKey(key.id())
+                  && !view.isInService(name, key.id())) {
+                signal.forgetFailures();
+              }
+            });
     Absence absence = view.absence(name);
     if (absence == null ? view.isShutDown(name) : absence.cause() == Absence.Cause.SHUT_DOWN) {
       // Planned stops are no flapping, nor are the services that stop and start with them.

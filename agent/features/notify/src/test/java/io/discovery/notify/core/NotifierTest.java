@@ -281,6 +281,17 @@ class NotifierTest {
   }
 
   @Test
+  void attemptsAtARepairAreNoFlapping() {
+    site.service("b", "puppetmaster", false);
+    for (int i = 0; i < 10; i++) {
+      var _ = site.pass(40);
+      site.maintenance("b", i % 2 == 0);
+    }
+    site.service("b", "puppetmaster", true);
+    assertEquals(1, site.pass(60).size());
+  }
+
+  @Test
   void aDeclaredServiceThatNeverRegistersIsReportedAfterTwentyMinutes() {
     for (String certname : List.of("a.example.lan", "new.example.lan")) {
       site.apply(
