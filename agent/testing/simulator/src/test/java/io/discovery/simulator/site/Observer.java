@@ -79,7 +79,7 @@ final class Observer {
       if (!host.web().works()) {
         lastOut.put(host, now);
       }
-      if (host.server && !host.serves() && (site.serversLeave || host.hasLeft)) {
+      if (host.server && !host.serves() && (site.serversLeave || host.hasLeft || applied == null)) {
         lastLeft = now;
       }
     }

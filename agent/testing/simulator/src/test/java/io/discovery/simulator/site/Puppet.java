@@ -224,8 +224,10 @@ final class Puppet {
               // stopped service without a leader. And only a port that was open is found closed.
               // For the checker, these machines are like new ones.
               boolean unseen = catalog.effect() == Effect.CLOSES_PORT && !host.web().responds();
-              if ((unseen || unproved || withoutSlot)
-                  && Objects.requireNonNull(applied).effect() == Effect.NONE) {
+              Effect before = Objects.requireNonNull(applied).effect();
+              if (before == Effect.NONE
+                  ? unseen || unproved || withoutSlot
+                  : unseen && before == Effect.DIES) {
                 site.promises.files(host.name, "");
               }
               unproved = true;
