@@ -8,6 +8,7 @@ import io.discovery.catalog.Part;
 import io.discovery.fleet.part.FleetPart;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,7 @@ public final class FleetFeature implements Feature {
 
   @Override
   public Running open(Host host) {
-    return new OnAgent(host.parts(), Scheduler.SYSTEM);
+    return new OnAgent(host.parts(), host.data(), Scheduler.SYSTEM);
   }
 
   private static final class OnAgent implements Running {
@@ -37,10 +38,10 @@ public final class FleetFeature implements Feature {
     private final Reporter reporter;
     private final Loop loop;
 
-    OnAgent(AgentParts agent, Scheduler scheduler) {
+    OnAgent(AgentParts agent, Path data, Scheduler scheduler) {
       this.agent = agent;
       this.scheduler = scheduler;
-      reporter = new Reporter(agent, agent.settings().puppetState(), agent.catalog()::submit);
+      reporter = new Reporter(agent, agent.settings().puppetState(), data, agent.catalog()::submit);
       loop = scheduler.loop("fleet", () -> reporter.step(scheduler.nanos(), scheduler.millis()));
     }
 

@@ -41,10 +41,11 @@ final class Reporter {
   Reporter(
       AgentParts agent,
       Path puppetState,
+      Path data,
       Function<Command, CompletionStage<CatalogAccess.Applied>> servers) {
     this.agent = agent;
     this.servers = servers;
-    runs = new RunReports(agent.node(), puppetState);
+    runs = new RunReports(agent.node(), puppetState, data);
     lookups = new LookupReports(agent.node(), agent.datacenter());
   }
 

@@ -7,18 +7,26 @@ import io.discovery.fleet.part.FleetCommands;
 import io.discovery.fleet.part.PuppetStatus;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
+import io.discovery.os.FileFailure;
+import io.discovery.os.PrivateFile;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The states of Puppet that the servers lack. Belongs to the {@link Reporter}. */
 final class RunReports {
+  private static final System.Logger LOG = System.getLogger("io.discovery.fleet");
+
   /** Eight hours without servers, at Puppet's default interval. */
   private static final int MAX_WAITING = 16;
 
@@ -29,16 +37,28 @@ final class RunReports {
 
   private final String node;
   private final Path directory;
+  private final Path unsent;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private long fingerprint;
   private @Nullable PuppetFiles files;
   private int stepsToWait;
   private @Nullable Long partialFingerprint;
   private @Nullable Waiting newest;
+  private @Nullable Waiting saved;
 
-  RunReports(String node, Path directory) {
+  RunReports(String node, Path directory, Path data) {
     this.node = node;
     this.directory = directory;
+    unsent = data.resolve("unsent-run");
+    try {
+      if (Files.exists(unsent)) {
+        var report = FleetCommands.ReportPuppet.ofBytes(Files.readAllBytes(unsent));
+        saved = new Waiting(report.status(), report.resources());
+        waiting.add(saved);
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      LOG.log(Level.WARNING, "cannot read the unreported run of Puppet from " + unsent, e);
+    }
   }
 
   /** Reads the files if they have changed. */
@@ -62,6 +82,35 @@ final class RunReports {
     readPartialRun(maxAge(checks));
     while (waiting.size() > MAX_WAITING) {
       waiting.removeFirst();
+    }
+    save();
+  }
+
+  /**
+   * The version of a held machine is that of an earlier run, whose files Puppet has replaced. If
+   * the servers lack that run, it must outlast a restart of the agent.
+   */
+  private void save() {
+    Waiting last = null;
+    for (Waiting each : waiting) {
+      PuppetRun run = each.status().run();
+      last = run != null && run.isInEffect() ? each : last;
+    }
+    last = Objects.equals(last, newest) ? null : last;
+    if (Objects.equals(last, saved)) {
+      return;
+    }
+    saved = last;
+    try {
+      if (last == null) {
+        Files.deleteIfExists(unsent);
+      } else {
+        PrivateFile.replace(
+            unsent,
+            new FleetCommands.ReportPuppet(node, last.status(), last.resources(), 0).toBytes());
+      }
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "cannot store the unreported run of Puppet: " + FileFailure.why(e));
     }
   }
 

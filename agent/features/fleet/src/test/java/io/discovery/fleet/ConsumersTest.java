@@ -110,7 +110,7 @@ class ConsumersTest extends Site {
     serversAreDown = false;
     pass(70);
     now += 80_000;
-    reporter = new Reporter(agent.parts(), data, this::submit);
+    reporter = new Reporter(agent.parts(), data, data, this::submit);
     assertEquals(night, listed().consumers().getFirst().last());
     register("old");
     assertContains(run("consumers web"), "Recorded since 2", "central resolver", "lookups on old.");

@@ -50,7 +50,7 @@ abstract class Site {
     agent = started;
     agent.api.catalog.add(List.of(new FleetPart(), new RollingPart()));
     agent.registerLocal("{'name': 'web'}");
-    reporter = new Reporter(agent.parts(), data, this::submit);
+    reporter = new Reporter(agent.parts(), data, data, this::submit);
   }
 
   void enableAcls() throws IOException {

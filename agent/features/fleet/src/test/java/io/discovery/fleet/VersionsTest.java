@@ -4,6 +4,7 @@ import static io.discovery.fixtures.Texts.assertContains;
 import static io.discovery.fixtures.Texts.assertLacks;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
@@ -116,7 +117,7 @@ class VersionsTest extends Site {
         List.of("old", "old", "failed"),
         List.of(own().version(), own().lastRunVersion(), own().state()));
 
-    reporter = new Reporter(agent.parts(), data, this::submit);
+    reporter = new Reporter(agent.parts(), data, data, this::submit);
     pass(6);
     assertEquals(List.of(FeatureLevel.PARTIAL_RUNS), levelsOfPartialRuns());
   }
@@ -214,6 +215,18 @@ class VersionsTest extends Site {
   }
 
   @Test
+  void theVersionOfAHeldMachineOutlastsARestartWithoutServers() throws IOException {
+    serversAreDown = true;
+    puppet("old", "changed");
+    puppet("new", "held");
+    serversAreDown = false;
+    reporter = new Reporter(agent.parts(), data, data, this::submit);
+    pass(10);
+    assertEquals(List.of("old", "held"), List.of(own().version(), own().state()));
+    assertFalse(Files.exists(data.resolve("unsent-run")));
+  }
+
+  @Test
   void manyChangedResourcesLeaveRoomForAHeldOne() throws IOException {
     puppet("old", "held");
     Path resources = data.resolve("changed_resources");
@@ -226,7 +239,7 @@ class VersionsTest extends Site {
   }
 
   private List<ResourceChange> sampleAfterRestart() {
-    RunReports reports = new RunReports(RunningApi.NODE, data);
+    RunReports reports = new RunReports(RunningApi.NODE, data, data);
     reports.read(List.of());
     return requireNonNull(reports.due(now)).resources();
   }

@@ -8,6 +8,8 @@ import io.discovery.catalog.fleet.PuppetRun;
 import io.discovery.catalog.fleet.ResourceChange;
 import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.wire.Entry;
+import io.discovery.fleet.wire.FleetWire;
+import java.io.IOException;
 import java.util.List;
 
 /** A report of an agent about its machine. Repeating one does no harm. */
@@ -25,6 +27,18 @@ public sealed interface FleetCommands extends PartCommand {
 
     public ReportPuppet {
       resources = List.copyOf(resources.subList(0, Math.min(resources.size(), MAX_RESOURCES)));
+    }
+
+    /** Reads what {@link #toBytes} has returned. */
+    public static ReportPuppet ofBytes(byte[] bytes) throws IOException {
+      if (FleetCodec.decode(FleetWire.Report.parseFrom(bytes)) instanceof ReportPuppet report) {
+        return report;
+      }
+      throw new IOException("it is no report of a run");
+    }
+
+    public byte[] toBytes() {
+      return FleetCodec.encode(this).toByteArray();
     }
 
     /** The start of the run, on the clock by which the report was received at that time. */
