@@ -34,7 +34,7 @@ public final class MemoryCatalog implements CatalogAccess {
   public volatile @Nullable CompletionStage<@Nullable Void> current;
 
   /** Time of the commands, ms; constant unless a test changes it. */
-  final AtomicLong clusterTime = new AtomicLong(1_000_000);
+  public final AtomicLong clusterTime = new AtomicLong(1_000_000);
 
   /** One permit for each registered watch: a test can wait until a query blocks. */
   public final Semaphore watched = new Semaphore(0);

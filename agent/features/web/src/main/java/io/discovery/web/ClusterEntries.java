@@ -12,6 +12,7 @@ import io.discovery.document.text.Phrases;
 import io.discovery.git.part.GitState;
 import io.discovery.notify.core.OpenTurn;
 import io.discovery.notify.part.AlertState;
+import io.discovery.rolling.part.Turn;
 import io.discovery.web.HealthSummary.Cause;
 import io.discovery.web.HealthSummary.Status;
 import java.util.ArrayList;
@@ -133,10 +134,7 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
               // A failed turn is the cause of those that wait.
               List<OpenTurn> stuck = open.stream().filter(each -> each.hasFailed(open)).toList();
               if (!failed) {
-                stuck =
-                    stuck.isEmpty()
-                        ? open.stream().filter(each -> each.turn().isOverdue(now)).toList()
-                        : List.of();
+                stuck = stuck.isEmpty() ? held(open) : List.of();
               }
               if (!stuck.isEmpty()) {
                 byCause.computeIfAbsent(stuck, _ -> new ArrayList<>()).add(service);
@@ -145,6 +143,14 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
     return byCause.entrySet().stream()
         .map(it -> rollout(it.getValue(), it.getKey(), failed))
         .toList();
+  }
+
+  /** Those that are overdue, or else all that were postponed. */
+  private List<OpenTurn> held(List<OpenTurn> open) {
+    List<OpenTurn> overdue = open.stream().filter(each -> each.turn().isOverdue(now)).toList();
+    return overdue.isEmpty()
+        ? open.stream().filter(each -> each.turn().state() == Turn.State.PENDING).toList()
+        : overdue;
   }
 
   private Entry rollout(List<String> services, List<OpenTurn> stuck, boolean failed) {
@@ -159,7 +165,7 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
     return new Entry(
         Entry.Kind.ROLLOUT,
         services.getFirst(),
-        Status.WARNING,
+        failed || stuck.getFirst().turn().isOverdue(now) ? Status.WARNING : Status.MAINTENANCE,
         new Entry.Text(
             Phrases.list(services, Entry.NAMED) + ": " + summary,
             details,

@@ -193,10 +193,11 @@ class StatusTest {
   }
 
   @Test
-  void aFailedTurnIsAProblemAlthoughItsChecksPass() {
+  void aHeldChangeIsPlannedWork_andAFailedTurnAProblemAlthoughItsChecksPass() {
+    api.catalog.clusterTime.set(System.currentTimeMillis());
     instance("a", "web", "passing");
-    for (Turn.State state : List.of(Turn.State.WAITING, Turn.State.FAILED)) {
-      assertList(0, "OK: All 2 services are healthy");
+    for (Turn.State state : List.of(Turn.State.PENDING, Turn.State.WAITING, Turn.State.FAILED)) {
+      assertHas(status(0), state == Turn.State.WAITING ? "changes on a are held" : "OK: All 2");
       Turn.Request turn =
           new Turn.Request("t", List.of("web"), false, state, "kim", "", 1, "exit 1");
       apply(
