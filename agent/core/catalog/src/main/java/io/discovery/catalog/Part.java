@@ -53,8 +53,9 @@ public interface Part<S extends Part.State> {
    * The state after a restore. By default it belongs to the running cluster, and stays.
    *
    * @param next has the restored core
+   * @param foreign whether the backup is from another cluster, as after a rebuild
    */
-  default S restored(S present, Snapshot backup, Snapshot next) {
+  default S restored(S present, Snapshot backup, Snapshot next, boolean foreign) {
     return present;
   }
 

@@ -31,8 +31,8 @@ public record Parts(List<Slot<?>> all) {
       return with(part.withoutPending(state));
     }
 
-    public Slot<S> restored(Snapshot backup, Snapshot next) {
-      return with(part.restored(state, backup, next));
+    public Slot<S> restored(Snapshot backup, Snapshot next, boolean foreign) {
+      return with(part.restored(state, backup, next, foreign));
     }
 
     public long bytes() {

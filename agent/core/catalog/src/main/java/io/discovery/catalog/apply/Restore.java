@@ -134,7 +134,8 @@ final class Restore {
     }
     Snapshot next =
         QueryChange.follow(ApplyResult.done(sessions.finish()), sessions.ended()).next();
-    return next.with(next.parts().map(each -> each.restored(restored, next)));
+    return next.with(
+        next.parts().map(each -> each.restored(restored, next, /* foreign= */ endSessions)));
   }
 
   private static ApplyResult cancelled(Snapshot next, String why) {

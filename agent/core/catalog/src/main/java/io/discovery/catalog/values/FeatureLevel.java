@@ -107,5 +107,8 @@ public final class FeatureLevel {
   /** The first level at which the stop of a registered node lasts until its agent is back. */
   public static final int STOPPED_SERVERS = 14;
 
+  /** The first level at which a restore into another cluster brings the pauses of rollouts. */
+  public static final int RESTORED_PAUSES = 14;
+
   private FeatureLevel() {}
 }

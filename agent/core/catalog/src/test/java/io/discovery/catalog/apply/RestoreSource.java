@@ -54,7 +54,7 @@ public final class RestoreSource {
             .withFeatureLevel(0)
             .with(ReindexedState.at(1, state.registry()))
             .with(state.queries().restored(1, state.sessions()))
-            .with(state.parts().map(each -> each.restored(state, state.at(1, 1))))
+            .with(state.parts().map(each -> each.restored(state, state.at(1, 1), false)))
             .with(state.expected().at(1))
             .with(
                 ReindexedState.at(1, keys),

@@ -31,7 +31,8 @@ public record ExternalPart() implements Part<ExternalState> {
   }
 
   @Override
-  public ExternalState restored(ExternalState present, Snapshot backup, Snapshot next) {
+  public ExternalState restored(
+      ExternalState present, Snapshot backup, Snapshot next, boolean foreign) {
     return ExternalState.in(backup).restored(next.index());
   }
 

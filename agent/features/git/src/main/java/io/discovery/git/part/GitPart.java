@@ -43,7 +43,7 @@ public record GitPart() implements Part<GitState> {
   }
 
   @Override
-  public GitState restored(GitState present, Snapshot backup, Snapshot next) {
+  public GitState restored(GitState present, Snapshot backup, Snapshot next, boolean foreign) {
     return GitState.in(backup).restored(next.index(), next.kv());
   }
 

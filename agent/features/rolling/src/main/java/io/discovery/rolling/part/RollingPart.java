@@ -6,6 +6,7 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.Part;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.wire.Entry;
 import io.discovery.catalog.wire.SnapshotHeader;
 import io.discovery.catalog.wire.SnapshotRecord;
@@ -13,7 +14,7 @@ import io.discovery.rolling.wire.RollingWire;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The turns in the replicated state. A restore leaves them as they are. */
+/** The turns in the replicated state. */
 public record RollingPart() implements Part<RollingState> {
   @Override
   public RollingState empty() {
@@ -28,6 +29,15 @@ public record RollingPart() implements Part<RollingState> {
   @Override
   public ApplyResult follow(Snapshot before, ApplyResult applied) {
     return RollingChange.follow(before, applied);
+  }
+
+  /** Agents declare their turns again, but only the backup tells rebuilt servers of a pause. */
+  @Override
+  public RollingState restored(
+      RollingState present, Snapshot backup, Snapshot next, boolean foreign) {
+    return foreign && next.featureLevel() >= FeatureLevel.RESTORED_PAUSES
+        ? present.with(RollingState.in(backup).pauses().plusAll(present.pauses()))
+        : present;
   }
 
   @Override

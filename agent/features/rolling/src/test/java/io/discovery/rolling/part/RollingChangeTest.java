@@ -11,6 +11,7 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.History;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.apply.RestoreSource;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the servers remember of turns and of the decisions of operators. */
 class RollingChangeTest {
@@ -232,6 +234,18 @@ class RollingChangeTest {
     apply(new RollingCommands.Allow(about(allowed), HOUR));
     apply(new RollingCommands.Pause(about(paused)));
     assertEquals(stays, budget().isAllowed());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void onlyARestoreFromAnotherClusterBringsItsPauses(boolean foreign) {
+    apply(new RollingCommands.Pause(about("web")));
+    List<Command> restore = RestoreSource.commands(history.now(), 100);
+    apply(new RollingCommands.Resume(about("web")));
+    var end = (Command.RestoreEnd) restore.removeLast();
+    restore.forEach(this::apply);
+    apply(new Command.RestoreEnd(end.id(), end.parts(), end.digest(), foreign));
+    assertEquals(foreign, rolling().pauseOf("web") != null);
   }
 
   @Test
