@@ -47,4 +47,24 @@ public final class Backend implements AutoCloseable {
   public void close() {
     stop();
   }
+
+  /** Returns the configuration of an HAProxy that finds the instances of "shop" in DNS. */
+  public static String haproxy(String nameserver, int payloadSize, String hold, int port) {
+    return """
+    resolvers discovery
+      nameserver agent %s
+      accepted_payload_size %d
+      %s
+    defaults
+      mode http
+      timeout connect 10s
+      timeout client 30s
+      timeout server 30s
+    listen shop
+      bind 127.0.0.1:%d
+      balance roundrobin
+      server-template shop 4 _shop._tcp.service.consul resolvers discovery resolve-opts allow-dup-ip init-addr none
+    """
+        .formatted(nameserver, payloadSize, hold, port);
+  }
 }

@@ -71,22 +71,8 @@ class ConsulToolsTest {
   void haproxyFollowsSrvRecords() throws IOException {
     int port = Ports.free();
     String config =
-        """
-        resolvers discovery
-          nameserver agent tcp@127.0.0.1:%d
-          accepted_payload_size 65535
-          hold obsolete 1s
-        defaults
-          mode http
-          timeout connect 10s
-          timeout client 30s
-          timeout server 30s
-        listen shop
-          bind 127.0.0.1:%d
-          balance roundrobin
-          server-template shop 4 _shop._tcp.service.consul resolvers discovery resolve-opts allow-dup-ip init-addr none
-        """
-            .formatted(agent.agent().dnsPort(), port);
+        Backend.haproxy(
+            "tcp@127.0.0.1:" + agent.agent().dnsPort(), 65535, "hold obsolete 1s", port);
     try (Backend a = new Backend("shop-a");
         Backend b = new Backend("shop-b");
         Tool haproxy =

@@ -127,22 +127,7 @@ class DrainTest {
   @Test
   void haproxyFollowsWeightsInStepsOf256AndTheCommandSaysWhenItCannot() throws IOException {
     int port = Ports.free();
-    String config =
-        """
-        resolvers discovery
-          nameserver agent 127.0.0.1:%d
-          accepted_payload_size 8192
-        defaults
-          mode http
-          timeout connect 10s
-          timeout client 30s
-          timeout server 30s
-        listen shop
-          bind 127.0.0.1:%d
-          balance roundrobin
-          server-template shop 4 _shop._tcp.service.consul resolvers discovery resolve-opts allow-dup-ip init-addr none
-        """
-            .formatted(agent.dnsPort(), port);
+    String config = Backend.haproxy("127.0.0.1:" + agent.dnsPort(), 8192, "", port);
     Path file = Files.writeString(HOME.resolve("haproxy.cfg"), config);
     try (Backend a = new Backend("shop-a");
         Backend b = new Backend("shop-b");

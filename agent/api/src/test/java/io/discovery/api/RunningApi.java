@@ -21,9 +21,8 @@ import io.discovery.backend.sessions.Renewals;
 import io.discovery.backend.sessions.SessionKeeper;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Samples;
-import io.discovery.catalog.registry.Check;
-import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.catalog.values.KnownDatacenter;
@@ -370,19 +369,7 @@ public final class RunningApi implements AutoCloseable {
                 "serf_protocol_min", "1",
                 "version", "1.8.7"));
     Service service = Samples.withMeta(meta, Service.of("consul", "consul", 28300));
-    Check alive =
-        new Check(
-            Check.SERF_HEALTH,
-            "Serf Health Status",
-            CheckStatus.PASSING,
-            "",
-            "Agent alive and reachable",
-            "",
-            "",
-            List.of(),
-            "",
-            0);
-    return new Command.Register(node, false, List.of(service), List.of(alive));
+    return new Command.Register(node, false, List.of(service), List.of(SerfHealth.ALIVE.check()));
   }
 
   private static SortedMap<String, String> sorted(Map<String, String> map) {

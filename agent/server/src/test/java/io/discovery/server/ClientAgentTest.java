@@ -147,26 +147,7 @@ class ClientAgentTest {
   }
 
   @Test
-  void onlyServersSendChangesToAnotherAgent() throws Exception {
-    try (Fleet fleet = new Fleet(root, 3, 3);
-        Client one = new Client(fleet, "one");
-        Client other = new Client(fleet, "other")) {
-      fleet.startAll();
-      one.answer();
-      one.register(80);
-      fleet.await("the agent is found", () -> answer(other.catalog, "one").equals("one one"));
-      ForwardedRequest change =
-          new ForwardedRequest("PUT", "/", List.of(), new byte[0], "asker", "one");
-      assertEquals("one", Await.result(fleet.server(0).cluster.agents().ask(change)).about());
-      CompletionException refusal =
-          assertThrows(CompletionException.class, () -> other.catalog.ask(change).join());
-      assertContains(refusal.toString(), "a client agent may not forward a change");
-      assertEquals(RefusalCode.PERMISSION_DENIED, CommandFailure.codeOf(refusal));
-    }
-  }
-
-  @Test
-  void anAgentIsReachedThroughEveryServer() throws Exception {
+  void anAgentIsReachedThroughEveryServer_andOnlyServersSendItChanges() throws Exception {
     try (Fleet fleet = new Fleet(root, 3, 3);
         Client one = new Client(fleet, "one");
         Client other = new Client(fleet, "other")) {
@@ -183,6 +164,13 @@ class ClientAgentTest {
         fleet.await("the agent is found", () -> answer(each, "one").equals("one one"));
         assertEquals(" ", answer(each, "nobody"), "no server has a connection to this agent");
       }
+      ForwardedRequest change =
+          new ForwardedRequest("PUT", "/", List.of(), new byte[0], "asker", "one");
+      assertEquals("one", Await.result(fleet.server(0).cluster.agents().ask(change)).about());
+      CompletionException refusal =
+          assertThrows(CompletionException.class, () -> other.catalog.ask(change).join());
+      assertContains(refusal.toString(), "a client agent may not forward a change");
+      assertEquals(RefusalCode.PERMISSION_DENIED, CommandFailure.codeOf(refusal));
       fleet.stop(0);
       RequestForwarder left = fleet.server(1).cluster.agents();
       // After the stop of a server, its entry at another server may be outdated for a moment.
