@@ -180,10 +180,12 @@ class ShutdownsTest {
   }
 
   @Test
-  void aServerMayRebootOften_butAFailureAfterItsReturnIsReported() {
+  void aServerMayRebootOrBeReinstalledOften_butAFailureAfterItsReturnIsReported() {
     for (int i = 0; i < Signal.FLAPS; i++) {
       site.apply(new RollingCommands.Stop("b"));
       site.machine("b", false);
+      Node node = Node.ofAgent("b", "id" + i / 2, "192.0.2.1");
+      site.apply(new Command.Register(node, false, List.of(), List.of()));
       site.expect(40);
       site.machine("b", true);
       site.expect(5);

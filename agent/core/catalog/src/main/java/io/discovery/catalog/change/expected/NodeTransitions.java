@@ -126,7 +126,10 @@ final class NodeTransitions {
       if (!draft.next.plan(name).autoscaled()) {
         addAbsences(old, Cause.FAILED, /* stopped= */ false);
       }
-      draft.next = draft.next.with(name, MachinePlan.NONE);
+      // The new agent may register before the leader sees it alive, which is what ends a stop.
+      boolean isDown = hasFailed(node) && draft.at.featureLevel() >= FeatureLevel.STOPPED_SERVERS;
+      long until = isDown ? draft.next.plan(name).stopsUntil() : 0;
+      draft.next = draft.next.with(name, MachinePlan.NONE.stopping(until));
     } else if (old != null && node.services().size() < old.services().size()) {
       draft.next =
           RefusedFiles.remember(draft.next, old, id -> !node.services().containsKey(id), draft.now);
