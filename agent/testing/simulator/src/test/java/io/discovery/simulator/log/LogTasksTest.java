@@ -306,11 +306,7 @@ class LogTasksTest {
   void aDamagedSnapshotIsReplacedByOneOfTheSameEntry() throws IOException {
     work.execute(List.of(write(1, 10, 1)));
     saveAll(10, 1, 5000);
-    String name = Logs.snapshots(disk).getFirst();
-    byte[] bytes = disk.bytes(name);
-    bytes[3000] ^= 1;
-    disk.put(name, bytes);
-    answers.clear();
+    damageSnapshot(3000);
     work.execute(List.of(read(10, 0, 5000)));
     expect(new Input.ChunkUnreadable(FOLLOWER, 10));
     saveAll(10, 1, 5000);
@@ -322,13 +318,17 @@ class LogTasksTest {
   void aDamagedPartIsNotSent() throws IOException {
     work.execute(List.of(write(1, 10, 1)));
     saveAll(10, 1, 200_000);
-    String name = Logs.snapshots(disk).getFirst();
-    byte[] bytes = disk.bytes(name);
-    bytes[100_000] ^= 1;
-    disk.put(name, bytes);
-    answers.clear();
+    damageSnapshot(100_000);
     work.execute(List.of(read(10, 0, 65_536), read(10, 65_536, 65_536)));
     assertInstanceOf(Input.ChunkRead.class, answers.removeFirst());
     expect(new Input.ChunkUnreadable(FOLLOWER, 10));
+  }
+
+  private void damageSnapshot(int offset) {
+    String name = Logs.snapshots(disk).getFirst();
+    byte[] bytes = disk.bytes(name);
+    bytes[offset] ^= 1;
+    disk.put(name, bytes);
+    answers.clear();
   }
 }
