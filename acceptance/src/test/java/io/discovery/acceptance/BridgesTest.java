@@ -178,15 +178,15 @@ class BridgesTest {
       Eventually.await("the client has joined", () -> membership(client), member::equals);
       String before = completeFact(client.httpPort());
 
+      Eventually.awaitText("its node", () -> first.http().text("/v1/catalog/nodes"), "server3");
       last.kill();
-      Json summary =
-          Eventually.await(
-              "a failed member, and a leader among the others",
-              () -> client.http().get("/v1/agent/cluster").json(),
-              seen ->
-                  seen.get("Members").get("Failed").number() == 1
-                      && seen.get("Leader").text().matches("server[12]"));
-      assertEquals(3, summary.get("Members").get("Alive").number());
+      Eventually.await(
+          "a failed member, and a leader among the others",
+          () -> client.http().get("/v1/agent/cluster").json(),
+          seen ->
+              seen.get("Members").get("Failed").number() == 1
+                  && seen.get("Members").get("Alive").number() == 3
+                  && seen.get("Leader").text().matches("server[12]"));
       assertEquals(member, membership(first));
       assertEquals(before, completeFact(client.httpPort()));
 
