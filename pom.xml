@@ -65,7 +65,7 @@
     <cyclonedx.version>12.2.0</cyclonedx.version>
     <error-prone.version>2.52.0</error-prone.version>
     <grpc.version>1.85.1</grpc.version>
-    <google-java-format.version>1.37.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jruby.version>10.1.2.0</jruby.version>
     <jmh.version>1.37</jmh.version>

@@ -153,11 +153,10 @@ public final class PuppetAuthority {
   }
 
   private void move(String name) {
-    Unchecked.run(
-        () ->
-            Files.move(
-                directory.resolve(name + ".new"),
-                directory.resolve(name),
-                StandardCopyOption.REPLACE_EXISTING));
+    Unchecked.run(() ->
+        Files.move(
+            directory.resolve(name + ".new"),
+            directory.resolve(name),
+            StandardCopyOption.REPLACE_EXISTING));
   }
 }

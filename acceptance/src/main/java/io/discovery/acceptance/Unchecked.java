@@ -35,10 +35,9 @@ public final class Unchecked {
 
   /** Takes the step. */
   public static void run(Action step) {
-    get(
-        () -> {
-          step.run();
-          return true;
-        });
+    get(() -> {
+      step.run();
+      return true;
+    });
   }
 }

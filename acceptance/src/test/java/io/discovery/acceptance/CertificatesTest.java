@@ -135,21 +135,20 @@ class CertificatesTest extends Scenario {
       int at = slot;
       callers.add(
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    while (!over.get()) {
-                      Command.Finished put =
-                          curl(
-                                  at,
-                                  "/v1/kv/load/" + at,
-                                  as("admin.example.test", "-X", "PUT", "-d", "x"))
-                              .run();
-                      if (put.status() != 0 || !put.out().equals("true")) {
-                        failed.add(put.output());
-                      }
-                      done.incrementAndGet();
-                    }
-                  }));
+              .start(() -> {
+                while (!over.get()) {
+                  Command.Finished put =
+                      curl(
+                              at,
+                              "/v1/kv/load/" + at,
+                              as("admin.example.test", "-X", "PUT", "-d", "x"))
+                          .run();
+                  if (put.status() != 0 || !put.out().equals("true")) {
+                    failed.add(put.output());
+                  }
+                  done.incrementAndGet();
+                }
+              }));
     }
     try {
       for (int i = 0; i < RENEWALS; i++) {

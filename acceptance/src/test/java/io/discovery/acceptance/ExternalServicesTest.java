@@ -110,12 +110,11 @@ class ExternalServicesTest extends Scenario {
           List.of("db false", "listed false", "other true", "program true"),
           () ->
               listed().elements().stream()
-                  .map(
-                      each ->
-                          each.get("ID").text()
-                              + " "
-                              + (each.get("Runner").text().isEmpty()
-                                  && each.get("Problem").text().contains("external_check_targets")))
+                  .map(each ->
+                      each.get("ID").text()
+                          + " "
+                          + (each.get("Runner").text().isEmpty()
+                              && each.get("Problem").text().contains("external_check_targets")))
                   .toList());
       Eventually.awaitText(
           "a server names the refusal",

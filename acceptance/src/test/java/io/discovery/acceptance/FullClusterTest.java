@@ -92,11 +92,10 @@ class FullClusterTest {
       start(servers);
       nodes =
           10
-              * fill(
-                  i ->
-                      IntStream.range(10 * i, 10 * i + 10)
-                          .mapToObj(FullClusterTest::node)
-                          .collect(joining(",")));
+              * fill(i ->
+                  IntStream.range(10 * i, 10 * i + 10)
+                      .mapToObj(FullClusterTest::node)
+                      .collect(joining(",")));
       expect(nodes, "\"ansible_host\": \"127.1.", "", "inventory");
       expect(SERVICES * nodes, "\"Node\": \"host", "", "inventory", "-instances");
       expect(nodes, "\nhost", "", "catalog", "nodes", "-detailed");

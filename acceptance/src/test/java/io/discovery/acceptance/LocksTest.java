@@ -89,14 +89,13 @@ class LocksTest {
       for (int client = 0; client < CLIENTS; client++) {
         clients.add(
             Thread.ofVirtual()
-                .start(
-                    () -> {
-                      try {
-                        takeTurns(inside, highest);
-                      } catch (Throwable e) {
-                        wrong.add(e);
-                      }
-                    }));
+                .start(() -> {
+                  try {
+                    takeTurns(inside, highest);
+                  } catch (Throwable e) {
+                    wrong.add(e);
+                  }
+                }));
       }
       for (Thread client : clients) {
         client.join();

@@ -93,24 +93,23 @@ class RevertedConfigurationTest extends Scenario {
                     "tls",
                     Pattern.quote(tls(node.equals("web") ? node : "server")),
                     "\"log_level\": \"info\"")))
-        .map(
-            each ->
-                DynamicTest.dynamicTest(
-                    node + " " + each.name(),
-                    () -> {
-                      if (each.name().endsWith("retry_join")) {
-                        try (Agent foreign = foreignServer()) {
-                          runAndRevert(node, agent, each);
-                          assertEquals(
-                              List.of(),
-                              alive(foreign).stream()
-                                  .filter(name -> name.matches("server[12]"))
-                                  .toList());
-                        }
-                      } else {
-                        runAndRevert(node, agent, each);
-                      }
-                    }));
+        .map(each ->
+            DynamicTest.dynamicTest(
+                node + " " + each.name(),
+                () -> {
+                  if (each.name().endsWith("retry_join")) {
+                    try (Agent foreign = foreignServer()) {
+                      runAndRevert(node, agent, each);
+                      assertEquals(
+                          List.of(),
+                          alive(foreign).stream()
+                              .filter(name -> name.matches("server[12]"))
+                              .toList());
+                    }
+                  } else {
+                    runAndRevert(node, agent, each);
+                  }
+                }));
   }
 
   /** Starts a cluster with the same datacenter name, ports and certificate authority. */

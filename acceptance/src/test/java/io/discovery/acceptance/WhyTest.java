@@ -132,10 +132,9 @@ class WhyTest extends Scenario {
         explanation ->
             explanation.get("Instances").elements().stream()
                 .map(instance -> step(instance, link))
-                .anyMatch(
-                    step ->
-                        step.get("Text").text().contains(text)
-                            && step.get("Mend").text().contains(remedy)));
+                .anyMatch(step ->
+                    step.get("Text").text().contains(text)
+                        && step.get("Mend").text().contains(remedy)));
   }
 
   private static boolean isAnswered(Json explanation) {

@@ -42,11 +42,10 @@ final class Compilers {
   static List<String> librariesOnJRuby(PuppetVersion version) {
     List<String> libraries = new ArrayList<>(Ruby.libraries(version));
     // The Java part of concurrent-ruby is in this subdirectory.
-    libraries.replaceAll(
-        library -> {
-          Path java = Path.of(library, "concurrent-ruby");
-          return Files.isDirectory(java) ? java.toString() : library;
-        });
+    libraries.replaceAll(library -> {
+      Path java = Path.of(library, "concurrent-ruby");
+      return Files.isDirectory(java) ? java.toString() : library;
+    });
     return libraries;
   }
 }

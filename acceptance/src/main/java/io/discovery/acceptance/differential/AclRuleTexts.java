@@ -166,13 +166,12 @@ final class AclRuleTexts {
         text.add("\"%s\": \"%s\"".formatted(rule.keyword(), rule.members().get("")));
       }
     }
-    blocks.forEach(
-        (keyword, byName) -> {
-          StringJoiner names =
-              lists ? new StringJoiner("}, {", "[{", "}]") : new StringJoiner(", ", "{", "}");
-          byName.forEach((name, body) -> names.add(name + ": " + body));
-          text.add("\"" + keyword + "\": " + names);
-        });
+    blocks.forEach((keyword, byName) -> {
+      StringJoiner names =
+          lists ? new StringJoiner("}, {", "[{", "}]") : new StringJoiner(", ", "{", "}");
+      byName.forEach((name, body) -> names.add(name + ": " + body));
+      text.add("\"" + keyword + "\": " + names);
+    });
     return text.toString();
   }
 

@@ -124,13 +124,12 @@ final class CatalogShapes {
   private static Shape definition(boolean withAliases) {
     Stream<Shape.Member> durations =
         Stream.of("Interval", "Timeout", "DeregisterCriticalServiceAfter")
-            .map(
-                name ->
-                    member(
-                        name,
-                        name.equals("Interval") ? 75 : 25,
-                        DURATION,
-                        withAliases ? name + "Duration" : name));
+            .map(name ->
+                member(
+                    name,
+                    name.equals("Interval") ? 75 : 25,
+                    DURATION,
+                    withAliases ? name + "Duration" : name));
     Stream<Shape.Member> others =
         Stream.of(
             member("HTTP", 35, text("http://192.0.2.1/health", "https://u:p@192.0.2.1/?k=v")),

@@ -161,13 +161,12 @@ final class FilterSchema {
 
   private static List<Selector> below(String name, List<Selector> members) {
     return members.stream()
-        .map(
-            each ->
-                new Selector(
-                    Stream.concat(Stream.of(name), each.path().stream()).toList(),
-                    each.kind(),
-                    each.values(),
-                    each.inConsul()))
+        .map(each ->
+            new Selector(
+                Stream.concat(Stream.of(name), each.path().stream()).toList(),
+                each.kind(),
+                each.values(),
+                each.inConsul()))
         .toList();
   }
 

@@ -233,14 +233,13 @@ final class PreparedQueryCases implements Cases {
   private static Json sorted(Json list, String... path) {
     List<Json> elements = new ArrayList<>(list.elements());
     elements.sort(
-        Comparator.comparing(
-            element -> {
-              Json key = element;
-              for (String name : path) {
-                key = key.get(name);
-              }
-              return key.text();
-            }));
+        Comparator.comparing(element -> {
+          Json key = element;
+          for (String name : path) {
+            key = key.get(name);
+          }
+          return key.text();
+        }));
     return list.value() instanceof List
         ? new Json(elements.stream().map(Json::value).toList())
         : list;

@@ -68,13 +68,12 @@ final class ClientObservers implements AutoCloseable {
     }
     List<LockTenure> tenures = lockers.stream().flatMap(each -> each.history().stream()).toList();
     List<String> wrong = new ArrayList<>(LockExclusivity.check(tenures));
-    registers.forEach(
-        (key, history) -> {
-          Verdict verdict = Linearizability.check(history);
-          if (!(verdict instanceof Verdict.Linearizable)) {
-            wrong.add(key + ": " + verdict);
-          }
-        });
+    registers.forEach((key, history) -> {
+      Verdict verdict = Linearizability.check(history);
+      if (!(verdict instanceof Verdict.Linearizable)) {
+        wrong.add(key + ": " + verdict);
+      }
+    });
     if (!wrong.isEmpty()) {
       throw new AssertionError(String.join("\n", wrong));
     }

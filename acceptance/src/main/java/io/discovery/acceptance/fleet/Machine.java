@@ -75,15 +75,14 @@ final class Machine implements AutoCloseable {
             .withFileSystemBind(CGROUPS.toString(), CGROUPS.toString(), BindMode.READ_WRITE)
             .withTmpFs(Map.of("/run", "exec", "/run/lock", "", "/tmp", "exec"))
             .withEnv("container", "docker")
-            .withCreateContainerCmdModifier(
-                command -> {
-                  command.withHostName(fqdn);
-                  HostConfig host = Objects.requireNonNull(command.getHostConfig());
-                  host.withSecurityOpts(List.of("seccomp=unconfined", "apparmor=unconfined"));
-                  host.withCapAdd(capabilities);
-                  host.withCgroupnsMode("host");
-                  host.withCpuShares(name.equals("puppet") ? PUPPET_SERVER_SHARES : null);
-                });
+            .withCreateContainerCmdModifier(command -> {
+              command.withHostName(fqdn);
+              HostConfig host = Objects.requireNonNull(command.getHostConfig());
+              host.withSecurityOpts(List.of("seccomp=unconfined", "apparmor=unconfined"));
+              host.withCapAdd(capabilities);
+              host.withCgroupnsMode("host");
+              host.withCpuShares(name.equals("puppet") ? PUPPET_SERVER_SHARES : null);
+            });
     if (!Files.exists(CGROUPS.resolve("cgroup.controllers"))) {
       container.withEnv(
           "SYSTEMD_PROC_CMDLINE",

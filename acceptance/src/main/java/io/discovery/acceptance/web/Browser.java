@@ -64,10 +64,9 @@ final class Browser implements AutoCloseable {
         .map(directory -> new File(directory, program))
         .filter(File::canExecute)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new AssertionError(
-                    program + " is missing: install the packages chromium and chromium-driver"));
+        .orElseThrow(() ->
+            new AssertionError(
+                program + " is missing: install the packages chromium and chromium-driver"));
   }
 
   /** Loads the page anew, with the view after {@code #/}. */
@@ -206,10 +205,9 @@ final class Browser implements AutoCloseable {
   List<String> errors() {
     return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
         .map(LogEntry::getMessage)
-        .filter(
-            each ->
-                !(each.contains("Failed to load resource")
-                    && (each.contains("/v1/") || each.contains("net::ERR_"))))
+        .filter(each ->
+            !(each.contains("Failed to load resource")
+                && (each.contains("/v1/") || each.contains("net::ERR_"))))
         .toList();
   }
 

@@ -65,9 +65,8 @@ class ClusterDifferentialTest {
     boolean shared =
         OPERATIONS <= ROUND
             || consul.stream()
-                .anyMatch(
-                    each ->
-                        each.during().kind() == during.kind() && each.symptom().equals(symptom));
+                .anyMatch(each ->
+                    each.during().kind() == during.kind() && each.symptom().equals(symptom));
     String theirs = chance && shared ? symptom.value() : "";
     return known.lists(
         new Case.Difference(

@@ -104,15 +104,12 @@ class DifferentialTest {
             .formatted(unlisted.size(), area));
     unlisted.entrySet().stream()
         .limit(MAX_REPORTED)
-        .forEach(
-            kind -> {
-              List<String> examples = kind.getValue();
-              String shortest =
-                  examples.stream()
-                      .reduce((a, b) -> a.length() <= b.length() ? a : b)
-                      .orElseThrow();
-              text.append("%s, %d times\n%s\n".formatted(kind.getKey(), examples.size(), shortest));
-            });
+        .forEach(kind -> {
+          List<String> examples = kind.getValue();
+          String shortest =
+              examples.stream().reduce((a, b) -> a.length() <= b.length() ? a : b).orElseThrow();
+          text.append("%s, %d times\n%s\n".formatted(kind.getKey(), examples.size(), shortest));
+        });
     return text.toString();
   }
 }

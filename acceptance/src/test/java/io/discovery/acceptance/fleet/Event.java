@@ -106,11 +106,10 @@ enum Event {
 
   private static void upgrade(ShopSite site) {
     Path upgrade = Products.packageOf("0.4." + site.next());
-    site.withEachAgent(
-        host -> {
-          site.observer.during(() -> site.machines.machine(host).offer(upgrade));
-          site.runPuppet(host);
-        });
+    site.withEachAgent(host -> {
+      site.observer.during(() -> site.machines.machine(host).offer(upgrade));
+      site.runPuppet(host);
+    });
   }
 
   /** The snapshot is older than most events, and sessions are lost with Consul, too. */

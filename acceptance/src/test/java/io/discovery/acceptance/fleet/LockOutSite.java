@@ -107,9 +107,8 @@ final class LockOutSite implements AutoCloseable {
   List<PuppetRun> run(List<Node> nodes) {
     List<CompletableFuture<PuppetRun>> runs =
         nodes.stream()
-            .map(
-                each ->
-                    CompletableFuture.supplyAsync(() -> puppet(each), Thread::startVirtualThread))
+            .map(each ->
+                CompletableFuture.supplyAsync(() -> puppet(each), Thread::startVirtualThread))
             .toList();
     return runs.stream().map(CompletableFuture::join).toList();
   }

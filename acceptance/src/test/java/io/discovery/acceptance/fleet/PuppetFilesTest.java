@@ -88,10 +88,9 @@ class PuppetFilesTest extends Scenario {
         () -> fleet.server().node().read("/var/log/puppetserver/puppetserver-access.log"),
         log ->
             log.lines()
-                .anyMatch(
-                    line ->
-                        line.startsWith(node.address() + " ")
-                            && line.matches(".*/certificate_revocation_list/ca .* 304 .*Java.*")));
+                .anyMatch(line ->
+                    line.startsWith(node.address() + " ")
+                        && line.matches(".*/certificate_revocation_list/ca .* 304 .*Java.*")));
     assertFalse(node.journal("discovery").contains("revocation lists not updated"));
   }
 

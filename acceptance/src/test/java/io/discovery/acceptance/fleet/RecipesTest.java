@@ -54,12 +54,11 @@ class RecipesTest extends Scenario {
   }
 
   private List<String> query(String sql) {
-    return shop.onAll(
-        node ->
-            node.run("psql", "-wAt", "-h127.0.0.1", "-Upostgres", "-c", sql)
-                .requireSuccess()
-                .out()
-                .strip());
+    return shop.onAll(node ->
+        node.run("psql", "-wAt", "-h127.0.0.1", "-Upostgres", "-c", sql)
+            .requireSuccess()
+            .out()
+            .strip());
   }
 
   @Test

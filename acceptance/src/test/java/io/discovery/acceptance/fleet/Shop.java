@@ -84,23 +84,21 @@ final class Shop implements AutoCloseable {
    */
   void converge() {
     List<PuppetRun> runs =
-        onAll(
-            node -> {
-              String code = node.read("/srv/site.pp");
-              node.write("/srv/site.pp", code.replace("wait => '4s'", "wait => '3m'"));
-              PuppetRun first = run(node).requireSuccess();
-              return isHeld(first) ? run(node).requireSuccess() : first;
-            });
+        onAll(node -> {
+          String code = node.read("/srv/site.pp");
+          node.write("/srv/site.pp", code.replace("wait => '4s'", "wait => '3m'"));
+          PuppetRun first = run(node).requireSuccess();
+          return isHeld(first) ? run(node).requireSuccess() : first;
+        });
     runs.forEach(run -> assertFalse(isHeld(run), run::output));
     nodes.getFirst().shell("discovery rolling status -wait 2m").requireSuccess();
   }
 
   /** What logrotate and a crash would do on every machine. */
   void reloadAndRestart(String unit) {
-    onAll(
-        node ->
-            node.shell(
-                "systemctl reload %1$s || true; systemctl restart %1$s || true".formatted(unit)));
+    onAll(node ->
+        node.shell(
+            "systemctl reload %1$s || true; systemctl restart %1$s || true".formatted(unit)));
   }
 
   /** How many machines are in DNS, and answer a client on the next machine. */

@@ -151,14 +151,13 @@ final class SiteObserver {
   private void observe() {
     pending.clear();
     Map<String, Json> fresh = new TreeMap<>();
-    probes.forEach(
-        (host, probe) -> {
-          try {
-            fresh.put(host, probe.get("/").json());
-          } catch (IOException e) {
-            pending.add("the probe of " + host + " does not answer: " + e);
-          }
-        });
+    probes.forEach((host, probe) -> {
+      try {
+        fresh.put(host, probe.get("/").json());
+      } catch (IOException e) {
+        pending.add("the probe of " + host + " does not answer: " + e);
+      }
+    });
     fresh.forEach(this::record);
     answers.putAll(fresh);
     fresh.forEach(this::judge);

@@ -83,11 +83,10 @@ class ExternalFailoverTest {
               "a mail about the broken target",
               postfix::mails,
               it -> it.stream().anyMatch(mail -> mail.subject().contains("target0:")));
-      mails.forEach(
-          mail ->
-              assertFalse(
-                  Pattern.compile("target[1-9]").matcher(mail.subject() + mail.text()).find(),
-                  mail::text));
+      mails.forEach(mail ->
+          assertFalse(
+              Pattern.compile("target[1-9]").matcher(mail.subject() + mail.text()).find(),
+              mail::text));
     }
   }
 

@@ -150,12 +150,11 @@ class OpenApiAnswersTest {
               "X-Leader",
               "\"name\":\"stale\"",
               "\"name\":\"old\"")
-          .forEach(
-              (right, wrong) -> {
-                CheckedClient api =
-                    new CheckedClient(new Description(text.replace(right, wrong)), agent, Map.of());
-                assertThrows(AssertionError.class, () -> api.get("catalog/nodes?stale"), wrong);
-              });
+          .forEach((right, wrong) -> {
+            CheckedClient api =
+                new CheckedClient(new Description(text.replace(right, wrong)), agent, Map.of());
+            assertThrows(AssertionError.class, () -> api.get("catalog/nodes?stale"), wrong);
+          });
     }
   }
 }

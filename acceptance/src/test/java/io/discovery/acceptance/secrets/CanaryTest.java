@@ -206,16 +206,15 @@ class CanaryTest extends Scenario {
             "the timeline on the page's port",
                 () -> asNobody(List.of("http://127.0.0.1:" + pagePort + route)),
             "the timeline's verb", () -> client.command("timeline", "-limit=1000").run().output());
-    places.forEach(
-        (place, content) -> {
-          String text = Eventually.await(place, content, it -> it.contains("secret/last"));
-          for (String recorded :
-              List.of("secret/token", "secret/lock", "Internal Server Error", TEMPLATES)) {
-            assertTrue(text.contains(recorded), place + " must have " + recorded);
-          }
-          assertFalse(text.contains(session), place + " has the id of a session");
-          search(place, text);
-        });
+    places.forEach((place, content) -> {
+      String text = Eventually.await(place, content, it -> it.contains("secret/last"));
+      for (String recorded :
+          List.of("secret/token", "secret/lock", "Internal Server Error", TEMPLATES)) {
+        assertTrue(text.contains(recorded), place + " must have " + recorded);
+      }
+      assertFalse(text.contains(session), place + " has the id of a session");
+      search(place, text);
+    });
   }
 
   private static String filesBelow(Path directory) throws IOException {

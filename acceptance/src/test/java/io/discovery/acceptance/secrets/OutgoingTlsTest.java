@@ -121,11 +121,8 @@ class OutgoingTlsTest {
 
   private List<String> untried() {
     return servers.entrySet().stream()
-        .filter(
-            it ->
-                it.getKey().endsWith(RIGHT)
-                    ? !it.getValue().wasTrusted()
-                    : !it.getValue().wasTried())
+        .filter(it ->
+            it.getKey().endsWith(RIGHT) ? !it.getValue().wasTrusted() : !it.getValue().wasTried())
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -158,11 +155,10 @@ class OutgoingTlsTest {
   /** Starts a server with each certificate for one kind of connection. */
   private List<TlsServer> serve(String connection, Protocol protocol) {
     List<TlsServer> started = new ArrayList<>();
-    certificates.forEach(
-        (name, context) -> {
-          started.add(new TlsServer(context, protocol));
-          servers.put(connection + " with " + name, started.getLast());
-        });
+    certificates.forEach((name, context) -> {
+      started.add(new TlsServer(context, protocol));
+      servers.put(connection + " with " + name, started.getLast());
+    });
     return started;
   }
 

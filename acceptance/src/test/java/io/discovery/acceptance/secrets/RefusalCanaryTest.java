@@ -77,12 +77,11 @@ class RefusalCanaryTest {
     }
     unclassified.removeAll(PUBLIC);
     for (Map<?, ?> check : samples.checks()) {
-      check.forEach(
-          (key, value) -> {
-            if (value.toString().contains(Canary.MARKER)) {
-              unclassified.remove(Keys.fold(key.toString()));
-            }
-          });
+      check.forEach((key, value) -> {
+        if (value.toString().contains(Canary.MARKER)) {
+          unclassified.remove(Keys.fold(key.toString()));
+        }
+      });
     }
     assertEquals(Set.of(), unclassified, "add a check to secrets/checks.json, or a key to PUBLIC");
   }

@@ -74,14 +74,13 @@ class WatcherRequestsTest {
 
   private static List<String> texts(Json list, String... path) {
     return list.elements().stream()
-        .map(
-            each -> {
-              Json found = each;
-              for (String name : path) {
-                found = found.get(name);
-              }
-              return found.text();
-            })
+        .map(each -> {
+          Json found = each;
+          for (String name : path) {
+            found = found.get(name);
+          }
+          return found.text();
+        })
         .toList();
   }
 

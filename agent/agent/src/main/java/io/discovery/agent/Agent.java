@@ -116,11 +116,10 @@ public final class Agent {
   private record Attempt(AgentConfig config, AgentStartup startup, ProcessExit exit) {
     /** Starts the agent; whoever learns that it is ready may send a signal at once. */
     void start(CompletableFuture<AgentControl> started) throws IOException {
-      startup.start(
-          control -> {
-            handleStopSignals(config, control);
-            started.complete(control);
-          });
+      startup.start(control -> {
+        handleStopSignals(config, control);
+        started.complete(control);
+      });
     }
   }
 

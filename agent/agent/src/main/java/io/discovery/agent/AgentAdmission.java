@@ -58,19 +58,18 @@ final class AgentAdmission {
     gossip = members;
     backend
         .connections()
-        .acceptPlainServers(
-            (dialed, address) ->
-                config.get(MemberKeys.SERVERS).contains(dialed)
-                    || members.known().isNamed(address)
-                    || backend.access().isTrusted(address)
-                    || backend
-                        .access()
-                        .tolerates(
-                            "host " + address.getHostAddress(),
-                            "rpc",
-                            "that machine is a server: give it a certificate and set"
-                                + " tls.internal_rpc.negotiate on it, or add its address to"
-                                + " access.trusted_addresses"));
+        .acceptPlainServers((dialed, address) ->
+            config.get(MemberKeys.SERVERS).contains(dialed)
+                || members.known().isNamed(address)
+                || backend.access().isTrusted(address)
+                || backend
+                    .access()
+                    .tolerates(
+                        "host " + address.getHostAddress(),
+                        "rpc",
+                        "that machine is a server: give it a certificate and set"
+                            + " tls.internal_rpc.negotiate on it, or add its address to"
+                            + " access.trusted_addresses"));
   }
 
   private CompletionStage<?> introduce(InetAddress server) {

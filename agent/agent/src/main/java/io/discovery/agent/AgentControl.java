@@ -79,21 +79,16 @@ final class AgentControl implements Lifecycle {
   private CompletionStage<Reloaded> reloadDefinitions() {
     return definitions
         .rescan()
-        .thenCompose(
-            quarantined ->
-                local
-                    .reloaded()
-                    .thenApplyAsync(_ -> describe(quarantined), Threads.perTask("reload")));
+        .thenCompose(quarantined ->
+            local.reloaded().thenApplyAsync(_ -> describe(quarantined), Threads.perTask("reload")));
   }
 
   /** An empty file is named but is no failure, as in Consul: tools create it and fill it later. */
   private static Reloaded describe(Map<String, List<Problem>> quarantined) {
     List<String> refused = new ArrayList<>();
     List<String> empty = new ArrayList<>();
-    quarantined.forEach(
-        (path, problems) ->
-            problems.forEach(
-                each -> (isEmpty(Path.of(path)) ? empty : refused).add(each.toString())));
+    quarantined.forEach((path, problems) ->
+        problems.forEach(each -> (isEmpty(Path.of(path)) ? empty : refused).add(each.toString())));
     return new Reloaded(refused, empty);
   }
 
@@ -138,14 +133,13 @@ final class AgentControl implements Lifecycle {
         features
             .stopping()
             .thenCompose(_ -> leaveCluster(force))
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure != null) {
-                    exit.failed(
-                        "a signal told it to leave the cluster, but leaving failed: "
-                            + failure.getMessage());
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure != null) {
+                exit.failed(
+                    "a signal told it to leave the cluster, but leaving failed: "
+                        + failure.getMessage());
+              }
+            });
   }
 
   @Override

@@ -216,13 +216,12 @@ final class AgentStartup implements AutoCloseable {
     config
         .refused()
         .lines()
-        .forEach(
-            problem ->
-                LOG.log(
-                    System.Logger.Level.ERROR,
-                    "configuration refused, the last good one is in effect: "
-                        + problem
-                        + " (fix the configuration and restart the agent)"));
+        .forEach(problem ->
+            LOG.log(
+                System.Logger.Level.ERROR,
+                "configuration refused, the last good one is in effect: "
+                    + problem
+                    + " (fix the configuration and restart the agent)"));
   }
 
   /** Opens the catalog while the event loops load: a server reads its log without them. */

@@ -27,10 +27,9 @@ final class FirstDefinitions {
   /** Passes them on in the order of the calls; at once if the agent listens. One thread. */
   void inEffect(SortedMap<String, Declaration> byPath, boolean incomplete) {
     passed =
-        passed.whenComplete(
-            (_, _) -> {
-              var _ = local.definitionsInEffect(byPath, incomplete).thenAccept(loaded::complete);
-            });
+        passed.whenComplete((_, _) -> {
+          var _ = local.definitionsInEffect(byPath, incomplete).thenAccept(loaded::complete);
+        });
   }
 
   /** Called when the ports for clients are bound. */

@@ -48,11 +48,10 @@ final class StatusReport {
     ServiceManager notified = manager;
     if (notified != null) {
       var _ =
-          loaded.thenRun(
-              () -> {
-                notified.ready();
-                watch(notified);
-              });
+          loaded.thenRun(() -> {
+            notified.ready();
+            watch(notified);
+          });
     }
   }
 

@@ -51,13 +51,12 @@ class ConfigurationPagesTest {
   private static String keys(Use use) {
     if (use == Use.NOT_ACTED_ON) {
       return IgnoredKeys.ALL.stream()
-          .map(
-              row ->
-                  "| `%s` | %s | %s |\n"
-                      .formatted(
-                          String.join("`, `", row.paths()),
-                          row.why(),
-                          linked(row.remedy().replace("no change is needed", ""))))
+          .map(row ->
+              "| `%s` | %s | %s |\n"
+                  .formatted(
+                      String.join("`, `", row.paths()),
+                      row.why(),
+                      linked(row.remedy().replace("no change is needed", ""))))
           .collect(
               Collectors.joining(
                   "", "| keys | why | what to do, if anything |\n| --- | --- | --- |\n", ""));
@@ -68,9 +67,8 @@ class ConfigurationPagesTest {
           .collect(Collectors.joining("", "| key | what to do |\n| --- | --- |\n", ""));
     }
     return rows(use)
-        .map(
-            key ->
-                "| `%s` | %s | %s |\n".formatted(key.name(), fallback(key), linked(meaning(key))))
+        .map(key ->
+            "| `%s` | %s | %s |\n".formatted(key.name(), fallback(key), linked(meaning(key))))
         .collect(Collectors.joining("", "| key | default | meaning |\n| --- | --- | --- |\n", ""));
   }
 
@@ -93,12 +91,11 @@ class ConfigurationPagesTest {
   private static String linked(String text) {
     return OTHER_PAGE
         .matcher(text.replace("*", "\\*"))
-        .replaceAll(
-            found -> {
-              Path other = Path.of(found.group());
-              Path link = PAGE.resolveSibling("").relativize(other);
-              return "[%s](%s)".formatted(other.getFileName(), link);
-            });
+        .replaceAll(found -> {
+          Path other = Path.of(found.group());
+          Path link = PAGE.resolveSibling("").relativize(other);
+          return "[%s](%s)".formatted(other.getFileName(), link);
+        });
   }
 
   private static String changes() {
@@ -127,10 +124,9 @@ class ConfigurationPagesTest {
     assertTrue(CHANGES.matcher(text).find(), page + " has no table of changes");
     String expected =
         KEYS.matcher(CHANGES.matcher(text).replaceFirst(Matcher.quoteReplacement(changes())))
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(
-                        found.group(1) + keys(use(found.group(2))) + found.group(3)));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(
+                    found.group(1) + keys(use(found.group(2))) + found.group(3)));
     if ("write".equals(System.getProperty("pages"))) {
       Path _ = Files.writeString(page, expected);
     } else {

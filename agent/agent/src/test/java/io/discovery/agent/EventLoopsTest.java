@@ -24,10 +24,9 @@ class EventLoopsTest {
       var _ =
           promise
               .future()
-              .onSuccess(
-                  _ -> {
-                    throw bug;
-                  });
+              .onSuccess(_ -> {
+                throw bug;
+              });
       vertx.runOnContext(_ -> promise.complete());
       assertSame(bug, logged.get(1, TimeUnit.MINUTES));
     } finally {

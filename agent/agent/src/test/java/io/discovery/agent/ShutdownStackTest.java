@@ -15,10 +15,9 @@ class ShutdownStackTest {
   @Test
   void partsStopInReverseOrderEvenIfOneFails() throws IOException {
     add("first");
-    parts.started(
-        () -> {
-          throw new IOException("cannot stop");
-        });
+    parts.started(() -> {
+      throw new IOException("cannot stop");
+    });
     add("last");
     parts.stop();
     assertEquals(List.of("last stopped", "first stopped"), events);
@@ -30,17 +29,16 @@ class ShutdownStackTest {
     assertThrows(
         IOException.class,
         () ->
-            parts.start(
-                () -> {
-                  add("event loops");
-                  stopping.start();
-                  while (stopping.isAlive() && stopping.getState() != Thread.State.TIMED_WAITING) {
-                    Thread.onSpinWait();
-                  }
-                  events.add("event loops used");
-                  add("listener");
-                  events.add("start continued");
-                }));
+            parts.start(() -> {
+              add("event loops");
+              stopping.start();
+              while (stopping.isAlive() && stopping.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+              }
+              events.add("event loops used");
+              add("listener");
+              events.add("start continued");
+            }));
     stopping.join();
     assertEquals(List.of("event loops used", "listener stopped", "event loops stopped"), events);
   }

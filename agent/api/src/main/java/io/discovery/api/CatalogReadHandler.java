@@ -154,10 +154,9 @@ final class CatalogReadHandler {
   private CompletionStage<?> fetch(CatalogRead read) {
     return catalog
         .fetch(read.topics())
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedStage(
-                    isDenied(read) ? new HttpProblem(403, Failures.reason(failure)) : failure));
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedStage(
+                isDenied(read) ? new HttpProblem(403, Failures.reason(failure)) : failure));
   }
 
   /** Whether the catalog is the copy of a datacenter that shows nothing to others. */

@@ -111,16 +111,15 @@ final class Connections {
   void sweep() {
     long now = clock.getAsLong();
     List<ConnectionGuard> overdue = new ArrayList<>();
-    guards.forEach(
-        (connection, guard) -> {
-          String why = guard.overdue(now);
-          if (!why.isEmpty()) {
-            overdue.add(guard);
-            LOG.log(
-                System.Logger.Level.DEBUG,
-                "http connection cut client=" + client(connection) + " why=\"" + why + "\"");
-          }
-        });
+    guards.forEach((connection, guard) -> {
+      String why = guard.overdue(now);
+      if (!why.isEmpty()) {
+        overdue.add(guard);
+        LOG.log(
+            System.Logger.Level.DEBUG,
+            "http connection cut client=" + client(connection) + " why=\"" + why + "\"");
+      }
+    });
     overdue.forEach(ConnectionGuard::abort);
   }
 

@@ -92,21 +92,20 @@ final class Dispatcher {
     }
     restrictions.addHeaders(request);
     boolean repeatable = !request.hasBody() && isRepeatable(request);
-    bare.guarded(
-        () -> {
-          boolean served =
-              repeatable
-                  && reads.hasAnswers(request.uri())
-                  // The answer may have been cached for a watch, or for a client of another agent.
-                  && !restrictions.blocks(request)
-                  && authentication.authenticateAtOnce(bare)
-                  && reads.serveCached(bare, () -> route(request, bare));
-          if (served) {
-            HttpLookups.noteInstances(bare, "", agent.lookups());
-          } else {
-            route(request, bare);
-          }
-        });
+    bare.guarded(() -> {
+      boolean served =
+          repeatable
+              && reads.hasAnswers(request.uri())
+              // The answer may have been cached for a watch, or for a client of another agent.
+              && !restrictions.blocks(request)
+              && authentication.authenticateAtOnce(bare)
+              && reads.serveCached(bare, () -> route(request, bare));
+      if (served) {
+        HttpLookups.noteInstances(bare, "", agent.lookups());
+      } else {
+        route(request, bare);
+      }
+    });
   }
 
   private static boolean isRepeatable(Request request) {

@@ -57,12 +57,11 @@ final class ForwardedExchange implements Request, Response, ResponsePart.Continu
     this.request = request;
     this.loop = loop;
     var _ =
-        answer.whenComplete(
-            (_, _) -> {
-              if (answer.isCancelled()) {
-                drop();
-              }
-            });
+        answer.whenComplete((_, _) -> {
+          if (answer.isCancelled()) {
+            drop();
+          }
+        });
   }
 
   /** The response; the requesting agent cancels it when it no longer waits. */
@@ -252,21 +251,19 @@ final class ForwardedExchange implements Request, Response, ResponsePart.Continu
   public CompletionStage<ResponsePart> next() {
     CompletableFuture<ResponsePart> next = new CompletableFuture<>();
     var _ =
-        next.whenComplete(
-            (_, _) -> {
-              if (next.isCancelled()) {
-                drop();
-              }
-            });
-    loop.runOnContext(
-        _ -> {
-          if (closed) {
-            next.completeExceptionally(new IllegalStateException("the response was aborted"));
-          } else {
-            nextPart = next;
-            deliver();
+        next.whenComplete((_, _) -> {
+          if (next.isCancelled()) {
+            drop();
           }
         });
+    loop.runOnContext(_ -> {
+      if (closed) {
+        next.completeExceptionally(new IllegalStateException("the response was aborted"));
+      } else {
+        nextPart = next;
+        deliver();
+      }
+    });
     return next;
   }
 

@@ -219,20 +219,19 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
             .requestHandler(port.handler());
     server
         .listen(address)
-        .onComplete(
-            listening -> {
-              if (listening.failed()) {
-                IOException failure = bindFailure(address, port.scheme(), listening.cause());
-                close().onComplete(ignored -> started.fail(failure));
-                return;
-              }
-              servers.add(server);
-              bound.add(
-                  address.isInetSocket()
-                      ? SocketAddress.inetSocketAddress(server.actualPort(), address.host())
-                      : address);
-              bindNext(addresses, port, bound, started);
-            });
+        .onComplete(listening -> {
+          if (listening.failed()) {
+            IOException failure = bindFailure(address, port.scheme(), listening.cause());
+            close().onComplete(ignored -> started.fail(failure));
+            return;
+          }
+          servers.add(server);
+          bound.add(
+              address.isInetSocket()
+                  ? SocketAddress.inetSocketAddress(server.actualPort(), address.host())
+                  : address);
+          bindNext(addresses, port, bound, started);
+        });
   }
 
   private static IOException bindFailure(SocketAddress address, String scheme, Throwable cause) {
@@ -278,15 +277,14 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
    */
   public Future<Void> close() {
     Promise<Void> closed = Promise.promise();
-    loop.runOnContext(
-        ignored -> {
-          List<Future<Void>> closing = new ArrayList<>();
-          for (HttpServer server : servers) {
-            closing.add(server.close());
-          }
-          servers.clear();
-          Future.join(closing).onComplete(done -> closed.complete());
-        });
+    loop.runOnContext(ignored -> {
+      List<Future<Void>> closing = new ArrayList<>();
+      for (HttpServer server : servers) {
+        closing.add(server.close());
+      }
+      servers.clear();
+      Future.join(closing).onComplete(done -> closed.complete());
+    });
     return closed.future();
   }
 }

@@ -55,14 +55,13 @@ final class ReadConsistencyBatcher {
 
   private void startAfterPoll(int pollsLeft) {
     arrivedDuringPoll = false;
-    afterPoll.execute(
-        () -> {
-          if (arrivedDuringPoll && pollsLeft > 1) {
-            startAfterPoll(pollsLeft - 1);
-          } else {
-            start();
-          }
-        });
+    afterPoll.execute(() -> {
+      if (arrivedDuringPoll && pollsLeft > 1) {
+        startAfterPoll(pollsLeft - 1);
+      } else {
+        start();
+      }
+    });
   }
 
   private void start() {

@@ -93,21 +93,17 @@ final class ReceivedAnswers {
         .whole(2 * SentAnswers.MAX_BODY)
         .whenComplete((_, _) -> collecting.release(permits))
         .thenApply(sent -> keep(response, base, sent))
-        .thenApply(
-            body ->
-                passedOn
-                    ? new ResponsePart(body.plain(), null)
-                    : ResponsePart.of(body.encoded(gzip)))
+        .thenApply(body ->
+            passedOn ? new ResponsePart(body.plain(), null) : ResponsePart.of(body.encoded(gzip)))
         .thenApply(part -> with(response, part, passedOn));
   }
 
   private static ForwardedResponse with(
       ForwardedResponse response, ResponsePart body, boolean uncompressed) {
     List<ForwardedRequest.Header> headers = new ArrayList<>(response.headers());
-    headers.removeIf(
-        each ->
-            OWN_HEADERS.contains(each.name())
-                || (uncompressed && each.name().equalsIgnoreCase(ENCODING)));
+    headers.removeIf(each ->
+        OWN_HEADERS.contains(each.name())
+            || (uncompressed && each.name().equalsIgnoreCase(ENCODING)));
     return new ForwardedResponse(response.status(), headers, body, response.about());
   }
 

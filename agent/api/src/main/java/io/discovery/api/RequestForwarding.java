@@ -163,15 +163,14 @@ final class RequestForwarding {
     exchange.response().onClose(() -> answer.cancel(false));
     CompletableFuture<ForwardedResponse> received = new CompletableFuture<>();
     var _ =
-        answer.whenComplete(
-            (forwarded, failure) -> {
-              release(base);
-              if (failure == null) {
-                received.complete(forwarded);
-              } else if (!answer.isCancelled()) {
-                received.completeExceptionally(failure);
-              }
-            });
+        answer.whenComplete((forwarded, failure) -> {
+          release(base);
+          if (failure == null) {
+            received.complete(forwarded);
+          } else if (!answer.isCancelled()) {
+            received.completeExceptionally(failure);
+          }
+        });
     boolean passedOn = exchange.response().encodesWholeBody();
     exchange.after(
         base == null ? received : received.thenCompose(it -> answers.decode(it, base, passedOn)),
@@ -219,30 +218,27 @@ final class RequestForwarding {
         rest == null
             ? response.end(VertxInternals.wrapped(piece.content()))
             : response.write(VertxInternals.wrapped(piece.content()));
-    sent.onComplete(
-        done -> {
-          bytesInFlight -= size;
-          if (done.failed()) {
-            piece.drop();
-          } else if (rest != null) {
-            next(exchange, rest);
-          }
-        });
+    sent.onComplete(done -> {
+      bytesInFlight -= size;
+      if (done.failed()) {
+        piece.drop();
+      } else if (rest != null) {
+        next(exchange, rest);
+      }
+    });
   }
 
   private void next(HttpExchange exchange, ResponsePart.Continuation rest) {
     var _ =
         rest.next()
-            .whenComplete(
-                (piece, failure) ->
-                    exchange.onLoop(
-                        () -> {
-                          if (failure == null) {
-                            send(exchange, piece);
-                          } else {
-                            // The client must notice that the answer is incomplete.
-                            exchange.request().abort();
-                          }
-                        }));
+            .whenComplete((piece, failure) ->
+                exchange.onLoop(() -> {
+                  if (failure == null) {
+                    send(exchange, piece);
+                  } else {
+                    // The client must notice that the answer is incomplete.
+                    exchange.request().abort();
+                  }
+                }));
   }
 }

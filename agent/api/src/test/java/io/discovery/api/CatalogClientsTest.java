@@ -298,17 +298,15 @@ class CatalogClientsTest {
     Map.of(
             "catalog/register", "{\"SkipNodeUpdate\":true,%s}",
             "txn", "[{\"Service\":{\"Verb\":\"set\",%s}}]")
-        .forEach(
-            (route, body) -> {
-              String name = route.substring(0, 3);
-              String service =
-                  "\"Node\":\"ext\",\"Service\":{\"Service\":\"%s\",%s}".formatted(name, members);
-              var answer = api.put("/v1/" + route, body.formatted(service));
-              assertStatus(status, answer);
-              String shown =
-                  (status == 200 ? api.get("/v1/health/service/" + name) : answer).body();
-              assertContains(shown, expected);
-            });
+        .forEach((route, body) -> {
+          String name = route.substring(0, 3);
+          String service =
+              "\"Node\":\"ext\",\"Service\":{\"Service\":\"%s\",%s}".formatted(name, members);
+          var answer = api.put("/v1/" + route, body.formatted(service));
+          assertStatus(status, answer);
+          String shown = (status == 200 ? api.get("/v1/health/service/" + name) : answer).body();
+          assertContains(shown, expected);
+        });
   }
 
   @Test

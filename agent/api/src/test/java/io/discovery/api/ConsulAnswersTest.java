@@ -93,9 +93,8 @@ class ConsulAnswersTest {
     assertFalse(steps.isEmpty());
     Replay replay = new Replay();
     return steps.stream()
-        .map(
-            step ->
-                DynamicTest.dynamicTest(step.method + " " + step.target, () -> replay.step(step)))
+        .map(step ->
+            DynamicTest.dynamicTest(step.method + " " + step.target, () -> replay.step(step)))
         .onClose(replay.api::close);
   }
 

@@ -58,9 +58,8 @@ public final class ThreeServers implements ServerView {
   public CompletionStage<List<Health>> health() {
     return CompletableFuture.completedStage(
         servers().stream()
-            .map(
-                each ->
-                    new Health(each, each.alive(), Duration.ofMillis(20), 7, Duration.ofSeconds(9)))
+            .map(each ->
+                new Health(each, each.alive(), Duration.ofMillis(20), 7, Duration.ofSeconds(9)))
             .toList());
   }
 

@@ -73,11 +73,10 @@ final class OwnWrites {
     choice.writeSent(scheduler.nanos());
     return send(command, token)
         .whenComplete((_, failure) -> choice.writeEnded(scheduler.nanos(), failure != null))
-        .thenCompose(
-            applied -> {
-              long index = follower.cache().toLocalIndex(applied.index());
-              return awaitIndex(index).thenApply(_ -> new Applied(index, applied.result()));
-            });
+        .thenCompose(applied -> {
+          long index = follower.cache().toLocalIndex(applied.index());
+          return awaitIndex(index).thenApply(_ -> new Applied(index, applied.result()));
+        });
   }
 
   /** Removes a node. After that, no further command is accepted. */
@@ -90,13 +89,12 @@ final class OwnWrites {
   private CompletionStage<Applied> send(Command command, String token) {
     Call call =
         new Call(Call.Method.SUBMIT, token, COMMAND_MILLIS, CommandCodec.encode(0, command));
-    return retry.run(
-        _ ->
-            servers
-                .call(call, /* idempotent= */ false, ServerClient.Wait.BRIEFLY)
-                .thenApply(ServerClient.Answer::reply)
-                .handle(LeaderCalls::outcome)
-                .thenCompose(outcome -> outcome));
+    return retry.run(_ ->
+        servers
+            .call(call, /* idempotent= */ false, ServerClient.Wait.BRIEFLY)
+            .thenApply(ServerClient.Answer::reply)
+            .handle(LeaderCalls::outcome)
+            .thenCompose(outcome -> outcome));
   }
 
   void close() {
@@ -109,11 +107,10 @@ final class OwnWrites {
    */
   private CompletableFuture<Boolean> awaitIndex(long index) {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
-    thread.execute(
-        () -> {
-          waiting.add(new Waiting(index, done));
-          check();
-        });
+    thread.execute(() -> {
+      waiting.add(new Waiting(index, done));
+      check();
+    });
     return scheduler.completeOnTimeout(done, false, Duration.ofMillis(AWAIT_MILLIS));
   }
 

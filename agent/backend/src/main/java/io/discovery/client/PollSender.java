@@ -87,21 +87,19 @@ final class PollSender implements TopicFollower.Sender {
                     return CompletableFuture.completedStage(List.<Update>of(new Update.TooLarge()));
                   }
                   return LeaderCalls.done(answer.reply())
-                      .thenCompose(
-                          reply ->
-                              decode(reply, asFollow)
-                                  .whole(ticket -> servers.rest(answer.server(), ticket)));
+                      .thenCompose(reply ->
+                          decode(reply, asFollow)
+                              .whole(ticket -> servers.rest(answer.server(), ticket)));
                 })
-            .whenComplete(
-                (updates, failure) -> {
-                  if (failure == null) {
-                    deliver(poll, updates, result);
-                  } else if (Failures.cause(failure) instanceof ResponsePart.TooLong) {
-                    result.complete(List.of(new Update.TooLarge()));
-                  } else if (result.completeExceptionally(failure)) {
-                    choice.pollFailed(scheduler.nanos(), poll);
-                  }
-                });
+            .whenComplete((updates, failure) -> {
+              if (failure == null) {
+                deliver(poll, updates, result);
+              } else if (Failures.cause(failure) instanceof ResponsePart.TooLong) {
+                result.complete(List.of(new Update.TooLarge()));
+              } else if (result.completeExceptionally(failure)) {
+                choice.pollFailed(scheduler.nanos(), poll);
+              }
+            });
   }
 
   private void deliver(Poll poll, List<Update> updates, CompletableFuture<List<Update>> result) {

@@ -43,10 +43,9 @@ class CurrentServerTest {
   @Test
   void aCancelledCallIsForgotten() {
     current
-        .get(
-            () -> {
-              throw new AssertionError("it is still kept");
-            })
+        .get(() -> {
+          throw new AssertionError("it is still kept");
+        })
         .cancel(false);
     current.set(null);
   }

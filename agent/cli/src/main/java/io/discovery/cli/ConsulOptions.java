@@ -78,18 +78,17 @@ final class ConsulOptions {
 
   /** Adds the options to the command {@code agent}. */
   static void addTo(CommandSpec agent) {
-    KEYS.forEach(
-        (name, key) -> {
-          String doc = AgentSchema.ALL.doc(key.name);
-          agent.addOption(
-              OptionSpec.builder(name)
-                  .type(key.type.type)
-                  .paramLabel("<" + key.type.name().toLowerCase(Locale.ROOT) + ">")
-                  .description(doc)
-                  // It has no effect, which the agent logs, or sets one member of a key.
-                  .hidden(doc.isEmpty())
-                  .build());
-        });
+    KEYS.forEach((name, key) -> {
+      String doc = AgentSchema.ALL.doc(key.name);
+      agent.addOption(
+          OptionSpec.builder(name)
+              .type(key.type.type)
+              .paramLabel("<" + key.type.name().toLowerCase(Locale.ROOT) + ">")
+              .description(doc)
+              // It has no effect, which the agent logs, or sets one member of a key.
+              .hidden(doc.isEmpty())
+              .build());
+    });
   }
 
   /** Returns the given options as the members of a configuration file. */

@@ -71,9 +71,8 @@ class JsonFormatTest extends FakeAgent {
     List<String> without =
         below(Verbs.parser())
             .filter(each -> each.getCommand() instanceof Verb verb && !(verb instanceof VerbGroup))
-            .filter(
-                each ->
-                    each.getMixins().values().stream().noneMatch(FormatOption.class::isInstance))
+            .filter(each ->
+                each.getMixins().values().stream().noneMatch(FormatOption.class::isInstance))
             .map(each -> each.getCommandSpec().qualifiedName().substring("discovery ".length()))
             .sorted()
             .toList();

@@ -91,10 +91,9 @@ public final class Arguments {
         ? text
         : WrittenTime.duration(text)
             .map(Durations::format)
-            .orElseThrow(
-                () ->
-                    new ApiException(
-                        "Invalid %s \"%s\": %s".formatted(option, text, WrittenTime.DURATIONS)));
+            .orElseThrow(() ->
+                new ApiException(
+                    "Invalid %s \"%s\": %s".formatted(option, text, WrittenTime.DURATIONS)));
   }
 
   /** Rewrites one option. */

@@ -46,11 +46,10 @@ final class Invocation {
             System.getenv(SAVED + 1) == null
                 ? Files.readAllBytes(Path.of("/proc/self/environ"))
                 : Base64.getDecoder().decode(saved.toString()));
-    added.forEach(
-        (name, value) -> {
-          variables.removeIf(each -> each.startsWith(name + "="));
-          variables.add(name + "=" + value);
-        });
+    added.forEach((name, value) -> {
+      variables.removeIf(each -> each.startsWith(name + "="));
+      variables.add(name + "=" + value);
+    });
     return variables;
   }
 

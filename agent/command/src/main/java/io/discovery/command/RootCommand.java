@@ -92,15 +92,14 @@ public final class RootCommand extends Verb {
   private static int execute(CommandLine line, PrintWriter out, PrintWriter err, String... args) {
     line.setOut(out);
     line.setErr(err);
-    line.setExecutionExceptionHandler(
-        (failure, _, _) -> {
-          if (!(failure instanceof ApiException)) {
-            throw failure;
-          }
-          err.println(
-              TerminalText.shown(out, String.valueOf(failure.getMessage()).replace("\r\n", "\n")));
-          return FAILED;
-        });
+    line.setExecutionExceptionHandler((failure, _, _) -> {
+      if (!(failure instanceof ApiException)) {
+        throw failure;
+      }
+      err.println(
+          TerminalText.shown(out, String.valueOf(failure.getMessage()).replace("\r\n", "\n")));
+      return FAILED;
+    });
     int status;
     try {
       status = line.execute(Arguments.normalized(line, args));
@@ -116,10 +115,9 @@ public final class RootCommand extends Verb {
 
   private static Duration duration(String text) {
     return WrittenTime.duration(text)
-        .orElseThrow(
-            () ->
-                new TypeConversionException(
-                    "'" + text + "' is not a duration; " + WrittenTime.DURATIONS));
+        .orElseThrow(() ->
+            new TypeConversionException(
+                "'" + text + "' is not a duration; " + WrittenTime.DURATIONS));
   }
 
   /** Reports lost output, so that a truncated backup is not taken for a complete one. */

@@ -47,25 +47,23 @@ final class UnixRequests {
     // With keep-alive: if the agent closed the connection, Vert.x would drop what a slow reader has
     // not taken yet.
     HttpClient client = VERTX.createHttpClient(new HttpClientOptions().setIdleTimeout(stalled));
-    return blocking(
-        () -> {
-          HttpClientRequest request = client.request(options).await();
-          // The response has the same failure. Without a handler, Vert.x would also log it.
-          request.exceptionHandler(_ -> {});
-          Future<Connection.Incoming> response =
-              request
-                  .response()
-                  .map(
-                      head ->
-                          new Connection.Incoming(
-                              head.statusCode(),
-                              head::getHeader,
-                              new Body(client, head.blockingStream().iterator())));
-          for (long sent = 0; body != null && sent < length; sent += PIECE_BYTES) {
-            request.write(Buffer.buffer(body.readNBytes(PIECE_BYTES))).await();
-          }
-          return request.end().transform(_ -> response).await();
-        });
+    return blocking(() -> {
+      HttpClientRequest request = client.request(options).await();
+      // The response has the same failure. Without a handler, Vert.x would also log it.
+      request.exceptionHandler(_ -> {});
+      Future<Connection.Incoming> response =
+          request
+              .response()
+              .map(head ->
+                  new Connection.Incoming(
+                      head.statusCode(),
+                      head::getHeader,
+                      new Body(client, head.blockingStream().iterator())));
+      for (long sent = 0; body != null && sent < length; sent += PIECE_BYTES) {
+        request.write(Buffer.buffer(body.readNBytes(PIECE_BYTES))).await();
+      }
+      return request.end().transform(_ -> response).await();
+    });
   }
 
   /** Vert.x throws the cause of a failure without declaring it, and Netty wraps the JDK's. */

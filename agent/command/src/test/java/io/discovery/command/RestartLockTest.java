@@ -58,10 +58,9 @@ class RestartLockTest extends FakeAgent {
 
   private String servers() {
     return Stream.of("a", "b", "c")
-        .map(
-            id ->
-                "{'ID': '%s', 'Name': 'same', 'Voter': true, 'Healthy': %s}"
-                    .formatted(id, !id.equals(unhealthy)))
+        .map(id ->
+            "{'ID': '%s', 'Name': 'same', 'Voter': true, 'Healthy': %s}"
+                .formatted(id, !id.equals(unhealthy)))
         .collect(Collectors.joining(",", "{'Servers': [", "]}"));
   }
 

@@ -46,16 +46,15 @@ class UnixRequestsTest {
   /** Answers one request and closes the connection; the result is the head of the request. */
   private FutureTask<List<String>> answer(String response) {
     FutureTask<List<String>> head =
-        new FutureTask<>(
-            () -> {
-              try (SocketChannel socket = server.accept()) {
-                BufferedReader in =
-                    new BufferedReader(Channels.newReader(socket, StandardCharsets.UTF_8));
-                List<String> lines = in.lines().takeWhile(line -> !line.isEmpty()).toList();
-                socket.write(StandardCharsets.UTF_8.encode(response));
-                return lines;
-              }
-            });
+        new FutureTask<>(() -> {
+          try (SocketChannel socket = server.accept()) {
+            BufferedReader in =
+                new BufferedReader(Channels.newReader(socket, StandardCharsets.UTF_8));
+            List<String> lines = in.lines().takeWhile(line -> !line.isEmpty()).toList();
+            socket.write(StandardCharsets.UTF_8.encode(response));
+            return lines;
+          }
+        });
     Thread.ofVirtual().start(head);
     return head;
   }

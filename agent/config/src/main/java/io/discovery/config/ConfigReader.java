@@ -300,10 +300,9 @@ public final class ConfigReader {
    */
   private boolean isConfiguration(Value.Obj object) {
     return object.members().keySet().stream()
-        .anyMatch(
-            key ->
-                schema.find(key) != null
-                    && !schema.isFollowed(key)
-                    && !Keys.fold(key).equals("version"));
+        .anyMatch(key ->
+            schema.find(key) != null
+                && !schema.isFollowed(key)
+                && !Keys.fold(key).equals("version"));
   }
 }

@@ -135,13 +135,12 @@ final class ModuleMerger {
                         ModuleDesc.of(each), base ? Set.of(AccessFlag.MANDATED) : Set.of(), null);
                   }
                   used.stream().filter(this::isIncluded).map(ClassDesc::of).forEach(module::uses);
-                  provided.forEach(
-                      (service, providers) -> {
-                        if (isIncluded(service)) {
-                          List<ClassDesc> classes = providers.stream().map(ClassDesc::of).toList();
-                          module.provides(ClassDesc.of(service), classes.toArray(ClassDesc[]::new));
-                        }
-                      });
+                  provided.forEach((service, providers) -> {
+                    if (isIncluded(service)) {
+                      List<ClassDesc> classes = providers.stream().map(ClassDesc::of).toList();
+                      module.provides(ClassDesc.of(service), classes.toArray(ClassDesc[]::new));
+                    }
+                  });
                 }));
   }
 

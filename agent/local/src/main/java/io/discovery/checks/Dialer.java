@@ -103,11 +103,10 @@ final class Dialer {
         failed,
         (address, timeout) ->
             open(http, new RequestOptions(options).setConnectTimeout(timeout), address)
-                .onSuccess(
-                    request -> {
-                      probe.closeAtEnd(request);
-                      connected.handle(request);
-                    }));
+                .onSuccess(request -> {
+                  probe.closeAtEnd(request);
+                  connected.handle(request);
+                }));
   }
 
   /** The client reads only the text of a server's address, and as the host of a URL. */
@@ -153,12 +152,10 @@ final class Dialer {
     lookup
         .resolve(probe.context(), to.host())
         .onFailure(e -> fail.accept(DialFailure.resolving(to.host(), e)))
-        .onSuccess(
-            all -> {
-              probe.onTimeout(() -> failed.apply(DialFailure.timeout(all.getFirst(), to.port())));
-              attempt(
-                  probe, new ConnectAttempts<>(all, to.port(), probe.remaining()), connect, fail);
-            });
+        .onSuccess(all -> {
+          probe.onTimeout(() -> failed.apply(DialFailure.timeout(all.getFirst(), to.port())));
+          attempt(probe, new ConnectAttempts<>(all, to.port(), probe.remaining()), connect, fail);
+        });
   }
 
   private static void attempt(
@@ -174,15 +171,14 @@ final class Dialer {
       // Vert.x refuses the address, or its client was closed during the previous attempt.
       connected = Future.failedFuture(e);
     }
-    connected.onFailure(
-        e -> {
-          String why = attempts.failed(DialFailure.connecting(to.getAddress(), to.getPort(), e));
-          if (why != null) {
-            fail.accept(why);
-          } else if (!probe.over()) {
-            attempt(probe, attempts, connect, fail);
-          }
-        });
+    connected.onFailure(e -> {
+      String why = attempts.failed(DialFailure.connecting(to.getAddress(), to.getPort(), e));
+      if (why != null) {
+        fail.accept(why);
+      } else if (!probe.over()) {
+        attempt(probe, attempts, connect, fail);
+      }
+    });
   }
 
   private synchronized NetClient netClient() {

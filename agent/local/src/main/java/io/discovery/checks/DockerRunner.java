@@ -61,23 +61,20 @@ final class DockerRunner {
   void run(CheckKind.Docker docker, int maxOutput, NetworkProbe<CheckResult> probe) {
     OutputTail tail = new OutputTail(maxOutput);
     String container = docker.container();
-    probe.onTimeout(
-        () -> {
-          String output = tail.text();
-          String why = "Timed out waiting for a result from container " + container;
-          return redacted(
-              CheckResult.critical(output.isEmpty() ? why : why + "\n\n" + output), docker);
-        });
+    probe.onTimeout(() -> {
+      String output = tail.text();
+      String why = "Timed out waiting for a result from container " + container;
+      return redacted(CheckResult.critical(output.isEmpty() ? why : why + "\n\n" + output), docker);
+    });
     JsonObject exec =
         JsonObject.of("AttachStdout", true, "AttachStderr", true, "Cmd", docker.command().reveal());
     JsonObject start = JsonObject.of("Detach", false);
     send(probe, "/containers/" + container + "/exec", exec, _ -> {})
         .compose(DockerRunner::id)
-        .compose(
-            id ->
-                // This response is the output of the program, and ends with it.
-                send(probe, "/exec/" + id + "/start", start, new Frames(tail)::add)
-                    .compose(_ -> send(probe, "/exec/" + id + "/json", null, _ -> {})))
+        .compose(id ->
+            // This response is the output of the program, and ends with it.
+            send(probe, "/exec/" + id + "/start", start, new Frames(tail)::add)
+                .compose(_ -> send(probe, "/exec/" + id + "/json", null, _ -> {})))
         .compose(DockerRunner::exitCode)
         .map(code -> ScriptRunner.evaluate(new ProcessResult.Exited(code, tail.text())))
         .otherwise(e -> CheckResult.critical("docker " + container + ": " + reason(e)))
@@ -192,24 +189,22 @@ final class DockerRunner {
     return dialer
         .client(Dialer.Http.DOCKER)
         .request(options)
-        .compose(
-            request -> {
-              probe.closeAtEnd(request);
-              return body == null ? request.send() : request.send(body.toBuffer());
-            })
+        .compose(request -> {
+          probe.closeAtEnd(request);
+          return body == null ? request.send() : request.send(body.toBuffer());
+        })
         .compose(response -> read(response, output));
   }
 
   private static Future<EngineResponse> read(HttpClientResponse response, Consumer<Buffer> output) {
     Promise<EngineResponse> whole = Promise.promise();
     Buffer body = Buffer.buffer();
-    response.handler(
-        part -> {
-          output.accept(part);
-          if (body.length() + part.length() <= MAX_RESPONSE_BYTES) {
-            body.appendBuffer(part);
-          }
-        });
+    response.handler(part -> {
+      output.accept(part);
+      if (body.length() + part.length() <= MAX_RESPONSE_BYTES) {
+        body.appendBuffer(part);
+      }
+    });
     response.exceptionHandler(whole::tryFail);
     response.endHandler(_ -> whole.tryComplete(new EngineResponse(response.statusCode(), body)));
     return whole.future();

@@ -73,20 +73,18 @@ final class GrpcRunner {
       NetworkProbe<CheckResult> probe) {
     Buffer body = Buffer.buffer();
     response.exceptionHandler(e -> probe.end(failed(what, e.getMessage())));
-    response.handler(
-        part -> {
-          body.appendBuffer(part);
-          if (body.length() > MAX_RESPONSE_BYTES) {
-            probe.end(failed(what, "the response is too long"));
-          }
-        });
-    response.endHandler(
-        _ -> {
-          CheckResult result = evaluate(what, response, body);
-          probe.end(
-              Certificates.checkExpiry(
-                  grpc.tls(), response.request().connection().sslSession(), result));
-        });
+    response.handler(part -> {
+      body.appendBuffer(part);
+      if (body.length() > MAX_RESPONSE_BYTES) {
+        probe.end(failed(what, "the response is too long"));
+      }
+    });
+    response.endHandler(_ -> {
+      CheckResult result = evaluate(what, response, body);
+      probe.end(
+          Certificates.checkExpiry(
+              grpc.tls(), response.request().connection().sslSession(), result));
+    });
   }
 
   private static CheckResult evaluate(String what, HttpClientResponse response, Buffer body) {

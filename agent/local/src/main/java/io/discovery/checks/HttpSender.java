@@ -159,12 +159,11 @@ final class HttpSender {
         body.isEmpty() ? request.send() : request.send(Buffer.buffer(body.reveal()));
     answer
         .onSuccess(this::receive)
-        .onFailure(
-            e -> {
-              String why = "the connection ended without a valid HTTP answer";
-              Secret detail = Secret.of(String.valueOf(e.getMessage()));
-              probe.end(new HttpResult.Failed(method, url, why, detail));
-            });
+        .onFailure(e -> {
+          String why = "the connection ended without a valid HTTP answer";
+          Secret detail = Secret.of(String.valueOf(e.getMessage()));
+          probe.end(new HttpResult.Failed(method, url, why, detail));
+        });
   }
 
   private void noteAddress(HttpConnection connection) {
@@ -202,13 +201,12 @@ final class HttpSender {
     probe.onTimeout(() -> answered(response, content, false));
     response.exceptionHandler(_ -> probe.end(answered(response, content, false)));
     response.endHandler(_ -> probe.end(answered(response, content, true)));
-    response.handler(
-        part -> {
-          content.appendBuffer(part);
-          if (content.length() >= first.maxBodyBytes()) {
-            probe.end(answered(response, content, false));
-          }
-        });
+    response.handler(part -> {
+      content.appendBuffer(part);
+      if (content.length() >= first.maxBodyBytes()) {
+        probe.end(answered(response, content, false));
+      }
+    });
   }
 
   private HttpResult answered(HttpClientResponse response, Buffer content, boolean isWhole) {

@@ -61,10 +61,9 @@ final class NetworkProbe<R> implements CheckRun {
 
   /** The same for the connection of a request. */
   void closeAtEnd(HttpClientRequest request) {
-    releaseAtEnd(
-        () -> {
-          var _ = request.connection().close();
-        });
+    releaseAtEnd(() -> {
+      var _ = request.connection().close();
+    });
   }
 
   void end(R result) {

@@ -52,12 +52,11 @@ final class PuppetRunner {
     String directory = puppet.stateDirectory();
     try {
       Path where = directory.isEmpty() ? defaultDirectory : Path.of(directory);
-      probe.onTimeout(
-          () ->
-              CheckResult.critical(
-                  "timed out reading the result of the last Puppet run from "
-                      + where
-                      + "; check the file system of that directory"));
+      probe.onTimeout(() ->
+          CheckResult.critical(
+              "timed out reading the result of the last Puppet run from "
+                  + where
+                  + "; check the file system of that directory"));
       thread.execute(() -> read(where, puppet.maxAge(), probe));
     } catch (RejectedExecutionException | InvalidPathException e) {
       probe.end(CheckResult.critical("the check was not run: " + e.getMessage()));

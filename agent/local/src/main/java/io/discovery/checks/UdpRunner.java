@@ -116,12 +116,11 @@ final class UdpRunner {
       var _ =
           channel
               .writeAndFlush(Unpooled.wrappedBuffer(text))
-              .addListener(
-                  sent -> {
-                    if (!sent.isSuccess()) {
-                      refused(channel, sent.cause());
-                    }
-                  });
+              .addListener(sent -> {
+                if (!sent.isSuccess()) {
+                  refused(channel, sent.cause());
+                }
+              });
     }
 
     void responded() {

@@ -277,15 +277,14 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
    */
   private CompletionStage<@Nullable Void> call(LongFunction<Input> input) {
     CompletableFuture<@Nullable Void> result = new CompletableFuture<>();
-    onLoop(
-        () -> {
-          try {
-            process(input, result);
-          } catch (RuntimeException e) {
-            result.completeExceptionally(e);
-            throw e;
-          }
-        });
+    onLoop(() -> {
+      try {
+        process(input, result);
+      } catch (RuntimeException e) {
+        result.completeExceptionally(e);
+        throw e;
+      }
+    });
     return result;
   }
 
@@ -303,14 +302,13 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
       return;
     }
     var _ =
-        stored.whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                var _ = shown.thenAccept(_ -> result.complete(null));
-              } else {
-                result.completeExceptionally(failure);
-              }
-            });
+        stored.whenComplete((_, failure) -> {
+          if (failure == null) {
+            var _ = shown.thenAccept(_ -> result.complete(null));
+          } else {
+            result.completeExceptionally(failure);
+          }
+        });
   }
 
   private void submitInput(Input input) {
@@ -318,12 +316,11 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   }
 
   private void onLoop(Runnable task) {
-    context.runOnContext(
-        _ -> {
-          if (!stopped) {
-            task.run();
-          }
-        });
+    context.runOnContext(_ -> {
+      if (!stopped) {
+        task.run();
+      }
+    });
   }
 
   private void step(Input input) {
@@ -336,12 +333,11 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     var _ = output.checkpoint().map(next -> store.keep(next, /* last= */ false));
     return store
         .apply(output.store())
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                LOG.log(Level.WARNING, failure.getMessage());
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            LOG.log(Level.WARNING, failure.getMessage());
+          }
+        });
   }
 
   private void execute(Output output) {
@@ -396,13 +392,11 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     counters.submitted();
     writer
         .apply(submission.command())
-        .whenComplete(
-            (applied, e) ->
-                onLoop(
-                    () -> {
-                      Snapshot _ = readEntry();
-                      step(new Input.Settled(submission.number(), counters.settled(applied, e)));
-                    }));
+        .whenComplete((applied, e) ->
+            onLoop(() -> {
+              Snapshot _ = readEntry();
+              step(new Input.Settled(submission.number(), counters.settled(applied, e)));
+            }));
   }
 
   private Snapshot readEntry() {
@@ -432,10 +426,9 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
         vertx.setTimer(
             millis,
             _ ->
-                onLoop(
-                    () -> {
-                      timerAt = Long.MAX_VALUE;
-                      step(new Input.TimePassed());
-                    }));
+                onLoop(() -> {
+                  timerAt = Long.MAX_VALUE;
+                  step(new Input.TimePassed());
+                }));
   }
 }

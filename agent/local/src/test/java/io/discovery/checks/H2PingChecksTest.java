@@ -86,10 +86,9 @@ class H2PingChecksTest {
                       .setSsl(true)
                       .setUseAlpn(false)
                       .setKeyCertOptions(certificate))
-              .requestHandler(
-                  request -> {
-                    var _ = request.response().end();
-                  })
+              .requestHandler(request -> {
+                var _ = request.response().end();
+              })
               .listen(0, "127.0.0.1")
               .await()
               .actualPort();

@@ -206,15 +206,14 @@ class HttpChecksAndCurlTest {
 
   private List<String> answers(List<String> urls, Client client) {
     return urls.stream()
-        .map(
-            url -> {
-              String here = url.formatted(server.getLocalPort());
-              try {
-                return here + " " + client.get(here);
-              } catch (Exception e) {
-                throw new UncheckedIOException(new IOException(here, e));
-              }
-            })
+        .map(url -> {
+          String here = url.formatted(server.getLocalPort());
+          try {
+            return here + " " + client.get(here);
+          } catch (Exception e) {
+            throw new UncheckedIOException(new IOException(here, e));
+          }
+        })
         .toList();
   }
 

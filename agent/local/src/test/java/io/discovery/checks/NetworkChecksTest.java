@@ -62,12 +62,11 @@ class NetworkChecksTest {
       case "/quote" ->
           request
               .body()
-              .onSuccess(
-                  body ->
-                      request
-                          .response()
-                          .setStatusMessage(request.getHeader("X-Key"))
-                          .end(request.uri() + " " + request.headers() + body));
+              .onSuccess(body ->
+                  request
+                      .response()
+                      .setStatusMessage(request.getHeader("X-Key"))
+                      .end(request.uri() + " " + request.headers() + body));
       case "/silent" -> request.pause();
       case "/endless" -> {
         request.response().setChunked(true);

@@ -24,18 +24,17 @@ class UdpChecksTest {
   /** Sends every datagram back until the socket is closed. */
   private static Thread echo(DatagramSocket socket) {
     return Thread.ofVirtual()
-        .start(
-            () -> {
-              DatagramPacket packet = new DatagramPacket(new byte[100], 100);
-              try {
-                while (true) {
-                  socket.receive(packet);
-                  socket.send(packet);
-                }
-              } catch (IOException e) {
-                // The socket was closed at the end of the test.
-              }
-            });
+        .start(() -> {
+          DatagramPacket packet = new DatagramPacket(new byte[100], 100);
+          try {
+            while (true) {
+              socket.receive(packet);
+              socket.send(packet);
+            }
+          } catch (IOException e) {
+            // The socket was closed at the end of the test.
+          }
+        });
   }
 
   @Test

@@ -93,13 +93,12 @@ public final class DatacenterConnection {
                 Math.max(1, call.timeoutMillis()),
                 _ -> answer.completeExceptionally(new CallFailure(true, "the request timed out")));
     var _ =
-        answer.whenComplete(
-            (_, failure) -> {
-              loop.owner().cancelTimer(timer);
-              if (failure != null) {
-                loop.runOnContext(_ -> withdraw(id));
-              }
-            });
+        answer.whenComplete((_, failure) -> {
+          loop.owner().cancelTimer(timer);
+          if (failure != null) {
+            loop.runOnContext(_ -> withdraw(id));
+          }
+        });
   }
 
   private void withdraw(long id) {
@@ -159,16 +158,14 @@ public final class DatacenterConnection {
     answering.put(id, answer);
     answeringBytes += bytes;
     var _ =
-        answer.whenComplete(
-            (reply, _) ->
-                loop.runOnContext(
-                    _ -> {
-                      answering.remove(id);
-                      answeringBytes -= bytes;
-                      if (reply != null) {
-                        answer(id, reply);
-                      }
-                    }));
+        answer.whenComplete((reply, _) ->
+            loop.runOnContext(_ -> {
+              answering.remove(id);
+              answeringBytes -= bytes;
+              if (reply != null) {
+                answer(id, reply);
+              }
+            }));
   }
 
   private void answer(long id, Reply reply) {

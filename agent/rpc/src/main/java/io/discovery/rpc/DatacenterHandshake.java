@@ -73,13 +73,12 @@ final class DatacenterHandshake {
   }
 
   private void start() {
-    socket.handler(
-        bytes -> {
-          if (connection != null) {
-            connection.received();
-          }
-          reader.handle(bytes);
-        });
+    socket.handler(bytes -> {
+      if (connection != null) {
+        connection.received();
+      }
+      reader.handle(bytes);
+    });
     socket.closeHandler(_ -> fail("the connection was closed"));
     socket.exceptionHandler(e -> fail(String.valueOf(e.getMessage())));
     long timer =

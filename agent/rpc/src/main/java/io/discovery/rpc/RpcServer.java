@@ -112,11 +112,10 @@ public final class RpcServer implements MetricValues.Source {
 
   private void closed(AcceptedConnection connection) {
     if (!NettyChannels.eventLoop(loop).isShuttingDown()) {
-      loop.runOnContext(
-          _ -> {
-            registry.closed(connection);
-            connection.closed();
-          });
+      loop.runOnContext(_ -> {
+        registry.closed(connection);
+        connection.closed();
+      });
     }
   }
 
@@ -136,15 +135,14 @@ public final class RpcServer implements MetricValues.Source {
    */
   public CompletableFuture<Reply> call(String node, Call call) {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
-    loop.runOnContext(
-        _ -> {
-          AcceptedConnection agent = registry.agent(node);
-          if (agent == null) {
-            answer.completeExceptionally(new CallFailure(false, "it is not connected"));
-          } else {
-            agent.call(call, answer);
-          }
-        });
+    loop.runOnContext(_ -> {
+      AcceptedConnection agent = registry.agent(node);
+      if (agent == null) {
+        answer.completeExceptionally(new CallFailure(false, "it is not connected"));
+      } else {
+        agent.call(call, answer);
+      }
+    });
     return answer.orTimeout(call.timeoutMillis(), TimeUnit.MILLISECONDS);
   }
 
@@ -159,10 +157,9 @@ public final class RpcServer implements MetricValues.Source {
    */
   public CompletableFuture<@Nullable Void> drain() {
     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-    loop.runOnContext(
-        _ -> {
-          var _ = registry.drain().thenRun(() -> done.complete(null));
-        });
+    loop.runOnContext(_ -> {
+      var _ = registry.drain().thenRun(() -> done.complete(null));
+    });
     return done.completeOnTimeout(null, 2 * DRAIN_MILLIS, TimeUnit.MILLISECONDS);
   }
 

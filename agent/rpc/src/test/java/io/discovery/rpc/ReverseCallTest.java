@@ -32,9 +32,8 @@ class ReverseCallTest extends PortFixture {
   @Test
   void aConnectedAgentCanBeCalledByItsNodeName() throws Exception {
     assertEquals("it is not connected", failure(server.call("web1", IDENTIFY)).getMessage());
-    connections.answerBy(
-        call ->
-            CompletableFuture.completedStage(Reply.of(Reply.Status.DONE, "for " + call.method())));
+    connections.answerBy(call ->
+        CompletableFuture.completedStage(Reply.of(Reply.Status.DONE, "for " + call.method())));
     Object _ = Await.result(connections.call("127.0.0.1:" + port, IDENTIFY));
     assertEquals("for FORWARD_HTTP", Await.result(server.call("web1", IDENTIFY)).text());
     assertEquals("it is not connected", failure(server.call("web2", IDENTIFY)).getMessage());
@@ -43,11 +42,10 @@ class ReverseCallTest extends PortFixture {
   @Test
   void aCallFailsWhenTheAgentDisconnects() throws Exception {
     CompletableFuture<Call> asked = new CompletableFuture<>();
-    connections.answerBy(
-        call -> {
-          asked.complete(call);
-          return new CompletableFuture<>();
-        });
+    connections.answerBy(call -> {
+      asked.complete(call);
+      return new CompletableFuture<>();
+    });
     Object _ = Await.result(connections.call("127.0.0.1:" + port, IDENTIFY));
     CompletionStage<Reply> answer = server.call("web1", IDENTIFY);
     Object _ = Await.result(asked);

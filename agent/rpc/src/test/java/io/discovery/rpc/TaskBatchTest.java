@@ -14,11 +14,10 @@ import org.junit.jupiter.api.Timeout;
 class TaskBatchTest {
   private final List<String> events = new ArrayList<>();
   private final TaskBatch batch =
-      new TaskBatch(
-          all -> {
-            events.add("wake-up");
-            all.run();
-          });
+      new TaskBatch(all -> {
+        events.add("wake-up");
+        all.run();
+      });
 
   @Test
   void anEventLoopWakesTheTargetOnceForAllTasksOfATurn() {
@@ -26,13 +25,12 @@ class TaskBatchTest {
     try {
       Context loop = vertx.getOrCreateContext();
       CompletableFuture<List<String>> seen = new CompletableFuture<>();
-      loop.runOnContext(
-          _ -> {
-            batch.add(() -> events.add("first"));
-            batch.add(() -> events.add("second"));
-            events.add("end of the turn");
-            loop.runOnContext(_ -> seen.complete(events));
-          });
+      loop.runOnContext(_ -> {
+        batch.add(() -> events.add("first"));
+        batch.add(() -> events.add("second"));
+        events.add("end of the turn");
+        loop.runOnContext(_ -> seen.complete(events));
+      });
       assertEquals(List.of("end of the turn", "wake-up", "first", "second"), seen.join());
     } finally {
       vertx.close().await();

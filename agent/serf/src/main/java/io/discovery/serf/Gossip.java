@@ -227,18 +227,17 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
    * name.
    */
   public CompletionStage<SortedMap<String, Coordinate>> coordinates() {
-    return onCore(
-        core -> {
-          SortedMap<String, Coordinate> found = new TreeMap<>();
-          for (Member each : members()) {
-            Coordinate one = core.coordinate(each.name());
-            if (one != null) {
-              found.put(each.name(), one);
-            }
-          }
-          found.put(settings.node(), core.coordinate());
-          return found;
-        });
+    return onCore(core -> {
+      SortedMap<String, Coordinate> found = new TreeMap<>();
+      for (Member each : members()) {
+        Coordinate one = core.coordinate(each.name());
+        if (one != null) {
+          found.put(each.name(), one);
+        }
+      }
+      found.put(settings.node(), core.coordinate());
+      return found;
+    });
   }
 
   /** Tests whether UDP and TCP reach a member. Takes up to two seconds, and changes no status. */
@@ -337,26 +336,24 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
       return keys(use, relayFactor);
     }
     return keys(new KeyRequest.List(), relayFactor)
-        .thenCompose(
-            report -> {
-              List<String> without = new ArrayList<>(report.unresponsive());
-              report
-                  .held()
-                  .forEach(
-                      (name, held) -> {
-                        if (!held.contains(key.base64())) {
-                          without.add(name);
-                        }
-                      });
-              return without.isEmpty()
-                  ? keys(use, relayFactor)
-                  : failed(
-                      "the primary gossip key was not changed, because these members do not have"
-                          + " this key, or did not answer: "
-                          + String.join(", ", without)
-                          + "; install the key on them first, or use -force, which disconnects"
-                          + " members that lack it");
-            });
+        .thenCompose(report -> {
+          List<String> without = new ArrayList<>(report.unresponsive());
+          report
+              .held()
+              .forEach((name, held) -> {
+                if (!held.contains(key.base64())) {
+                  without.add(name);
+                }
+              });
+          return without.isEmpty()
+              ? keys(use, relayFactor)
+              : failed(
+                  "the primary gossip key was not changed, because these members do not have"
+                      + " this key, or did not answer: "
+                      + String.join(", ", without)
+                      + "; install the key on them first, or use -force, which disconnects"
+                      + " members that lack it");
+        });
   }
 
   /**

@@ -146,11 +146,10 @@ public final class GossipEncryption {
   private void rejoin(GossipThread running) {
     List<Endpoint> servers =
         events.members().stream()
-            .filter(
-                each ->
-                    Tags.isServer(each)
-                        && each.status() != Member.Status.LEFT
-                        && !each.name().equals(settings.node()))
+            .filter(each ->
+                Tags.isServer(each)
+                    && each.status() != Member.Status.LEFT
+                    && !each.name().equals(settings.node()))
             .map(Member::endpoint)
             .limit(REJOINS)
             .toList();

@@ -217,9 +217,8 @@ final class GossipStore {
   /** Stores the known addresses, one in each line. */
   void store(Map<InetAddress, Long> addresses) throws IOException {
     StringBuilder text = new StringBuilder();
-    addresses.forEach(
-        (address, expiry) ->
-            text.append(address.getHostAddress()).append(' ').append(expiry).append('\n'));
+    addresses.forEach((address, expiry) ->
+        text.append(address.getHostAddress()).append(' ').append(expiry).append('\n'));
     write(ADDRESSES, text.toString());
   }
 

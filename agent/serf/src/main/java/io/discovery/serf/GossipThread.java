@@ -131,25 +131,23 @@ final class GossipThread implements AutoCloseable {
   /** Replaces the keys if they differ. */
   void use(Keyring keyring) {
     boolean _ =
-        submit(
-            () -> {
-              if (!keyring.equals(codec.keyring())) {
-                codec.use(keyring);
-                step(new Input.Rekey(keyring));
-                LOG.log(
-                    System.Logger.Level.INFO,
-                    "gossip keys reloaded from the keyring file: number=" + keyring.keys().size());
-              }
-            });
+        submit(() -> {
+          if (!keyring.equals(codec.keyring())) {
+            codec.use(keyring);
+            step(new Input.Rekey(keyring));
+            LOG.log(
+                System.Logger.Level.INFO,
+                "gossip keys reloaded from the keyring file: number=" + keyring.keys().size());
+          }
+        });
   }
 
   /** Replaces the keys by those of the servers. Returns false if too many tasks wait. */
   boolean use(GossipKeys keys) {
-    return submit(
-        () -> {
-          codec.use(keys);
-          step(new Input.Rekey(codec.keyring()));
-        });
+    return submit(() -> {
+      codec.use(keys);
+      step(new Input.Rekey(codec.keyring()));
+    });
   }
 
   /**

@@ -136,13 +136,12 @@ final class JoinAddresses {
   private void removeForeign(List<Endpoint> others, List<String> errors) {
     Map<Endpoint, CompletionStage<Boolean>> asked = new LinkedHashMap<>();
     others.forEach(each -> asked.put(each, access.foreign().apply(each.address())));
-    asked.forEach(
-        (each, foreign) -> {
-          if (foreign.toCompletableFuture().join()) {
-            others.remove(each);
-            errors.add(each + " is a server of another cluster; remove it from retry_join");
-          }
-        });
+    asked.forEach((each, foreign) -> {
+      if (foreign.toCompletableFuture().join()) {
+        others.remove(each);
+        errors.add(each + " is a server of another cluster; remove it from retry_join");
+      }
+    });
   }
 
   private List<Endpoint> find(String address) throws IOException {

@@ -64,13 +64,10 @@ public record UserEvent(
       return ofNode.matcher(agent).find()
           && (service.isEmpty()
               || services.stream()
-                  .anyMatch(
-                      each ->
-                          (ofService.matcher(each.name()).find()
-                                  || ofService.matcher(each.id()).find())
-                              && (tag.isEmpty()
-                                  || each.tags().stream()
-                                      .anyMatch(one -> ofTag.matcher(one).find()))));
+                  .anyMatch(each ->
+                      (ofService.matcher(each.name()).find() || ofService.matcher(each.id()).find())
+                          && (tag.isEmpty()
+                              || each.tags().stream().anyMatch(one -> ofTag.matcher(one).find()))));
     } catch (PatternSyntaxException | StackOverflowError e) {
       // The error occurs if a repeated part can match the empty string, because the matcher
       // recurses for each repetition.

@@ -129,15 +129,14 @@ final class BootstrapLoop {
   CompletionStage<PeerStatus> answer(PeerStatus peerStatus) {
     CompletableFuture<PeerStatus> reply = new CompletableFuture<>();
     boolean taken =
-        post(
-            () -> {
-              PeerStatus status = step(new Input.Queried(peerStatus));
-              if (status == null) {
-                reply.cancel(false);
-              } else {
-                reply.complete(status);
-              }
-            });
+        post(() -> {
+          PeerStatus status = step(new Input.Queried(peerStatus));
+          if (status == null) {
+            reply.cancel(false);
+          } else {
+            reply.complete(status);
+          }
+        });
     if (!taken) {
       reply.cancel(false);
     }
@@ -150,18 +149,16 @@ final class BootstrapLoop {
     if (!post(() -> own.complete(bootstrap.ownStatus().encode()))) {
       return CompletableFuture.failedStage(new RejectedExecutionException("the server is busy"));
     }
-    return own.thenCompose(
-            body ->
-                call(
-                    address,
-                    new Call(Call.Method.BOOTSTRAP_STATUS, "", CALL_MILLIS, body),
-                    STATUS_ATTEMPTS))
+    return own.thenCompose(body ->
+            call(
+                address,
+                new Call(Call.Method.BOOTSTRAP_STATUS, "", CALL_MILLIS, body),
+                STATUS_ATTEMPTS))
         .orTimeout(CALL_MILLIS, TimeUnit.MILLISECONDS)
-        .thenApply(
-            reply ->
-                reply.isDone()
-                    ? Optional.of(PeerStatus.decode(reply.body()))
-                    : Optional.<PeerStatus>empty())
+        .thenApply(reply ->
+            reply.isDone()
+                ? Optional.of(PeerStatus.decode(reply.body()))
+                : Optional.<PeerStatus>empty())
         .exceptionally(_ -> Optional.empty());
   }
 
@@ -169,11 +166,10 @@ final class BootstrapLoop {
     CompletionStage<Reply> reply = connections.call(address, call);
     return attempts == 1
         ? reply
-        : reply.exceptionallyCompose(
-            _ ->
-                Scheduler.SYSTEM
-                    .delay(Duration.ofMillis(STATUS_PAUSE_MILLIS))
-                    .thenCompose(_ -> call(address, call, attempts - 1)));
+        : reply.exceptionallyCompose(_ ->
+            Scheduler.SYSTEM
+                .delay(Duration.ofMillis(STATUS_PAUSE_MILLIS))
+                .thenCompose(_ -> call(address, call, attempts - 1)));
   }
 
   /** Records that a cluster has accepted this server. */

@@ -152,25 +152,22 @@ public final class ConnectedAgents implements RequestForwarder {
     CompletableFuture<ForwardedResponse> first = new CompletableFuture<>();
     CompletableFuture<?>[] checked =
         responses.stream()
-            .map(
-                each ->
-                    each.thenAccept(
-                        response -> {
-                          if (!response.about().isEmpty()) {
-                            first.complete(response);
-                          }
-                        }))
+            .map(each ->
+                each.thenAccept(response -> {
+                  if (!response.about().isEmpty()) {
+                    first.complete(response);
+                  }
+                }))
             .toArray(CompletableFuture<?>[]::new);
     var _ =
         CompletableFuture.allOf(checked)
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    first.complete(ABSENT);
-                  } else {
-                    first.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                first.complete(ABSENT);
+              } else {
+                first.completeExceptionally(failure);
+              }
+            });
     return first;
   }
 }

@@ -67,15 +67,13 @@ final class JoinRequest {
           connections
               .call(joinable.address(), request())
               .handle(this::accepted)
-              .thenAccept(
-                  wasAccepted -> {
-                    if (wasAccepted) {
-                      LOG.log(
-                          System.Logger.Level.INFO, "accepted by cluster=" + joinable.cluster());
-                      onAccepted.accept(joinable.cluster());
-                    }
-                    scheduler.after(PAUSE, () -> inProgress.set(false));
-                  });
+              .thenAccept(wasAccepted -> {
+                if (wasAccepted) {
+                  LOG.log(System.Logger.Level.INFO, "accepted by cluster=" + joinable.cluster());
+                  onAccepted.accept(joinable.cluster());
+                }
+                scheduler.after(PAUSE, () -> inProgress.set(false));
+              });
     }
   }
 

@@ -112,11 +112,10 @@ final class LeaderOperations {
     }
     return bootstrap
         .statusAt(known.address())
-        .thenCompose(
-            there ->
-                there.filter(each -> isOriginal(each, known, server)).isPresent()
-                    ? refuseCopy(known, server)
-                    : record(server, known));
+        .thenCompose(there ->
+            there.filter(each -> isOriginal(each, known, server)).isPresent()
+                ? refuseCopy(known, server)
+                : record(server, known));
   }
 
   /** A server that listens on all interfaces may itself answer at its previous address. */

@@ -117,11 +117,10 @@ public final class LeaderProxy implements LeaderConnection {
       return opened.called(call);
     }
     return call(leader, call)
-        .exceptionally(
-            f ->
-                CallFailure.isUnsent(f)
-                    ? Reply.NO_LEADER
-                    : Reply.of(Reply.Status.UNKNOWN, String.valueOf(f.getMessage())));
+        .exceptionally(f ->
+            CallFailure.isUnsent(f)
+                ? Reply.NO_LEADER
+                : Reply.of(Reply.Status.UNKNOWN, String.valueOf(f.getMessage())));
   }
 
   private CompletionStage<Reply> operate(Operation.Builder operation) {
@@ -135,11 +134,10 @@ public final class LeaderProxy implements LeaderConnection {
   /** Raft accepts one change of members at a time, and none around an election. */
   private CompletionStage<Reply> retryWhileBusy(Call call, long end) {
     return call(call)
-        .thenCompose(
-            reply ->
-                reply.isForAnotherServer() && scheduler.nanos() - end < 0
-                    ? scheduler.delay(BUSY_PAUSE).thenCompose(_ -> retryWhileBusy(call, end))
-                    : reply.now());
+        .thenCompose(reply ->
+            reply.isForAnotherServer() && scheduler.nanos() - end < 0
+                ? scheduler.delay(BUSY_PAUSE).thenCompose(_ -> retryWhileBusy(call, end))
+                : reply.now());
   }
 
   /** Removes a server from the cluster; fails with {@link CommandFailure}. */

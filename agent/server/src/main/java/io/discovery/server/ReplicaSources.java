@@ -163,11 +163,10 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
       }
     }
     return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
-        .thenRun(
-            () -> {
-              asked.values().removeIf(current -> !current.resultNow());
-              choice.relays().relayFound(scheduler.nanos(), List.copyOf(asked.keySet()));
-            });
+        .thenRun(() -> {
+          asked.values().removeIf(current -> !current.resultNow());
+          choice.relays().relayFound(scheduler.nanos(), List.copyOf(asked.keySet()));
+        });
   }
 
   private CompletableFuture<Boolean> isCurrent(String server) {
@@ -287,10 +286,9 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
     return server
         .apply(new Call(Call.Method.POLL_LOCAL, "", CALL_MILLIS, PollCodec.encode("", poll)))
         .thenCompose(LeaderCalls::done)
-        .thenCompose(
-            reply ->
-                PollCodec.decodeAnswer(reply.body())
-                    .whole(ticket -> new RemoteResponse(server, CALL_MILLIS, ticket)));
+        .thenCompose(reply ->
+            PollCodec.decodeAnswer(reply.body())
+                .whole(ticket -> new RemoteResponse(server, CALL_MILLIS, ticket)));
   }
 
   /** All waiting queries share one request. */

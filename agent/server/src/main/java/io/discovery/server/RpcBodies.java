@@ -33,14 +33,13 @@ final class RpcBodies {
 
   static List<MemberHealth> healths(byte[] body) {
     return Wire.parse("health report", HealthReport::parseFrom, body).getMembersList().stream()
-        .map(
-            each ->
-                new MemberHealth(
-                    id(each.getServer()),
-                    each.getHealthy(),
-                    each.hasSilentMillis() ? each.getSilentMillis() : -1,
-                    each.getLastIndex(),
-                    each.getSinceMillis()))
+        .map(each ->
+            new MemberHealth(
+                id(each.getServer()),
+                each.getHealthy(),
+                each.hasSilentMillis() ? each.getSilentMillis() : -1,
+                each.getLastIndex(),
+                each.getSinceMillis()))
         .toList();
   }
 

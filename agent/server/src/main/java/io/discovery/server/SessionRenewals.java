@@ -78,10 +78,9 @@ public final class SessionRenewals implements Renewals {
   public static CompletionStage<Reply> renewed(Renewals local, byte[] id) {
     return local
         .renew(new String(id, StandardCharsets.UTF_8))
-        .handle(
-            (session, failure) ->
-                failure == null
-                    ? Reply.of(Reply.Status.DONE, session.isPresent() ? RENEWED : GONE)
-                    : LeaderCalls.reply(null, failure));
+        .handle((session, failure) ->
+            failure == null
+                ? Reply.of(Reply.Status.DONE, session.isPresent() ? RENEWED : GONE)
+                : LeaderCalls.reply(null, failure));
   }
 }

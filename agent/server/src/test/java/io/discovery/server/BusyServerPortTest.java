@@ -20,11 +20,10 @@ class BusyServerPortTest {
       replicate(fleet, "before");
       CompletableFuture<Boolean> busy = new CompletableFuture<>();
       CompletableFuture<Boolean> over = new CompletableFuture<>();
-      fleet.vertx.runOnContext(
-          _ -> {
-            busy.complete(true);
-            over.join();
-          });
+      fleet.vertx.runOnContext(_ -> {
+        busy.complete(true);
+        over.join();
+      });
       try {
         assertTrue(Await.result(busy));
         replicate(fleet, "meanwhile");

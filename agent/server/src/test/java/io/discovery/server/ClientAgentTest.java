@@ -340,19 +340,18 @@ class ClientAgentTest {
         IntStream.range(0, 100).mapToObj(i -> Service.of("web" + i, "web", 1 + i)).toList();
     List<Check> checks =
         services.stream()
-            .map(
-                it ->
-                    new Check(
-                        it.id(),
-                        "page",
-                        CheckStatus.PASSING,
-                        "",
-                        "x".repeat(1_000),
-                        it.id(),
-                        "web",
-                        List.of(),
-                        "http",
-                        0))
+            .map(it ->
+                new Check(
+                    it.id(),
+                    "page",
+                    CheckStatus.PASSING,
+                    "",
+                    "x".repeat(1_000),
+                    it.id(),
+                    "web",
+                    List.of(),
+                    "http",
+                    0))
             .toList();
     return new Command.Register(Node.ofAgent(node, "", "192.0.2.1"), false, services, checks);
   }

@@ -28,16 +28,15 @@ class PlannedStopTest {
     var _ =
         catalog
             .submit(new Command.KvPut("key", new byte[1], 0, OptionalLong.empty()))
-            .whenCompleteAsync(
-                (_, failure) -> {
-                  if (failure != null) {
-                    done.completeExceptionally(failure);
-                  } else if (over.get()) {
-                    done.complete(true);
-                  } else {
-                    write(catalog, done);
-                  }
-                });
+            .whenCompleteAsync((_, failure) -> {
+              if (failure != null) {
+                done.completeExceptionally(failure);
+              } else if (over.get()) {
+                done.complete(true);
+              } else {
+                write(catalog, done);
+              }
+            });
   }
 
   @ParameterizedTest
@@ -56,12 +55,11 @@ class PlannedStopTest {
       Fleet.Server other = fleet.server((stopped + 1) % 3);
       List<CompletableFuture<Boolean>> writers =
           Stream.<CatalogAccess>of(one.catalog, two.catalog, other.catalog)
-              .map(
-                  each -> {
-                    CompletableFuture<Boolean> done = new CompletableFuture<>();
-                    write(each, done);
-                    return done;
-                  })
+              .map(each -> {
+                CompletableFuture<Boolean> done = new CompletableFuture<>();
+                write(each, done);
+                return done;
+              })
               .toList();
       other.put("key", "second");
       if (leaves) {

@@ -98,11 +98,10 @@ final class ExternalNames {
     var _ =
         CompletableFuture.allOf(awaited.toArray(CompletableFuture<?>[]::new))
             .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-            .whenComplete(
-                (_, _) -> {
-                  waitingBytes.release(size);
-                  send(answer, now, send);
-                });
+            .whenComplete((_, _) -> {
+              waitingBytes.release(size);
+              send(answer, now, send);
+            });
   }
 
   private void send(PartialAnswer answer, long askedAt, Consumer<ByteBuffer> send) {

@@ -33,10 +33,9 @@ final class OwnServices {
     }
     List<Check> checks =
         local.checks().values().stream()
-            .filter(
-                check ->
-                    check.serviceId().isEmpty()
-                        || services.stream().anyMatch(it -> it.id().equals(check.serviceId())))
+            .filter(check ->
+                check.serviceId().isEmpty()
+                    || services.stream().anyMatch(it -> it.id().equals(check.serviceId())))
             .toList();
     Snapshot state = register(Snapshot.EMPTY, self, services, checks);
     for (NodeEntry each : view.registry().nodes().minus(own).values()) {

@@ -131,20 +131,18 @@ public final class StoredAnswers implements MetricValues.Source {
         scheduler.after(
             choice.waitBeforeDisk(), () -> thread.execute(() -> read(topic, result, null)));
     var _ =
-        fetched.whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                result.complete(true);
-              } else {
-                thread.execute(() -> read(topic, result, failure));
-              }
-            });
+        fetched.whenComplete((_, failure) -> {
+          if (failure == null) {
+            result.complete(true);
+          } else {
+            thread.execute(() -> read(topic, result, failure));
+          }
+        });
     var _ =
-        result.whenComplete(
-            (_, _) -> {
-              late.cancel();
-              fetched.cancel(false);
-            });
+        result.whenComplete((_, _) -> {
+          late.cancel();
+          fetched.cancel(false);
+        });
     return result;
   }
 

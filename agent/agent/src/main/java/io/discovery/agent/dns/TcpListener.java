@@ -135,11 +135,10 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
       evicted.abort();
     }
     connections.add(connection);
-    socket.closeHandler(
-        _ -> {
-          connections.remove(connection);
-          limit.closed(connection);
-        });
+    socket.closeHandler(_ -> {
+      connections.remove(connection);
+      limit.closed(connection);
+    });
     if (timer < 0) {
       timer = vertx.setPeriodic(idleMillis / IDLE_CHECKS, _ -> closeIdle());
     }

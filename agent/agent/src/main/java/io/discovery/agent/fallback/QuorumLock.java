@@ -25,21 +25,19 @@ record QuorumLock(AgentConfig config) {
 
   /** Waits until the other servers have a quorum without this one. */
   void acquire() {
-    with(
-        lock -> {
-          boolean _ = lock.resume();
-          return lock.await();
-        });
+    with(lock -> {
+      boolean _ = lock.resume();
+      return lock.await();
+    });
   }
 
   /** After the restart, releases the lock if this server holds it. */
   void release() {
-    with(
-        lock -> {
-          boolean over = !lock.resume() || new Deadline(Trial.TIMEOUT).until(lock::isOver);
-          lock.end();
-          return over;
-        });
+    with(lock -> {
+      boolean over = !lock.resume() || new Deadline(Trial.TIMEOUT).until(lock::isOver);
+      lock.end();
+      return over;
+    });
   }
 
   private void with(Predicate<RestartLock> action) {

@@ -97,12 +97,11 @@ final class Trial {
     boolean domain = puppet || (resolver && baseline.contains(Condition.PUPPET_DOMAIN));
     baseline.removeIf(Condition::isOfHost);
     Map.of(Condition.RESOLVER, resolver, Condition.PUPPET_DOMAIN, domain, Condition.PUPPET, puppet)
-        .forEach(
-            (condition, met) -> {
-              if (met) {
-                baseline.add(condition);
-              }
-            });
+        .forEach((condition, met) -> {
+          if (met) {
+            baseline.add(condition);
+          }
+        });
   }
 
   /**
@@ -121,19 +120,18 @@ final class Trial {
   }
 
   private Decision follow(Duration now, Map<Condition, Boolean> met, boolean running) {
-    met.forEach(
-        (condition, holds) -> {
-          if (holds) {
-            baseline.add(condition);
-            failingSince.remove(condition);
-          } else if (baseline.contains(condition)) {
-            Duration since = failingSince.computeIfAbsent(condition, _ -> now);
-            if (now.minus(since).compareTo(TOLERANCE) >= 0 && !(running && condition.isOfHost())) {
-              baseline.remove(condition);
-              failingSince.remove(condition);
-            }
-          }
-        });
+    met.forEach((condition, holds) -> {
+      if (holds) {
+        baseline.add(condition);
+        failingSince.remove(condition);
+      } else if (baseline.contains(condition)) {
+        Duration since = failingSince.computeIfAbsent(condition, _ -> now);
+        if (now.minus(since).compareTo(TOLERANCE) >= 0 && !(running && condition.isOfHost())) {
+          baseline.remove(condition);
+          failingSince.remove(condition);
+        }
+      }
+    });
     return Decision.NONE;
   }
 

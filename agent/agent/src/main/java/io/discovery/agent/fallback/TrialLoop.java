@@ -76,9 +76,8 @@ final class TrialLoop implements Loop.Step {
     }
     fallback
         .takeChange()
-        .ifPresent(
-            keys ->
-                trial.changed(now(), keys.contains("advertise_addr") ? STABLE_ADDRESS : STABLE));
+        .ifPresent(keys ->
+            trial.changed(now(), keys.contains("advertise_addr") ? STABLE_ADDRESS : STABLE));
     Map<Condition, Boolean> met = examine();
     boolean inCluster = met.getOrDefault(Condition.SERVERS, false);
     FallbackFiles.Run run = files.run();

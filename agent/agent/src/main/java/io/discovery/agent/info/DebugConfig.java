@@ -68,11 +68,10 @@ final class DebugConfig {
     settings.put(
         "DNSRecursors",
         config.get(DnsKeys.RECURSORS).stream()
-            .map(
-                each ->
-                    each.getPort() == DNS_PORT
-                        ? each.getHostString()
-                        : new HostPort(each.getHostString(), each.getPort()).toString())
+            .map(each ->
+                each.getPort() == DNS_PORT
+                    ? each.getHostString()
+                    : new HostPort(each.getHostString(), each.getPort()).toString())
             .toList());
     settings.put("GRPCAddrs", List.of());
     settings.put("GRPCPort", -1);

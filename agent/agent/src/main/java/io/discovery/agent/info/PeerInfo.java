@@ -117,24 +117,23 @@ public final class PeerInfo implements ServerView {
     return cluster
         .leader()
         .health()
-        .thenApply(
-            found -> {
-              List<Health> healths = new ArrayList<>();
-              for (Server server : servers()) {
-                for (MemberHealth each : found) {
-                  if (each.server().toString().equals(server.id())) {
-                    healths.add(
-                        new Health(
-                            server,
-                            each.healthy(),
-                            Duration.ofMillis(each.lastContactMillis()),
-                            each.lastIndex(),
-                            Duration.ofMillis(each.sinceMillis())));
-                  }
-                }
+        .thenApply(found -> {
+          List<Health> healths = new ArrayList<>();
+          for (Server server : servers()) {
+            for (MemberHealth each : found) {
+              if (each.server().toString().equals(server.id())) {
+                healths.add(
+                    new Health(
+                        server,
+                        each.healthy(),
+                        Duration.ofMillis(each.lastContactMillis()),
+                        each.lastIndex(),
+                        Duration.ofMillis(each.sinceMillis())));
               }
-              return healths;
-            });
+            }
+          }
+          return healths;
+        });
   }
 
   @Override

@@ -29,9 +29,8 @@ public final class RemoteServerInfo implements ServerView {
   public List<Server> servers() {
     ServerStatus now = catalog.contact().status();
     return now.getServersList().stream()
-        .map(
-            each ->
-                new Server(each, name(now, each), each, each.equals(now.getLeader()), true, true))
+        .map(each ->
+            new Server(each, name(now, each), each, each.equals(now.getLeader()), true, true))
         .toList();
   }
 

@@ -185,9 +185,8 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
     ConfigDirectories.Definitions now = definitions.get();
     SortedMap<String, List<String>> quarantined = new TreeMap<>();
     now.quarantined()
-        .forEach(
-            (file, problems) ->
-                quarantined.put(file, problems.stream().map(Problem::toString).toList()));
+        .forEach((file, problems) ->
+            quarantined.put(file, problems.stream().map(Problem::toString).toList()));
     return new Definitions(now.inEffect().size(), quarantined);
   }
 

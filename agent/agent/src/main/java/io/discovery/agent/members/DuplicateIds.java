@@ -56,13 +56,12 @@ final class DuplicateIds {
     Map<String, List<Member>> shared = shared(members);
     due.keySet().retainAll(shared.keySet());
     List<String> warnings = new ArrayList<>();
-    shared.forEach(
-        (id, all) -> {
-          if (now >= due.computeIfAbsent(id, _ -> now + GRACE_NANOS)) {
-            due.put(id, now + REPEAT_NANOS);
-            warnings.add(warning(id, all));
-          }
-        });
+    shared.forEach((id, all) -> {
+      if (now >= due.computeIfAbsent(id, _ -> now + GRACE_NANOS)) {
+        due.put(id, now + REPEAT_NANOS);
+        warnings.add(warning(id, all));
+      }
+    });
     return new Output(warnings, due.values().stream().min(Long::compare).orElse(NEVER));
   }
 

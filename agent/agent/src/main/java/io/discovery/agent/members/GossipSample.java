@@ -28,17 +28,15 @@ public final class GossipSample {
     CompletableFuture<?>[] probes =
         others.stream()
             .limit(SIZE)
-            .map(
-                each ->
-                    gossip
-                        .probePaths(each.name())
-                        .thenAccept(
-                            paths -> {
-                              if (paths.packet() || paths.stream()) {
-                                isolated.complete(false);
-                              }
-                            })
-                        .toCompletableFuture())
+            .map(each ->
+                gossip
+                    .probePaths(each.name())
+                    .thenAccept(paths -> {
+                      if (paths.packet() || paths.stream()) {
+                        isolated.complete(false);
+                      }
+                    })
+                    .toCompletableFuture())
             .toArray(CompletableFuture[]::new);
     var _ =
         CompletableFuture.allOf(probes)

@@ -57,11 +57,10 @@ public final class KeyDistributor implements GossipAdmission {
       // This server lags behind, or the agent has the keys of a cluster that was replaced.
       return catalog
           .current(ReadConsistency.LEASE)
-          .handle(
-              (_, failure) ->
-                  failure == null
-                      ? reply(catalog.published().snapshot().gossipKeys())
-                      : Reply.NO_LEADER);
+          .handle((_, failure) ->
+              failure == null
+                  ? reply(catalog.published().snapshot().gossipKeys())
+                  : Reply.NO_LEADER);
     }
     if (!gossip.encryption().isManaged() || waiting.size() >= MAX_WAITING) {
       return Reply.of(
@@ -90,14 +89,13 @@ public final class KeyDistributor implements GossipAdmission {
    */
   void publish(boolean isolated) {
     GossipKeys keys = newest();
-    waiting.forEach(
-        (answer, held) -> {
-          if (held < keys.version()) {
-            answer.complete(reply(keys));
-          } else if (isolated) {
-            answer.complete(Reply.NO_LEADER);
-          }
-        });
+    waiting.forEach((answer, held) -> {
+      if (held < keys.version()) {
+        answer.complete(reply(keys));
+      } else if (isolated) {
+        answer.complete(Reply.NO_LEADER);
+      }
+    });
   }
 
   private static Reply reply(GossipKeys keys) {

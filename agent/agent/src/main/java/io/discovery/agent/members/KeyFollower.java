@@ -48,9 +48,8 @@ public final class KeyFollower implements AutoCloseable {
             .apply(new Call(Call.Method.GOSSIP_KEYS, "", CALL_MILLIS, version))
             .thenApplyAsync(reply -> adopt(held, reply), Threads.SHARED)
             .exceptionally(_ -> false)
-            .thenAccept(
-                adopted ->
-                    scheduler.after(Duration.ofMillis(adopted ? 0 : RETRY_MILLIS), this::follow));
+            .thenAccept(adopted ->
+                scheduler.after(Duration.ofMillis(adopted ? 0 : RETRY_MILLIS), this::follow));
   }
 
   private boolean adopt(GossipKeys held, Reply reply) {

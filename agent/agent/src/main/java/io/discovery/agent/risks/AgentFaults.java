@@ -76,10 +76,8 @@ public record AgentFaults(
     List<PreparedQuery> revoked =
         queries.byId().values().stream()
             .map(Versioned::value)
-            .filter(
-                each ->
-                    each.hasToken()
-                        && access.identities().ofQuery(each) == Permissions.BuiltIn.NONE)
+            .filter(each ->
+                each.hasToken() && access.identities().ofQuery(each) == Permissions.BuiltIn.NONE)
             .toList();
     if (!revoked.isEmpty()) {
       PreparedQuery first = revoked.getFirst();

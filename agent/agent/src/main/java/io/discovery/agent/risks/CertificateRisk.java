@@ -39,14 +39,12 @@ public record CertificateRisk(Supplier<List<Expiry>> expiries, InstantSource clo
     Map<Expiry.Kind, Long> least = new EnumMap<>(Expiry.Kind.class);
     expiries
         .get()
-        .forEach(
-            each ->
-                least.merge(
-                    each.kind(),
-                    Duration.between(clock.instant(), each.until()).toSeconds(),
-                    Math::min));
-    least.forEach(
-        (kind, seconds) ->
-            values.add(Metric.TLS_EXPIRY, seconds, kind.name().toLowerCase(Locale.ROOT)));
+        .forEach(each ->
+            least.merge(
+                each.kind(),
+                Duration.between(clock.instant(), each.until()).toSeconds(),
+                Math::min));
+    least.forEach((kind, seconds) ->
+        values.add(Metric.TLS_EXPIRY, seconds, kind.name().toLowerCase(Locale.ROOT)));
   }
 }

@@ -28,10 +28,9 @@ public final class HealthRisks {
         : doubts.values().stream()
             .distinct()
             .sorted()
-            .map(
-                each ->
-                    text(each, ServerRisks.named(each.among(doubts)), port)
-                        + refusal(each.among(doubts), registry))
+            .map(each ->
+                text(each, ServerRisks.named(each.among(doubts)), port)
+                    + refusal(each.among(doubts), registry))
             .collect(Collectors.joining(" "));
   }
 

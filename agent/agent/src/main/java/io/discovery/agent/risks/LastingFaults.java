@@ -36,9 +36,8 @@ public final class LastingFaults {
       texts.put(each.risk(), text(now, each));
       knownAt.put(each.risk(), now);
     }
-    texts.replaceAll(
-        (risk, text) ->
-            now - knownAt.computeIfAbsent(risk, _ -> now) < MAX_UNKNOWN.toNanos() ? text : "");
+    texts.replaceAll((risk, text) ->
+        now - knownAt.computeIfAbsent(risk, _ -> now) < MAX_UNKNOWN.toNanos() ? text : "");
     return Map.copyOf(texts);
   }
 

@@ -78,28 +78,24 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
     Map<Risk, String> now = new EnumMap<>(Risk.class);
     Map<Risk, String> texts = look();
     watched = texts.keySet();
-    texts.forEach(
-        (risk, text) -> {
-          if (!text.isEmpty()) {
-            now.put(risk, text);
-          }
-          if (text.isEmpty() == found.containsKey(risk)) {
-            LOG.log(
-                text.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
-                text.isEmpty()
-                    ? "risk is over kind=" + risk.label()
-                    : risk.summary() + ": " + text);
-          }
-        });
+    texts.forEach((risk, text) -> {
+      if (!text.isEmpty()) {
+        now.put(risk, text);
+      }
+      if (text.isEmpty() == found.containsKey(risk)) {
+        LOG.log(
+            text.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
+            text.isEmpty() ? "risk is over kind=" + risk.label() : risk.summary() + ": " + text);
+      }
+    });
     boolean registered = register(now.keySet());
     Duration pause = now.containsKey(Risk.STALE) ? WHILE_STALE : interval;
     unchanged = unchanged.plus(pause);
     if (registered || !now.equals(found) || unchanged.compareTo(REPEAT) >= 0) {
       unchanged = Duration.ZERO;
-      now.forEach(
-          (risk, text) -> {
-            var _ = local.report(risk.checkId(), CheckStatus.WARNING, text);
-          });
+      now.forEach((risk, text) -> {
+        var _ = local.report(risk.checkId(), CheckStatus.WARNING, text);
+      });
     }
     found = now;
     return pause;
@@ -176,17 +172,16 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
     }
     List<Map<String, String>> checks =
         risks.stream()
-            .map(
-                each ->
-                    Map.of(
-                        "CheckID",
-                        each.checkId(),
-                        "Name",
-                        each.summary(),
-                        "TTL",
-                        "24h",
-                        "Status",
-                        "warning"))
+            .map(each ->
+                Map.of(
+                    "CheckID",
+                    each.checkId(),
+                    "Name",
+                    each.summary(),
+                    "TTL",
+                    "24h",
+                    "Status",
+                    "warning"))
             .toList();
     byte[] json = Json.write(Map.of("Name", Risk.SERVICE, "Meta", meta, "Checks", checks));
     if (DefinitionParser.service(Risk.SERVICE, json, false)

@@ -164,21 +164,18 @@ public final class ServerRisks {
   private static String largestPrefixes(KvStore keys, long limit) {
     Map<String, Long> bytes = new TreeMap<>();
     keys.entries()
-        .forEach(
-            (key, entry) ->
-                bytes.merge(
-                    key.substring(0, key.indexOf('/') + 1), EntrySize.bytes(entry), Long::sum));
+        .forEach((key, entry) ->
+            bytes.merge(key.substring(0, key.indexOf('/') + 1), EntrySize.bytes(entry), Long::sum));
     return bytes.isEmpty()
         ? ""
         : bytes.entrySet().stream()
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
             .limit(NAMED)
-            .map(
-                each ->
-                    "%s %d %%"
-                        .formatted(
-                            each.getKey().isEmpty() ? "no prefix" : '"' + each.getKey() + '"',
-                            percent(each.getValue(), limit)))
+            .map(each ->
+                "%s %d %%"
+                    .formatted(
+                        each.getKey().isEmpty() ? "no prefix" : '"' + each.getKey() + '"',
+                        percent(each.getValue(), limit)))
             .collect(Collectors.joining(", ", " (", ")"));
   }
 

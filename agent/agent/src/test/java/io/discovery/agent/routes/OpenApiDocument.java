@@ -100,16 +100,15 @@ final class OpenApiDocument {
     schemas = new OpenApiSchemas(sources, objects);
     addRefusal(root.withObject("/components/responses/Error"));
     Map<String, ObjectNode> paths = new TreeMap<>();
-    operations.forEach(
-        (name, entry) -> {
-          String[] request = name.split(" ", 2);
-          ObjectNode operation =
-              paths
-                  .computeIfAbsent(request[1], _ -> object())
-                  .putObject(request[0].toLowerCase(Locale.ROOT));
-          operation.put("operationId", id(name)).putArray("tags").add(tags.get(name));
-          describe(operation, name, row(rows, name), entry);
-        });
+    operations.forEach((name, entry) -> {
+      String[] request = name.split(" ", 2);
+      ObjectNode operation =
+          paths
+              .computeIfAbsent(request[1], _ -> object())
+              .putObject(request[0].toLowerCase(Locale.ROOT));
+      operation.put("operationId", id(name)).putArray("tags").add(tags.get(name));
+      describe(operation, name, row(rows, name), entry);
+    });
     root.withObject("/paths").setAll(paths);
     root.withObject("/components/schemas").setAll(schemas.named());
   }
@@ -300,10 +299,8 @@ final class OpenApiDocument {
       return node.toString();
     }
     return node.properties().stream()
-        .map(
-            each ->
-                "%s \"%s\": %s"
-                    .formatted(indent, each.getKey(), lines(each.getValue(), indent + " ")))
+        .map(each ->
+            "%s \"%s\": %s".formatted(indent, each.getKey(), lines(each.getValue(), indent + " ")))
         .collect(Collectors.joining(",\n", "{\n", "\n" + indent + "}"));
   }
 }

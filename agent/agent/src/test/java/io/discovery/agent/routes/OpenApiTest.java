@@ -62,18 +62,16 @@ class OpenApiTest {
     Map<Class<?>, Set<String>> described = new HashMap<>();
     document
         .parameters()
-        .forEach(
-            (row, names) ->
-                described.computeIfAbsent(handlerOf(row), _ -> new HashSet<>()).addAll(names));
+        .forEach((row, names) ->
+            described.computeIfAbsent(handlerOf(row), _ -> new HashSet<>()).addAll(names));
     Set<String> read = new TreeSet<>();
     Set<String> missing = new TreeSet<>();
-    described.forEach(
-        (handler, names) -> {
-          for (MatchResult each : PARAMETER.matcher(sources.text(handler)).results().toList()) {
-            (names.contains(each.group(1)) ? read : missing)
-                .add(handler.getSimpleName() + " ?" + each.group(1));
-          }
-        });
+    described.forEach((handler, names) -> {
+      for (MatchResult each : PARAMETER.matcher(sources.text(handler)).results().toList()) {
+        (names.contains(each.group(1)) ? read : missing)
+            .add(handler.getSimpleName() + " ?" + each.group(1));
+      }
+    });
     assertTrue(read.contains("KvEndpoints ?recurse"), "the search finds only " + read);
     assertEquals(Set.of(), missing, REMEDY);
   }

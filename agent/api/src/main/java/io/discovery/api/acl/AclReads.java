@@ -111,13 +111,10 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
         exchange.query().has("expanded")
             ? new AclJson.Resolver(exchange.node(), config.defaultAllow(), config.downDeny())
             : null;
-    return read(
-        state -> {
-          Versioned<AclToken> found = state.tokens().get(id);
-          return found == null
-              ? NOT_FOUND
-              : TokenJson.of("", found, AclJson.HIDDEN, state, resolver);
-        });
+    return read(state -> {
+      Versioned<AclToken> found = state.tokens().get(id);
+      return found == null ? NOT_FOUND : TokenJson.of("", found, AclJson.HIDDEN, state, resolver);
+    });
   }
 
   /** The token of the request. It is no {@link CatalogRead}, whose answers clients share. */
@@ -145,11 +142,10 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
 
   private CatalogRead tokens(HttpExchange exchange) {
     Predicate<AclGrants> selected = selection(exchange.query());
-    return read(
-        state ->
-            state.tokens().values().stream()
-                .filter(each -> selected.test(each.value().grants()))
-                .map(each -> TokenJson.of("", each, "", state)));
+    return read(state ->
+        state.tokens().values().stream()
+            .filter(each -> selected.test(each.value().grants()))
+            .map(each -> TokenJson.of("", each, "", state)));
   }
 
   private CatalogRead policyById(HttpExchange exchange) {
@@ -187,11 +183,10 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
 
   private CatalogRead roles(HttpExchange exchange) {
     Predicate<AclGrants> selected = selection(exchange.query());
-    return read(
-        state ->
-            state.roles().values().stream()
-                .filter(each -> selected.test(each.value().grants()))
-                .map(each -> RoleJson.of(each, state)));
+    return read(state ->
+        state.roles().values().stream()
+            .filter(each -> selected.test(each.value().grants()))
+            .map(each -> RoleJson.of(each, state)));
   }
 
   private CatalogRead templates() {
@@ -219,10 +214,9 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
 
   private static AclTemplate templateInPath(HttpExchange exchange) {
     return AclTemplate.named(exchange.tail("Missing templated policy Name"))
-        .orElseThrow(
-            () ->
-                HttpProblem.bad(
-                    "Invalid templated policy Name; see `discovery acl templated-policy list`"));
+        .orElseThrow(() ->
+            HttpProblem.bad(
+                "Invalid templated policy Name; see `discovery acl templated-policy list`"));
   }
 
   private static Predicate<AclGrants> selection(Query query) {
@@ -236,9 +230,8 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
             && (role.isEmpty() || grants.roles().contains(role))
             && (service.isEmpty()
                 || grants.templated().stream()
-                    .anyMatch(
-                        each ->
-                            each.template() == AclTemplate.SERVICE && each.name().equals(service)));
+                    .anyMatch(each ->
+                        each.template() == AclTemplate.SERVICE && each.name().equals(service)));
   }
 
   private static String id(HttpExchange exchange, String kind) {

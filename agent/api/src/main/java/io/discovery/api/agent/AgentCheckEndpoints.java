@@ -117,13 +117,12 @@ public record AgentCheckEndpoints(AgentParts agent) implements Endpoints {
             : agent.local().history(id);
     exchange.json(
         results.stream()
-            .map(
-                each ->
-                    new CheckResultJson(
-                        Instant.ofEpochMilli(each.at()).toString(),
-                        each.status().wireName(),
-                        each.output(),
-                        each.flapping())));
+            .map(each ->
+                new CheckResultJson(
+                    Instant.ofEpochMilli(each.at()).toString(),
+                    each.status().wireName(),
+                    each.output(),
+                    each.flapping())));
   }
 
   private void register(HttpExchange exchange) {

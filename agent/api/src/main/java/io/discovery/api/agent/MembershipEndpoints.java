@@ -70,11 +70,8 @@ public record MembershipEndpoints(AgentParts agent) implements Endpoints {
         .toCompletableFuture()
         .orTimeout(RETIRE_SECONDS, TimeUnit.SECONDS)
         .exceptionally(failure -> notRetired(node, failure))
-        .thenCompose(
-            retired ->
-                retired && member(node).isEmpty()
-                    ? prune(node).exceptionally(_ -> null)
-                    : prune(node));
+        .thenCompose(retired ->
+            retired && member(node).isEmpty() ? prune(node).exceptionally(_ -> null) : prune(node));
   }
 
   private static boolean notRetired(String node, Throwable failure) {

@@ -54,14 +54,13 @@ public final class MonitorEndpoint implements Endpoints {
   private static void threads(HttpExchange exchange) {
     List<String> stacks = new ArrayList<>();
     Thread.getAllStackTraces()
-        .forEach(
-            (thread, frames) ->
-                stacks.add(
-                    Stream.of(frames)
-                        .map(frame -> "  at " + frame + "\n")
-                        .collect(
-                            Collectors.joining(
-                                "", thread.getName() + " " + thread.getState() + "\n", ""))));
+        .forEach((thread, frames) ->
+            stacks.add(
+                Stream.of(frames)
+                    .map(frame -> "  at " + frame + "\n")
+                    .collect(
+                        Collectors.joining(
+                            "", thread.getName() + " " + thread.getState() + "\n", ""))));
     exchange.answer(
         ResponseContent.text(200, stacks.stream().sorted().collect(Collectors.joining("\n"))));
   }
@@ -97,13 +96,12 @@ public final class MonitorEndpoint implements Endpoints {
             logger -> readsAll || !logger.equals(AccessControl.HIDDEN_LOG.getName()),
             listener::line);
     AtomicBoolean closed = new AtomicBoolean();
-    response.onClose(
-        () -> {
-          if (closed.compareAndSet(false, true)) {
-            end.run();
-            listeners.decrementAndGet();
-          }
-        });
+    response.onClose(() -> {
+      if (closed.compareAndSet(false, true)) {
+        end.run();
+        listeners.decrementAndGet();
+      }
+    });
   }
 
   private static final class Listener {

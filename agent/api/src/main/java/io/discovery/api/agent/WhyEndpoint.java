@@ -209,13 +209,12 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
     Map<String, Report> accounts = new ConcurrentSkipListMap<>();
     return Stages.all(
             nodes.stream()
-                .map(
-                    node ->
-                        agent
-                            .remoteAgents()
-                            .ask(node, target(known.question(), node))
-                            .handle(WhyEndpoint::remoteReport)
-                            .thenAccept(remoteReport -> accounts.put(node, remoteReport))))
+                .map(node ->
+                    agent
+                        .remoteAgents()
+                        .ask(node, target(known.question(), node))
+                        .handle(WhyEndpoint::remoteReport)
+                        .thenAccept(remoteReport -> accounts.put(node, remoteReport))))
         .thenApply(_ -> RemoteAgentReports.with(known, accounts));
   }
 

@@ -59,15 +59,14 @@ public record CatalogWrites(AgentParts agent) implements Endpoints {
     Snapshot before = agent.state();
     return exchange
         .submit(agent.catalog(), command)
-        .thenApply(
-            applied -> {
-              if (applied.result() instanceof Command.Result.Done) {
-                // This is the thread raft, which must not wait for the reader of the log.
-                var log = new RegistryLog(agent.node(), before, agent.state(), applied.index());
-                exchange.onLoop(() -> log.write(command));
-              }
-              return applied;
-            });
+        .thenApply(applied -> {
+          if (applied.result() instanceof Command.Result.Done) {
+            // This is the thread raft, which must not wait for the reader of the log.
+            var log = new RegistryLog(agent.node(), before, agent.state(), applied.index());
+            exchange.onLoop(() -> log.write(command));
+          }
+          return applied;
+        });
   }
 
   /** The operations of a transaction that the client may not run. */

@@ -169,12 +169,11 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
           InstanceSelection selection = InstanceSelection.of(all, true);
           return exchange.nearSort().sorted(all).stream()
               .filter(each -> filter.matches(each) && (!passing || selection.selects(each)))
-              .map(
-                  each ->
-                      HealthJson.of(
-                          datacenter,
-                          addresses.instance(each),
-                          passing && selection.selectsForProtection(each)))
+              .map(each ->
+                  HealthJson.of(
+                      datacenter,
+                      addresses.instance(each),
+                      passing && selection.selectsForProtection(each)))
               .filter(exchange.listFilter());
         };
     Topic topic = new Topic.OfService(name);

@@ -167,10 +167,8 @@ record RegistrationBody(String datacenter) {
     SortedMap<String, ServiceAddress> addresses = new TreeMap<>();
     fields
         .childrenByName("TaggedAddresses")
-        .forEach(
-            (role, one) ->
-                addresses.put(
-                    role, new ServiceAddress(one.text("Address", ""), one.port("Port", 0))));
+        .forEach((role, one) ->
+            addresses.put(role, new ServiceAddress(one.text("Address", ""), one.port("Port", 0))));
     return addresses;
   }
 

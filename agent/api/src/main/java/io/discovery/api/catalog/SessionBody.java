@@ -78,10 +78,9 @@ record SessionBody(String datacenter, String node, Duration shortestTtl) {
       return Session.Behavior.RELEASE;
     }
     return Session.Behavior.ofWireName(given)
-        .orElseThrow(
-            () ->
-                HttpProblem.asConsul(
-                    "Invalid Behavior setting '" + given + "': write \"release\" or \"delete\""));
+        .orElseThrow(() ->
+            HttpProblem.asConsul(
+                "Invalid Behavior setting '" + given + "': write \"release\" or \"delete\""));
   }
 
   private Duration ttl(String text) {
@@ -90,10 +89,9 @@ record SessionBody(String datacenter, String node, Duration shortestTtl) {
     }
     Duration ttl =
         Durations.parse(text)
-            .orElseThrow(
-                () ->
-                    HttpProblem.asConsul(
-                        "Session TTL '" + text + "' invalid: invalid duration; write 15s or 5m"));
+            .orElseThrow(() ->
+                HttpProblem.asConsul(
+                    "Session TTL '" + text + "' invalid: invalid duration; write 15s or 5m"));
     if (!ttl.isZero() && (ttl.compareTo(shortestTtl) < 0 || ttl.compareTo(Session.MAX_TTL) > 0)) {
       throw HttpProblem.asConsul(
           "Invalid Session TTL '%d', must be between [%s=%s]"

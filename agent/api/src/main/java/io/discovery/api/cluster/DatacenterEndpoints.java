@@ -70,10 +70,8 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
         of.ageMillis(),
         of.roundTripMicros() < 0 ? null : of.roundTripMicros() / MICROS_PER_MILLI,
         of.servers().stream()
-            .map(
-                it ->
-                    new DatacenterServer(
-                        it.node(), it.address(), of.connected().contains(it.node())))
+            .map(it ->
+                new DatacenterServer(it.node(), it.address(), of.connected().contains(it.node())))
             .toList());
   }
 

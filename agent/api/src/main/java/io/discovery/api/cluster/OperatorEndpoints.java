@@ -44,10 +44,8 @@ public record OperatorEndpoints(AgentParts agent) implements Endpoints {
   private void configuration(HttpExchange exchange) {
     List<RaftServer> all =
         agent.servers().servers().stream()
-            .map(
-                it ->
-                    new RaftServer(
-                        it.id(), it.node(), it.address(), it.leads(), PROTOCOL, it.votes()))
+            .map(it ->
+                new RaftServer(it.id(), it.node(), it.address(), it.leads(), PROTOCOL, it.votes()))
             .toList();
     exchange.json(new RaftJson(all, agent.state().index()));
   }

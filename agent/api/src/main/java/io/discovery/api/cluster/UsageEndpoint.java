@@ -89,19 +89,17 @@ public record UsageEndpoint(AgentParts agent, OwnApi api) implements Endpoints {
       Map<String, ServiceUsage> usage,
       Map<String, String> unavailable) {
     return api.getFor(exchange, PATH + "?dc=" + datacenter, TIMEOUT)
-        .thenAccept(
-            answer -> {
-              if (answer.status() == 200) {
-                usage.putAll(Json.read(answer.body(), UsageJson.class).usage());
-              } else {
-                unavailable.put(datacenter, answer.text());
-              }
-            })
-        .exceptionally(
-            _ -> {
-              unavailable.put(datacenter, "no valid answer within " + TIMEOUT.toSeconds() + "s");
-              return null;
-            });
+        .thenAccept(answer -> {
+          if (answer.status() == 200) {
+            usage.putAll(Json.read(answer.body(), UsageJson.class).usage());
+          } else {
+            unavailable.put(datacenter, answer.text());
+          }
+        })
+        .exceptionally(_ -> {
+          unavailable.put(datacenter, "no valid answer within " + TIMEOUT.toSeconds() + "s");
+          return null;
+        });
   }
 
   private void send(

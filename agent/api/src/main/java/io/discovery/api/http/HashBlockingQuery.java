@@ -48,12 +48,11 @@ public final class HashBlockingQuery {
       return;
     }
     await.accept(onChange);
-    exchange.guarded(
-        () -> {
-          if (hasChanged.getAsBoolean()) {
-            end();
-          }
-        });
+    exchange.guarded(() -> {
+      if (hasChanged.getAsBoolean()) {
+        end();
+      }
+    });
   }
 
   private void onChange() {

@@ -199,13 +199,12 @@ public final class HttpExchange {
   }
 
   private void proceed(@Nullable Throwable failure, Runnable then) {
-    guarded(
-        () -> {
-          if (failure != null) {
-            throw HttpProblem.of(failure);
-          }
-          then.run();
-        });
+    guarded(() -> {
+      if (failure != null) {
+        throw HttpProblem.of(failure);
+      }
+      then.run();
+    });
   }
 
   /** Continues with the whole body; refuses a body of more than {@code limit} bytes. */
@@ -260,15 +259,14 @@ public final class HttpExchange {
 
   /** Runs the step with the permissions that a read or a write of the client would have. */
   public void authenticated(boolean forWrite, Runnable step) {
-    guarded(
-        () ->
-            authentication.authenticate(
-                this,
-                forWrite,
-                () -> {
-                  requireKnownToken();
-                  step.run();
-                }));
+    guarded(() ->
+        authentication.authenticate(
+            this,
+            forWrite,
+            () -> {
+              requireKnownToken();
+              step.run();
+            }));
   }
 
   /** Refuses a token that does not exist, in Consul's words. */

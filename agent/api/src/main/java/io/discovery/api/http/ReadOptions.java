@@ -101,9 +101,8 @@ public record ReadOptions(
   /** The longest wait time, from the client's text. */
   static Duration waitOf(String text) {
     return WaitTime.of(text)
-        .orElseThrow(
-            () ->
-                HttpProblem.bad(
-                    "Invalid wait time: \"" + text + "\" is not a duration; write 30s or 5m"));
+        .orElseThrow(() ->
+            HttpProblem.bad(
+                "Invalid wait time: \"" + text + "\" is not a duration; write 30s or 5m"));
   }
 }

@@ -94,15 +94,14 @@ final class StreamedBody {
     }
     Future<Void> accepted =
         piece.size() == 0 ? Future.succeededFuture() : request.response().write(taken());
-    accepted.onComplete(
-        done -> {
-          if (done.failed()) {
-            abort();
-          } else {
-            // Unlike a task, a timer lets the loop poll its connections first.
-            loop.owner().setTimer(1, _ -> proceed());
-          }
-        });
+    accepted.onComplete(done -> {
+      if (done.failed()) {
+        abort();
+      } else {
+        // Unlike a task, a timer lets the loop poll its connections first.
+        loop.owner().setTimer(1, _ -> proceed());
+      }
+    });
   }
 
   private Buffer taken() {

@@ -93,11 +93,10 @@ public interface AclJson {
           entry.createIndex(),
           entry.modifyIndex(),
           expanded.map(_ -> policiesOf(state.grantsOf(token), state)),
-          expanded.map(
-              _ ->
-                  linked(grants.roles(), state.roles()::get)
-                      .map(role -> RoleJson.of(role, state))
-                      .toList()),
+          expanded.map(_ ->
+              linked(grants.roles(), state.roles()::get)
+                  .map(role -> RoleJson.of(role, state))
+                  .toList()),
           expanded.map(_ -> List.of()),
           expanded.map(_ -> List.of()),
           expanded.map(by -> by.defaultAllow() ? "allow" : "deny").orElse(""),
@@ -251,9 +250,8 @@ public interface AclJson {
 
   private static List<TemplatedPolicy> templatesOf(AclGrants grants) {
     return grants.templates().stream()
-        .map(
-            each ->
-                TemplatedPolicy.of(each.template().templateName(), each.name(), each.datacenters()))
+        .map(each ->
+            TemplatedPolicy.of(each.template().templateName(), each.name(), each.datacenters()))
         .toList();
   }
 

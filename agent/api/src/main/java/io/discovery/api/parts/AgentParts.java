@@ -163,12 +163,11 @@ public record AgentParts(
    */
   public CompletionStage<?> noted(
       CompletionStage<?> done, String action, String node, Origin origin) {
-    return done.thenRun(
-        () -> {
-          if (backend.serverForwarder() == null) {
-            var _ = catalog().submit(new Command.Note(action, node, 0), "", origin);
-          }
-        });
+    return done.thenRun(() -> {
+      if (backend.serverForwarder() == null) {
+        var _ = catalog().submit(new Command.Note(action, node, 0), "", origin);
+      }
+    });
   }
 
   /** Sends a request without a body to one server, in this agent's name. */

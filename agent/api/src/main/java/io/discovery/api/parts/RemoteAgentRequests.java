@@ -73,16 +73,15 @@ public record RemoteAgentRequests(RequestForwarder forwarder, String localNode) 
         pending
             .copy()
             .orTimeout(seconds, TimeUnit.SECONDS)
-            .whenComplete(
-                (response, failure) -> {
-                  pending.cancel(false);
-                  if (response == null) {
-                    answer.completeExceptionally(
-                        noAnswer(node, CommandFailure.codeOf(failure), reason(failure, seconds)));
-                  } else {
-                    complete(node, response, answer);
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              pending.cancel(false);
+              if (response == null) {
+                answer.completeExceptionally(
+                    noAnswer(node, CommandFailure.codeOf(failure), reason(failure, seconds)));
+              } else {
+                complete(node, response, answer);
+              }
+            });
     return answer;
   }
 

@@ -162,11 +162,10 @@ public final class AgentTokens {
   private void store(Map<Kind, SetToken> all) throws IOException {
     if (file != null) {
       StringBuilder lines = new StringBuilder();
-      all.forEach(
-          (kind, set) -> {
-            lines.append(kind).append(' ').append(set.secret()).append('\n');
-            lines.append(REPLACES).append(kind).append(' ').append(set.replaces()).append('\n');
-          });
+      all.forEach((kind, set) -> {
+        lines.append(kind).append(' ').append(set.secret()).append('\n');
+        lines.append(REPLACES).append(kind).append(' ').append(set.replaces()).append('\n');
+      });
       PrivateFile.replace(file, lines.toString().getBytes(StandardCharsets.ISO_8859_1));
     }
   }

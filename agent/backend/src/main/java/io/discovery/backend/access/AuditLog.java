@@ -96,26 +96,25 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
       List<AuditedChange> changes,
       CompletionStage<CatalogAccess.Applied> outcome) {
     var _ =
-        outcome.whenComplete(
-            (applied, _) -> {
-              String result =
-                  applied == null
-                      ? "unknown"
-                      : switch (applied.result()) {
-                        case Command.Result.Done _ -> "done";
-                        case Command.Result.Conflict _ -> "conflict";
-                        case Command.Result.Refused _ -> "refused";
-                      };
-              long index =
-                  applied != null && applied.result() instanceof Command.Result.Done
-                      ? applied.index()
-                      : 0;
-              for (AuditedChange each : changes) {
-                add(
-                    new AuditEvent(
-                        scheduler.millis(), client.toString(), via, accessor, each, result, index));
-              }
-            });
+        outcome.whenComplete((applied, _) -> {
+          String result =
+              applied == null
+                  ? "unknown"
+                  : switch (applied.result()) {
+                    case Command.Result.Done _ -> "done";
+                    case Command.Result.Conflict _ -> "conflict";
+                    case Command.Result.Refused _ -> "refused";
+                  };
+          long index =
+              applied != null && applied.result() instanceof Command.Result.Done
+                  ? applied.index()
+                  : 0;
+          for (AuditedChange each : changes) {
+            add(
+                new AuditEvent(
+                    scheduler.millis(), client.toString(), via, accessor, each, result, index));
+          }
+        });
     return outcome;
   }
 

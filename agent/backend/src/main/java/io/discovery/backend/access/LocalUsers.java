@@ -83,27 +83,25 @@ public final class LocalUsers {
           ? CompletableFuture.completedFuture(known)
           : byIdInDatabase(id, trusted);
     }
-    return lookUp(
-        () -> {
-          UnixDomainPrincipal peer =
-              channel.config().getOption(NioChannelOption.of(ExtendedSocketOptions.SO_PEERCRED));
-          return caller(peer == null ? null : UserDatabase.byName(peer.user().getName()), trusted);
-        });
+    return lookUp(() -> {
+      UnixDomainPrincipal peer =
+          channel.config().getOption(NioChannelOption.of(ExtendedSocketOptions.SO_PEERCRED));
+      return caller(peer == null ? null : UserDatabase.byName(peer.user().getName()), trusted);
+    });
   }
 
   private static CompletableFuture<Caller.LocalUser> byIdInDatabase(long id, Set<String> trusted) {
     UserDatabase.User last = LAST_FOUND.get(id);
     CompletableFuture<Caller.LocalUser> found =
-        lookUp(
-            () -> {
-              UserDatabase.User user = UserDatabase.byId(id);
-              if (user == null || LAST_FOUND.size() >= MAX_WAITING) {
-                LAST_FOUND.remove(id);
-              } else {
-                LAST_FOUND.put(id, user);
-              }
-              return caller(user, trusted);
-            });
+        lookUp(() -> {
+          UserDatabase.User user = UserDatabase.byId(id);
+          if (user == null || LAST_FOUND.size() >= MAX_WAITING) {
+            LAST_FOUND.remove(id);
+          } else {
+            LAST_FOUND.put(id, user);
+          }
+          return caller(user, trusted);
+        });
     return last == null
         ? found
         : found.completeOnTimeout(caller(last, trusted), KNOWN_SECONDS, TimeUnit.SECONDS);

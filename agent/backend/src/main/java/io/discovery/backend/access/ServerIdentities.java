@@ -80,16 +80,15 @@ public final class ServerIdentities implements IdentitySource {
     var _ =
         server
             .apply(new Call(Call.Method.AUTHORIZE, "", MODE_MILLIS, question))
-            .thenAccept(
-                reply -> {
-                  boolean permissive =
-                      reply.isDone()
-                          ? !AccessCodec.decodeAccess(reply.body()).settings().enforcing()
-                          : reply.isUnknownMethod();
-                  if (permissive && catalog.published().snapshot().featureLevel() == 0) {
-                    mode.adopt(false);
-                  }
-                });
+            .thenAccept(reply -> {
+              boolean permissive =
+                  reply.isDone()
+                      ? !AccessCodec.decodeAccess(reply.body()).settings().enforcing()
+                      : reply.isUnknownMethod();
+              if (permissive && catalog.published().snapshot().featureLevel() == 0) {
+                mode.adopt(false);
+              }
+            });
   }
 
   @Override
@@ -167,14 +166,13 @@ public final class ServerIdentities implements IdentitySource {
             .current(ReadConsistency.LEASE)
             .toCompletableFuture()
             .orTimeout(CONFIRM_MILLIS, TimeUnit.MILLISECONDS)
-            .handle(
-                (_, failure) -> {
-                  Identity identity = resolve(credential);
-                  if (failure != null && !identity.isKnown()) {
-                    throw CommandFailure.noLeader();
-                  }
-                  return identity;
-                });
+            .handle((_, failure) -> {
+              Identity identity = resolve(credential);
+              if (failure != null && !identity.isKnown()) {
+                throw CommandFailure.noLeader();
+              }
+              return identity;
+            });
   }
 
   @Override

@@ -90,12 +90,11 @@ final class Violations {
     List<String> all = new ArrayList<>();
     counts
         .reversed()
-        .forEach(
-            (key, count) -> {
-              if (key.tolerated()) {
-                all.add("%s (%s, %d times)".formatted(key.client(), key.permission(), count.total));
-              }
-            });
+        .forEach((key, count) -> {
+          if (key.tolerated()) {
+            all.add("%s (%s, %d times)".formatted(key.client(), key.permission(), count.total));
+          }
+        });
     return all.size() <= MAX_SHOWN
         ? String.join(", ", all)
         : String.join(", ", all.subList(0, MAX_SHOWN))
@@ -105,12 +104,11 @@ final class Violations {
   }
 
   synchronized void collect(MetricValues values) {
-    counts.forEach(
-        (key, count) ->
-            values.add(
-                key.tolerated() ? Metric.ACCESS_TOLERATED : Metric.ACCESS_DENIED,
-                count.total,
-                key.client(),
-                key.permission()));
+    counts.forEach((key, count) ->
+        values.add(
+            key.tolerated() ? Metric.ACCESS_TOLERATED : Metric.ACCESS_DENIED,
+            count.total,
+            key.client(),
+            key.permission()));
   }
 }

@@ -28,11 +28,10 @@ public record DatacenterReport(
     Set<String> connected) {
   /** By whole milliseconds, so that equally near datacenters keep their order. */
   public static final Comparator<DatacenterReport> NEAREST_FIRST =
-      Comparator.comparingLong(
-              (DatacenterReport each) ->
-                  each.roundTripMicros < 0
-                      ? Long.MAX_VALUE
-                      : TimeUnit.MICROSECONDS.toMillis(each.roundTripMicros))
+      Comparator.comparingLong((DatacenterReport each) ->
+              each.roundTripMicros < 0
+                  ? Long.MAX_VALUE
+                  : TimeUnit.MICROSECONDS.toMillis(each.roundTripMicros))
           .thenComparing(each -> each.reach.name());
 
   private static final double MILLIS = 1e3;

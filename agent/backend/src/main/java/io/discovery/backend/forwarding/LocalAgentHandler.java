@@ -39,11 +39,10 @@ public final class LocalAgentHandler implements RequestForwarder {
       throw new IllegalArgumentException("this agent is not a server");
     }
     return ask(ForwardingCodec.decodeRequest(call.body()))
-        .handle(
-            (answered, failure) ->
-                answered == null
-                    ? ForwardingCodec.refusal(failure)
-                    : Reply.done(ForwardingCodec.encode(answered, _ -> 0)));
+        .handle((answered, failure) ->
+            answered == null
+                ? ForwardingCodec.refusal(failure)
+                : Reply.done(ForwardingCodec.encode(answered, _ -> 0)));
   }
 
   @Override
@@ -59,14 +58,13 @@ public final class LocalAgentHandler implements RequestForwarder {
     }
     CompletableFuture<ForwardedResponse> answer = api.ask(asked);
     var _ = answer.whenComplete((_, _) -> inProgress.decrementAndGet());
-    return answer.thenCompose(
-        answered -> {
-          if (answered.body().continuation() == null) {
-            return CompletableFuture.completedFuture(answered);
-          }
-          answered.body().drop();
-          return refused("its response is longer than " + ResponsePart.LONGEST + " bytes");
-        });
+    return answer.thenCompose(answered -> {
+      if (answered.body().continuation() == null) {
+        return CompletableFuture.completedFuture(answered);
+      }
+      answered.body().drop();
+      return refused("its response is longer than " + ResponsePart.LONGEST + " bytes");
+    });
   }
 
   private static CompletableFuture<ForwardedResponse> refused(String why) {

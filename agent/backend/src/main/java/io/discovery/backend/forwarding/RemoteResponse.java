@@ -35,10 +35,9 @@ public record RemoteResponse(
   @Override
   public CompletionStage<ResponsePart> next() {
     return call(/* drop= */ false)
-        .thenApply(
-            reply ->
-                ForwardingCodec.decodePart(
-                    ForwardingCodec.body(reply),
-                    more -> new RemoteResponse(server, timeoutMillis, more)));
+        .thenApply(reply ->
+            ForwardingCodec.decodePart(
+                ForwardingCodec.body(reply),
+                more -> new RemoteResponse(server, timeoutMillis, more)));
   }
 }

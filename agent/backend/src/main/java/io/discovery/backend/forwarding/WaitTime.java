@@ -39,11 +39,10 @@ public final class WaitTime {
     return of(stated ? given.group(1) : "")
         // 0 would mean the default.
         .map(wait -> "wait=" + Math.max(1, wait.toMillis() - elapsedMillis) + "ms")
-        .map(
-            left ->
-                stated
-                    ? target.substring(0, given.start()) + left + target.substring(given.end())
-                    : target + "&" + left)
+        .map(left ->
+            stated
+                ? target.substring(0, given.start()) + left + target.substring(given.end())
+                : target + "&" + left)
         .orElse(target);
   }
 

@@ -102,12 +102,11 @@ public final class SessionKeeper implements Renewals {
   public CompletionStage<Optional<Versioned<Session>>> renew(String id) {
     return leadership
         .confirmed(catalog.published())
-        .thenCompose(
-            _ -> {
-              Waiting renewal = new Waiting(id, new CompletableFuture<>());
-              post(() -> renew(renewal));
-              return renewal.answer();
-            });
+        .thenCompose(_ -> {
+          Waiting renewal = new Waiting(id, new CompletableFuture<>());
+          post(() -> renew(renewal));
+          return renewal.answer();
+        });
   }
 
   private void renew(Waiting renewal) {

@@ -67,13 +67,12 @@ public final class HeldPoll<T> {
         scheduler.after(
             hold, () -> thread.execute(() -> source.prepare(false, () -> held.attempt(false))));
     var _ =
-        held.result.whenComplete(
-            (_, failure) -> {
-              end.cancel();
-              if (failure != null) {
-                thread.execute(() -> held.watch.cancel());
-              }
-            });
+        held.result.whenComplete((_, failure) -> {
+          end.cancel();
+          if (failure != null) {
+            thread.execute(() -> held.watch.cancel());
+          }
+        });
     return held.result;
   }
 

@@ -124,11 +124,10 @@ public final class TopicFollower {
     Topic first = forDns(topic);
     CompletableFuture<CachedTopic.Content> fetched = fetch((Topic.Subscribable) first);
     CompletableFuture<?> result =
-        fetched.exceptionallyCompose(
-            failure ->
-                forDns(topic).equals(first)
-                    ? CompletableFuture.failedFuture(failure)
-                    : fetch((Topic.Subscribable) forDns(topic)));
+        fetched.exceptionallyCompose(failure ->
+            forDns(topic).equals(first)
+                ? CompletableFuture.failedFuture(failure)
+                : fetch((Topic.Subscribable) forDns(topic)));
     var _ = result.whenComplete((_, _) -> fetched.cancel(false));
     return result;
   }
@@ -208,12 +207,11 @@ public final class TopicFollower {
 
   /** Requests all contents again, because this agent's permissions have changed. Any thread. */
   public void refresh() {
-    thread.execute(
-        () -> {
-          cache.invalidate();
-          forgetSizes();
-          restart();
-        });
+    thread.execute(() -> {
+      cache.invalidate();
+      forgetSizes();
+      restart();
+    });
   }
 
   /** Replaces all polls at once. */
@@ -256,25 +254,22 @@ public final class TopicFollower {
     }
     outcome
         .removed()
-        .forEach(
-            (topic, why) -> {
-              if (outcome.tooLarge().contains(topic)) {
-                tooLarge.add(topic);
-              } else if (outcome.invalid().containsKey(topic)) {
-                LOG.log(
-                    System.Logger.Level.WARNING,
-                    "a server sent an invalid response for "
-                        + topic
-                        + ": "
-                        + outcome.invalid().get(topic));
-              }
-              Objects.requireNonNull(subscriptions.remove(topic)).schedule();
-              fail(
-                  topic,
-                  failure == null
-                      ? new CommandFailure(CommandFailure.Kind.NO_SERVER, why)
-                      : failure);
-            });
+        .forEach((topic, why) -> {
+          if (outcome.tooLarge().contains(topic)) {
+            tooLarge.add(topic);
+          } else if (outcome.invalid().containsKey(topic)) {
+            LOG.log(
+                System.Logger.Level.WARNING,
+                "a server sent an invalid response for "
+                    + topic
+                    + ": "
+                    + outcome.invalid().get(topic));
+          }
+          Objects.requireNonNull(subscriptions.remove(topic)).schedule();
+          fail(
+              topic,
+              failure == null ? new CommandFailure(CommandFailure.Kind.NO_SERVER, why) : failure);
+        });
     if (!outcome.changed().isEmpty() || !outcome.removed().isEmpty()) {
       List.copyOf(listeners).forEach(each -> each.accept(outcome));
     }

@@ -15,8 +15,6 @@ public final class Durations {
   /** Maximum length of a text, in characters: {@code 2562047h47m16.854775807s} has 24. */
   private static final int MAX_TEXT = 40;
 
-  ;
-
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
   private Durations() {}

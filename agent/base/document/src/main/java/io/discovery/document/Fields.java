@@ -275,16 +275,15 @@ public final class Fields {
     }
     members.markPlain(key);
     map.members()
-        .forEach(
-            (name, member) -> {
-              switch (members.single(member.value())) {
-                case Value.Text text -> texts.put(name, text.text());
-                case Value.Null none -> {}
-                case Value other ->
-                    members.mistyped(
-                        key, "." + DisplayText.printable(name), other, "a string", QUOTE_REMEDY);
-              }
-            });
+        .forEach((name, member) -> {
+          switch (members.single(member.value())) {
+            case Value.Text text -> texts.put(name, text.text());
+            case Value.Null none -> {}
+            case Value other ->
+                members.mistyped(
+                    key, "." + DisplayText.printable(name), other, "a string", QUOTE_REMEDY);
+          }
+        });
     return texts;
   }
 
@@ -339,15 +338,14 @@ public final class Fields {
       return found;
     }
     map.members()
-        .forEach(
-            (name, member) -> {
-              String place = "." + DisplayText.printable(name);
-              if (members.single(member.value()) instanceof Value.Obj child) {
-                found.put(name, child(child, key, place));
-              } else if (!(member.value() instanceof Value.Null)) {
-                members.mistyped(key, place, member.value(), "an object", OBJECT_REMEDY);
-              }
-            });
+        .forEach((name, member) -> {
+          String place = "." + DisplayText.printable(name);
+          if (members.single(member.value()) instanceof Value.Obj child) {
+            found.put(name, child(child, key, place));
+          } else if (!(member.value() instanceof Value.Null)) {
+            members.mistyped(key, place, member.value(), "an object", OBJECT_REMEDY);
+          }
+        });
     return found;
   }
 

@@ -69,12 +69,11 @@ final class HclBlocks {
     for (Value.Obj block : blocks) {
       block
           .members()
-          .forEach(
-              (key, member) -> {
-                boolean isList = member.value() instanceof Value.Arr;
-                String name = isList ? PLURALS.getOrDefault(prefix + Keys.fold(key), key) : key;
-                byKey.computeIfAbsent(name, _ -> new ArrayList<>()).add(member);
-              });
+          .forEach((key, member) -> {
+            boolean isList = member.value() instanceof Value.Arr;
+            String name = isList ? PLURALS.getOrDefault(prefix + Keys.fold(key), key) : key;
+            byKey.computeIfAbsent(name, _ -> new ArrayList<>()).add(member);
+          });
     }
     SequencedMap<String, Value.Member> members = new LinkedHashMap<>();
     for (var each : byKey.entrySet()) {

@@ -50,9 +50,8 @@ final class ObjectMembers {
     this.unwraps = unwraps;
     object
         .members()
-        .forEach(
-            (name, member) ->
-                enter(Keys.fold(name), new Entry(name, member), "is the same key as "));
+        .forEach((name, member) ->
+            enter(Keys.fold(name), new Entry(name, member), "is the same key as "));
   }
 
   /** Refuses a second entry for the key if the two contradict each other. */

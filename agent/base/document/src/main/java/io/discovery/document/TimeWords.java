@@ -65,14 +65,13 @@ final class TimeWords {
     int day = Integer.parseInt(found.group(monthFirst ? 2 : 3));
     return named(Month.values(), found.group(monthFirst ? 1 : 4))
         .map(month -> MonthDay.of(month, day))
-        .map(
-            it ->
-                it.atYear(
-                    today.getYear()
-                        + switch (direction) {
-                          case PAST -> it.isAfter(MonthDay.from(today)) ? -1 : 0;
-                          case FUTURE -> it.isBefore(MonthDay.from(today)) ? 1 : 0;
-                        }))
+        .map(it ->
+            it.atYear(
+                today.getYear()
+                    + switch (direction) {
+                      case PAST -> it.isAfter(MonthDay.from(today)) ? -1 : 0;
+                      case FUTURE -> it.isBefore(MonthDay.from(today)) ? 1 : 0;
+                    }))
         .map(LocalDate::toString)
         .orElse(found.group());
   }

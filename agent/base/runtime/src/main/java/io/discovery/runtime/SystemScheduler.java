@@ -31,12 +31,11 @@ final class SystemScheduler implements Scheduler {
     CompletableFuture<Boolean> due = new CompletableFuture<>();
     // Added before the timeout, so that the task never runs on the calling thread.
     var _ =
-        due.thenAccept(
-            runs -> {
-              if (runs) {
-                Threads.logged("timer", task).run();
-              }
-            });
+        due.thenAccept(runs -> {
+          if (runs) {
+            Threads.logged("timer", task).run();
+          }
+        });
     var _ = due.completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
     return () -> due.complete(false);
   }

@@ -78,14 +78,13 @@ class ThreadLoopTest {
   void aStepThatThrowsIsRepeated() {
     AtomicInteger calls = new AtomicInteger();
     try (Loop loop =
-        loop(
-            () -> {
-              if (calls.incrementAndGet() == 1) {
-                throw new IllegalStateException("planted");
-              }
-              proceed.release();
-              return Loop.UNTIL_WOKEN;
-            })) {
+        loop(() -> {
+          if (calls.incrementAndGet() == 1) {
+            throw new IllegalStateException("planted");
+          }
+          proceed.release();
+          return Loop.UNTIL_WOKEN;
+        })) {
       loop.wake();
       proceed.acquireUninterruptibly();
       assertEquals(2, calls.get());

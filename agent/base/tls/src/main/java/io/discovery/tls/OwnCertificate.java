@@ -30,19 +30,17 @@ public final class OwnCertificate {
     List<X509Certificate> own = credentials.own();
     Stream<X509Certificate> issuers =
         credentials.authorities().stream()
-            .filter(
-                each ->
-                    each.getSubjectX500Principal().equals(own.getLast().getIssuerX500Principal()))
+            .filter(each ->
+                each.getSubjectX500Principal().equals(own.getLast().getIssuerX500Principal()))
             // A renewed authority may be listed beside the old one.
             .max(Comparator.comparing(each -> each.getNotAfter().toInstant()))
             .stream();
     return Stream.concat(own.stream(), issuers)
-        .map(
-            each ->
-                new Validity(
-                    CertificateNames.principal(each),
-                    each.getNotBefore().toInstant(),
-                    each.getNotAfter().toInstant()))
+        .map(each ->
+            new Validity(
+                CertificateNames.principal(each),
+                each.getNotBefore().toInstant(),
+                each.getNotAfter().toInstant()))
         .toList();
   }
 

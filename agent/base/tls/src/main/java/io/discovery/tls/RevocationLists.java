@@ -67,12 +67,10 @@ record RevocationLists(List<X509CRL> lists) {
   /** Returns whether one of the other lists is a later one of the same authority. */
   boolean isOlderThan(List<X509CRL> others) {
     return lists.stream()
-        .anyMatch(
-            own ->
-                others.stream()
-                    .filter(
-                        each -> each.getIssuerX500Principal().equals(own.getIssuerX500Principal()))
-                    .anyMatch(each -> number(own).compareTo(number(each)) < 0));
+        .anyMatch(own ->
+            others.stream()
+                .filter(each -> each.getIssuerX500Principal().equals(own.getIssuerX500Principal()))
+                .anyMatch(each -> number(own).compareTo(number(each)) < 0));
   }
 
   private static RevocationLists parse(byte[] bytes) throws IOException {

@@ -25,11 +25,10 @@ class HandshakeQueueTest {
   @BeforeEach
   void occupyTheThread() {
     CompletableFuture<Void> running = new CompletableFuture<>();
-    begun.execute(
-        () -> {
-          running.complete(null);
-          release.join();
-        });
+    begun.execute(() -> {
+      running.complete(null);
+      release.join();
+    });
     running.join();
   }
 

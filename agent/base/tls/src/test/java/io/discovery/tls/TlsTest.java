@@ -74,12 +74,11 @@ class TlsTest {
         Await.result(
                 vertx
                     .createNetServer()
-                    .connectHandler(
-                        socket -> {
-                          var channel = NettyChannels.of(socket);
-                          socket.handler(bytes -> socket.write(answer(channel, bytes.toString())));
-                          tls.answer(channel, refused::add);
-                        })
+                    .connectHandler(socket -> {
+                      var channel = NettyChannels.of(socket);
+                      socket.handler(bytes -> socket.write(answer(channel, bytes.toString())));
+                      tls.answer(channel, refused::add);
+                    })
                     .listen(0, "127.0.0.1")
                     .toCompletionStage())
             .actualPort();
@@ -99,26 +98,24 @@ class TlsTest {
       CompletableFuture<NetSocket> connected = new CompletableFuture<>();
       sockets
           .connect(port, "127.0.0.1")
-          .onSuccess(
-              opened -> {
-                opened.handler(bytes -> received.add(bytes.toString()));
-                opened.exceptionHandler(_ -> {});
-                opened.closeHandler(_ -> received.add("closed"));
-                if (tls == null) {
-                  connected.complete(opened);
-                  return;
-                }
-                var channel = NettyChannels.of(opened);
-                var _ =
-                    tls.secureOutgoing(channel, false)
-                        .thenAccept(
-                            why -> {
-                              if (!why.isEmpty()) {
-                                received.add(why);
-                              }
-                              connected.complete(opened);
-                            });
-              });
+          .onSuccess(opened -> {
+            opened.handler(bytes -> received.add(bytes.toString()));
+            opened.exceptionHandler(_ -> {});
+            opened.closeHandler(_ -> received.add("closed"));
+            if (tls == null) {
+              connected.complete(opened);
+              return;
+            }
+            var channel = NettyChannels.of(opened);
+            var _ =
+                tls.secureOutgoing(channel, false)
+                    .thenAccept(why -> {
+                      if (!why.isEmpty()) {
+                        received.add(why);
+                      }
+                      connected.complete(opened);
+                    });
+          });
       socket = Await.result(connected);
     }
 

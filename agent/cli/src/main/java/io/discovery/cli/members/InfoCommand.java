@@ -19,10 +19,9 @@ public final class InfoCommand extends ApiVerb {
       format.printJson(stats);
       return;
     }
-    stats.forEach(
-        (area, values) -> {
-          println(area + ":");
-          new TreeMap<>(values).forEach((name, value) -> println("\t" + name + " = " + value));
-        });
+    stats.forEach((area, values) -> {
+      println(area + ":");
+      new TreeMap<>(values).forEach((name, value) -> println("\t" + name + " = " + value));
+    });
   }
 }

@@ -55,9 +55,8 @@ final class OperatorUsageCommand extends VerbGroup {
     private void printServices(Map<String, ServiceUsage> usage) {
       long total = usage.values().stream().mapToLong(ServiceUsage::billableServiceInstances).sum();
       println("Billable Service Instances Total: " + total);
-      usage.forEach(
-          (name, of) ->
-              show(name + " Billable Service Instances: " + of.billableServiceInstances()));
+      usage.forEach((name, of) ->
+          show(name + " Billable Service Instances: " + of.billableServiceInstances()));
       println("");
       println("Billable Services");
       Columns table = table("Services");
@@ -72,10 +71,9 @@ final class OperatorUsageCommand extends VerbGroup {
     private void printMesh(Map<String, ServiceUsage> usage) {
       println("Connect Services");
       Columns table = table("Type");
-      usage.forEach(
-          (name, of) ->
-              new TreeMap<>(of.connectServiceInstances())
-                  .forEach((kind, instances) -> row(table, name, kind, instances)));
+      usage.forEach((name, of) ->
+          new TreeMap<>(of.connectServiceInstances())
+              .forEach((kind, instances) -> row(table, name, kind, instances)));
       table.print(out());
     }
 

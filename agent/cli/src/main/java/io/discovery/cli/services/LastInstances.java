@@ -26,11 +26,10 @@ final class LastInstances {
       String node = !other.isEmpty() ? other : client.self().config().nodeName();
       return MachineSummary.instances(client, node).stream()
           .filter(InstanceHealthJson::healthy)
-          .filter(
-              each ->
-                  serviceId.isEmpty()
-                      ? each.healthyElsewhere() == 0
-                      : each.id().equals(serviceId) && each.healthyOthers() == 0)
+          .filter(each ->
+              serviceId.isEmpty()
+                  ? each.healthyElsewhere() == 0
+                  : each.id().equals(serviceId) && each.healthyOthers() == 0)
           .map(InstanceHealthJson::service)
           .distinct()
           .map(name -> "Warning: this removes the last healthy instance of " + name + ".")

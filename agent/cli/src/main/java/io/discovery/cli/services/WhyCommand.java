@@ -111,12 +111,11 @@ public final class WhyCommand extends ApiVerb {
     }
     Machine machine =
         MachineSummary.find(client(), node)
-            .orElseThrow(
-                () ->
-                    new ApiException(
-                        "No server tells of a machine \""
-                            + node
-                            + "\"; see \"discovery catalog nodes\"."));
+            .orElseThrow(() ->
+                new ApiException(
+                    "No server tells of a machine \""
+                        + node
+                        + "\"; see \"discovery catalog nodes\"."));
     MachineSummary summary = MachineSummary.read(client(), machine);
     format.print(summary, () -> print(summary));
     failIf(!summary.servesAll());

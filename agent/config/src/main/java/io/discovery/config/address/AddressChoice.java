@@ -53,11 +53,9 @@ final class AddressChoice {
     return because(Reason.NEXT, find(stored.next()))
         .or(() -> because(Reason.LAST, stored.upgraded() ? ofRelease(routes) : Optional.empty()))
         .or(() -> because(Reason.ONLY, external().filter(_ -> host.size() == 1).findFirst()))
-        .or(
-            () ->
-                because(
-                    Reason.ROUTE,
-                    routed(routes.get(), current).map(it -> lease(it, stored.last()))))
+        .or(() ->
+            because(
+                Reason.ROUTE, routed(routes.get(), current).map(it -> lease(it, stored.last()))))
         .or(() -> because(Reason.LAST, find(stored.last())))
         .or(() -> because(Reason.GUESS, external().min(likeliest(stored.last(), current))))
         .or(() -> because(Reason.ABSENT, Optional.ofNullable(stored.last())))

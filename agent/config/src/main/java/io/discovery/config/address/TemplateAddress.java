@@ -25,13 +25,12 @@ public record TemplateAddress(
   @Override
   public Optional<Watch> watch(boolean singleServer, long started) {
     AddressChange change = new AddressChange(current, singleServer, started);
-    return Optional.of(
-        (now, joined) -> {
-          InterfaceAddress wanted = wanted(InterfaceAddress.ofHost());
-          return change.step(now, new Choice(wanted, Reason.ONLY), current, joined) == Action.MOVE
-              ? Optional.of(wanted.text())
-              : Optional.empty();
-        });
+    return Optional.of((now, joined) -> {
+      InterfaceAddress wanted = wanted(InterfaceAddress.ofHost());
+      return change.step(now, new Choice(wanted, Reason.ONLY), current, joined) == Action.MOVE
+          ? Optional.of(wanted.text())
+          : Optional.empty();
+    });
   }
 
   InterfaceAddress wanted(List<InterfaceAddress> host) {

@@ -376,14 +376,13 @@ public final class ConfigDirectories implements AutoCloseable {
   private List<ConfigFile> lastGood() {
     List<ConfigFile> files = new ArrayList<>();
     set.lastGood()
-        .forEach(
-            (path, good) ->
-                files.add(
-                    new ConfigFile(
-                        Path.of(path),
-                        false,
-                        good.trust().equals(DefinitionPermissions.FULL),
-                        good.bytes())));
+        .forEach((path, good) ->
+            files.add(
+                new ConfigFile(
+                    Path.of(path),
+                    false,
+                    good.trust().equals(DefinitionPermissions.FULL),
+                    good.bytes())));
     return files;
   }
 

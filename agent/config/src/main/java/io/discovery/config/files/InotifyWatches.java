@@ -157,12 +157,11 @@ final class InotifyWatches implements AutoCloseable {
         continue;
       }
       boolean deleted = event.kind().equals(StandardWatchEventKinds.ENTRY_DELETE);
-      watched.forEach(
-          (directory, watch) -> {
-            if (watch.key().equals(key)) {
-              process(directory.resolve(name), deleted, events);
-            }
-          });
+      watched.forEach((directory, watch) -> {
+        if (watch.key().equals(key)) {
+          process(directory.resolve(name), deleted, events);
+        }
+      });
     }
     if (!key.reset()) {
       events.everything = true;

@@ -43,9 +43,8 @@ public final class DnsKeys {
 
   /** Those of the two that are set. */
   public static final ConfigKey<List<String>> DOMAINS =
-      SECTION.derive(
-          config ->
-              Stream.of(DOMAIN, ALT_DOMAIN).map(config::get).filter(it -> !it.isEmpty()).toList());
+      SECTION.derive(config ->
+          Stream.of(DOMAIN, ALT_DOMAIN).map(config::get).filter(it -> !it.isEmpty()).toList());
 
   public static final ConfigKey<Duration> NODE_TTL =
       SECTION

@@ -66,22 +66,19 @@ public record HttpConfig(
     Map<String, String> headers = new TreeMap<>();
     fields
         .textMap(HEADERS)
-        .forEach(
-            (name, value) -> {
-              if (name.matches(SecretFields.HTTP_TOKEN)
-                  && !FRAMING.contains(name.toLowerCase(Locale.ROOT))
-                  && value.matches("[\t -~]*")) {
-                headers.put(name, value.strip());
-              } else {
-                fields.notice(
-                    HEADERS,
-                    "contains "
-                        + DisplayText.quoted(name)
-                        + ", a header that the agent will not send",
-                    "Connection, Content-Encoding, Content-Length and Transfer-Encoding cannot be"
-                        + " set; other headers need a valid name and a value in printable ASCII");
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.matches(SecretFields.HTTP_TOKEN)
+              && !FRAMING.contains(name.toLowerCase(Locale.ROOT))
+              && value.matches("[\t -~]*")) {
+            headers.put(name, value.strip());
+          } else {
+            fields.notice(
+                HEADERS,
+                "contains " + DisplayText.quoted(name) + ", a header that the agent will not send",
+                "Connection, Content-Encoding, Content-Length and Transfer-Encoding cannot be"
+                    + " set; other headers need a valid name and a value in printable ASCII");
+          }
+        });
     return headers;
   }
 }

@@ -67,11 +67,10 @@ public final class ListenerKeys {
 
   /** The same for HTTPS; empty: it is off. */
   public static final ConfigKey<List<String>> HTTPS_ADDRESSES =
-      SECTION.derive(
-          config -> {
-            List<String> given = listeners(config, GIVEN_HTTPS, GIVEN_HTTPS_PORT);
-            return lacksCertificate(config) ? List.of() : given;
-          });
+      SECTION.derive(config -> {
+        List<String> given = listeners(config, GIVEN_HTTPS, GIVEN_HTTPS_PORT);
+        return lacksCertificate(config) ? List.of() : given;
+      });
 
   /** The same for the read-only port. */
   public static final ConfigKey<List<String>> UI_ADDRESSES =

@@ -57,11 +57,10 @@ public final class MemberKeys {
           .doc("Address on which gossip listens. Default: bind_addr.");
 
   public static final ConfigKey<String> BIND =
-      SECTION.derive(
-          config ->
-              config.get(GIVEN_BIND).isEmpty()
-                  ? config.get(NetworkKeys.BIND)
-                  : Addresses.checked("serf_lan", config.get(GIVEN_BIND)));
+      SECTION.derive(config ->
+          config.get(GIVEN_BIND).isEmpty()
+              ? config.get(NetworkKeys.BIND)
+              : Addresses.checked("serf_lan", config.get(GIVEN_BIND)));
 
   public static final ConfigKey<List<String>> RETRY_JOIN =
       SECTION

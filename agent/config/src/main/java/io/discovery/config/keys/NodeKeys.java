@@ -22,9 +22,8 @@ public final class NodeKeys {
       SECTION.text("node_name", "").doc("Name of this node. Default: the host name.");
 
   public static final ConfigKey<String> NAME =
-      SECTION.derive(
-          config ->
-              config.get(GIVEN_NAME).isEmpty() ? Addresses.hostName() : config.get(GIVEN_NAME));
+      SECTION.derive(config ->
+          config.get(GIVEN_NAME).isEmpty() ? Addresses.hostName() : config.get(GIVEN_NAME));
 
   public static final ConfigKey<String> DATACENTER =
       SECTION

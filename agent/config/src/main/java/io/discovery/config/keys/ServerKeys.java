@@ -110,14 +110,13 @@ public final class ServerKeys {
                   + " the cluster has fewer voters than bootstrap_expect. Default: 10s.");
 
   public static final ConfigKey<AutopilotSettings> AUTOPILOT =
-      SECTION.derive(
-          config ->
-              new AutopilotSettings(
-                  config.get(CLEANUP_DEAD_SERVERS),
-                  config.get(LAST_CONTACT),
-                  config.get(TRAILING_LOGS),
-                  config.get(MIN_QUORUM),
-                  config.get(STABILIZATION)));
+      SECTION.derive(config ->
+          new AutopilotSettings(
+              config.get(CLEANUP_DEAD_SERVERS),
+              config.get(LAST_CONTACT),
+              config.get(TRAILING_LOGS),
+              config.get(MIN_QUORUM),
+              config.get(STABILIZATION)));
 
   private ServerKeys() {}
 

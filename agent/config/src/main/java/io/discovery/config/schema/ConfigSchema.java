@@ -78,13 +78,12 @@ public final class ConfigSchema {
     SequencedMap<String, Value.Member> rest = new LinkedHashMap<>();
     object
         .members()
-        .forEach(
-            (name, member) -> {
-              Value kept = withoutReloaded(path + "." + name, member.value());
-              if (kept != null) {
-                rest.put(name, new Value.Member(member.keyAt(), kept));
-              }
-            });
+        .forEach((name, member) -> {
+          Value kept = withoutReloaded(path + "." + name, member.value());
+          if (kept != null) {
+            rest.put(name, new Value.Member(member.keyAt(), kept));
+          }
+        });
     return rest.isEmpty() ? null : new Value.Obj(object.at(), rest);
   }
 

@@ -85,17 +85,16 @@ public final class ConfigValues {
     List<Problem> ignored = IgnoredKeys.accept(source);
     source.finish();
     top.members()
-        .forEach(
-            (name, member) -> {
-              ConfigSchema.Row row = schema.find(name);
-              if (row != null && row.use() == ConfigSchema.Use.ACTED_ON && !row.live()) {
-                written.merge(row.name(), ValueJson.canonical(member.value()), String::concat);
-                Value rest = schema.withoutReloaded(name, member.value());
-                if (rest != null) {
-                  notReloaded.merge(row.name(), ValueJson.canonical(rest), String::concat);
-                }
-              }
-            });
+        .forEach((name, member) -> {
+          ConfigSchema.Row row = schema.find(name);
+          if (row != null && row.use() == ConfigSchema.Use.ACTED_ON && !row.live()) {
+            written.merge(row.name(), ValueJson.canonical(member.value()), String::concat);
+            Value rest = schema.withoutReloaded(name, member.value());
+            if (rest != null) {
+              notReloaded.merge(row.name(), ValueJson.canonical(rest), String::concat);
+            }
+          }
+        });
     return ignored;
   }
 

@@ -75,13 +75,11 @@ public final class FollowedFiles {
     changes.forEach((path, state) -> evaluated.put(path, observe(now, path, state)));
     Map<String, Map<Problem, FileFollower<?, ?>>> before = conflicts;
     conflicts = resolve();
-    byPath.forEach(
-        (path, file) -> {
-          if (changes.containsKey(path) || !Objects.equals(before.get(path), conflicts.get(path))) {
-            evaluated.put(
-                path, file.contents().otherProblems(List.copyOf(problemsOf(path).keySet())));
-          }
-        });
+    byPath.forEach((path, file) -> {
+      if (changes.containsKey(path) || !Objects.equals(before.get(path), conflicts.get(path))) {
+        evaluated.put(path, file.contents().otherProblems(List.copyOf(problemsOf(path).keySet())));
+      }
+    });
     return evaluated;
   }
 

@@ -44,14 +44,13 @@ class FollowedPoliciesTest {
       throws InterruptedException {
     Set<String> paths = Stream.of(broken).map(Path::toString).collect(Collectors.toSet());
     return watching
-        .await(
-            all ->
-                all.policies().brokenPaths().equals(paths)
-                    && all.policies().policies().stream()
-                        .map(AclPolicy::name)
-                        .toList()
-                        .toString()
-                        .equals(names))
+        .await(all ->
+            all.policies().brokenPaths().equals(paths)
+                && all.policies().policies().stream()
+                    .map(AclPolicy::name)
+                    .toList()
+                    .toString()
+                    .equals(names))
         .policies()
         .policies();
   }

@@ -20,9 +20,8 @@ class IgnoredKeysTest {
     Problems problems = new Problems("a.json");
     new ConfigValues(SCHEMA)
         .read(JsonDocument.readObject("a.json", json.getBytes(UTF_8)), problems)
-        .forEach(
-            each ->
-                problems.notice(each.at(), each.key(), each.value(), each.reason(), each.remedy()));
+        .forEach(each ->
+            problems.notice(each.at(), each.key(), each.value(), each.reason(), each.remedy()));
     return problems;
   }
 

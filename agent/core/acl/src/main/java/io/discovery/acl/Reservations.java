@@ -47,10 +47,8 @@ public record Reservations(List<AclPolicy> policies) {
         policies.stream().filter(each -> each.reservation().covers(service.name())).toList();
     List<AclPolicy> own =
         reserving.stream()
-            .filter(
-                each ->
-                    each.certificates()
-                        .matches(machine.certname(), machine.role(), machine.authRole()))
+            .filter(each ->
+                each.certificates().matches(machine.certname(), machine.role(), machine.authRole()))
             .toList();
     if (own.isEmpty()) {
       String role = machine.role().isEmpty() ? "no pp_role" : "pp_role " + machine.role();
@@ -66,11 +64,9 @@ public record Reservations(List<AclPolicy> policies) {
     }
     return foreign(machine, node, service).stream()
         .findFirst()
-        .map(
-            foreign ->
-                "%s, which allows only the machine's own address (%s or %s), not %s"
-                    .formatted(
-                        reserved(service, own), machine.address(), machine.certname(), foreign))
+        .map(foreign ->
+            "%s, which allows only the machine's own address (%s or %s), not %s"
+                .formatted(reserved(service, own), machine.address(), machine.certname(), foreign))
         .orElse(null);
   }
 
@@ -134,10 +130,9 @@ public record Reservations(List<AclPolicy> policies) {
 
   private static List<String> foreign(Caller.Certificate machine, Node node, Service service) {
     return addresses(node, service).stream()
-        .filter(
-            each ->
-                !each.equals(Addresses.fold(machine.address()))
-                    && !each.equalsIgnoreCase(machine.certname()))
+        .filter(each ->
+            !each.equals(Addresses.fold(machine.address()))
+                && !each.equalsIgnoreCase(machine.certname()))
         .toList();
   }
 

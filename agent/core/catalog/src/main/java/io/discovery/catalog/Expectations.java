@@ -46,10 +46,9 @@ public final class Expectations {
             state.registry().instances(service).stream(),
             absent(state, service).stream().map(Absence::instance))
         .sorted(
-            Comparator.comparing(
-                each ->
-                    new InstanceKey(
-                        FoldedNames.fold(each.node().value().name()), each.service().value().id())))
+            Comparator.comparing(each ->
+                new InstanceKey(
+                    FoldedNames.fold(each.node().value().name()), each.service().value().id())))
         .toList();
   }
 
@@ -65,9 +64,8 @@ public final class Expectations {
 
   private static List<Absence> counted(Snapshot state, List<Absence> all) {
     return all.stream()
-        .filter(
-            each ->
-                each.stopped() && state.clusterTime() - each.sinceMillis() < Absence.STOPPED_MILLIS)
+        .filter(each ->
+            each.stopped() && state.clusterTime() - each.sinceMillis() < Absence.STOPPED_MILLIS)
         .toList();
   }
 

@@ -59,11 +59,10 @@ public final class WanAddresses {
     InetAddress address = of.primary();
     WireName alias = of.alias();
     return spellings
-        .filter(
-            each ->
-                address != null
-                    ? address.equals(Addresses.literal(each))
-                    : alias != null && alias.equals(WireName.of(each)))
+        .filter(each ->
+            address != null
+                ? address.equals(Addresses.literal(each))
+                : alias != null && alias.equals(WireName.of(each)))
         .findFirst()
         .orElse(otherwise);
   }

@@ -123,12 +123,11 @@ class ServiceAnswersTest {
     DnsClient client =
         new DnsClient(new DnsSettings("home", "consul.", "", "consul", false, ttls, 1, 1, false));
     Map.of("web", 10, "web2", 20, "web-a", 30, "other", 1)
-        .forEach(
-            (service, ttl) -> {
-              cluster.instance("n1", "10.0.0.1", service, 80);
-              Message answer = client.ask(cluster, service + ".service.consul.", Type.SRV);
-              assertEquals((long) ttl, answer.getSection(1).getFirst().getTTL(), service);
-            });
+        .forEach((service, ttl) -> {
+          cluster.instance("n1", "10.0.0.1", service, 80);
+          Message answer = client.ask(cluster, service + ".service.consul.", Type.SRV);
+          assertEquals((long) ttl, answer.getSection(1).getFirst().getTTL(), service);
+        });
   }
 
   @Test

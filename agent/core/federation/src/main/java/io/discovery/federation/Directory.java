@@ -90,13 +90,12 @@ public record Directory(
     now.remove(own);
     SortedMap<String, Learned> kept = new TreeMap<>(learned);
     kept.entrySet().removeIf(each -> each.getValue().inPool() == now.containsKey(each.getKey()));
-    declared.forEach(
-        (name, before) -> {
-          DatacenterSettings after = now.get(name);
-          if (after != null && !after.servers().containsAll(before.servers())) {
-            kept.remove(name);
-          }
-        });
+    declared.forEach((name, before) -> {
+      DatacenterSettings after = now.get(name);
+      if (after != null && !after.servers().containsAll(before.servers())) {
+        kept.remove(name);
+      }
+    });
     return new Directory(own, seeds, joined, now, kept);
   }
 
@@ -137,12 +136,11 @@ public record Directory(
     }
     announcement
         .pool()
-        .forEach(
-            (name, servers) -> {
-              if (inPool && !name.equals(own) && !declared.containsKey(name)) {
-                addServers(all, name, servers);
-              }
-            });
+        .forEach((name, servers) -> {
+          if (inPool && !name.equals(own) && !declared.containsKey(name)) {
+            addServers(all, name, servers);
+          }
+        });
     return new Directory(own, seeds, joined, declared, all);
   }
 
@@ -173,12 +171,11 @@ public record Directory(
   /** Returns the names of all other datacenters. */
   public SortedSet<String> names() {
     SortedSet<String> names = new TreeSet<>(declared.keySet());
-    learned.forEach(
-        (name, known) -> {
-          if (known.inPool()) {
-            names.add(name);
-          }
-        });
+    learned.forEach((name, known) -> {
+      if (known.inPool()) {
+        names.add(name);
+      }
+    });
     return names;
   }
 

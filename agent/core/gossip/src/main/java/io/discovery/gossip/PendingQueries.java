@@ -102,14 +102,13 @@ final class PendingQueries {
 
   private void end() {
     Map<Long, Running> ended = new TreeMap<>();
-    running.forEach(
-        (time, query) -> {
-          if (query.until <= now) {
-            ended.put(time, query);
-          } else {
-            alarm.setAtLatest(query.until);
-          }
-        });
+    running.forEach((time, query) -> {
+      if (query.until <= now) {
+        ended.put(time, query);
+      } else {
+        alarm.setAtLatest(query.until);
+      }
+    });
     running.keySet().removeAll(ended.keySet());
     ended.values().forEach(query -> query.replies.ended());
   }

@@ -78,18 +78,15 @@ final class Aliases {
    */
   List<Finding> findings(DesiredState desired, Map<String, Check> checks) {
     List<Finding> findings = new ArrayList<>(declared.size());
-    declared.forEach(
-        (id, alias) -> {
-          List<Check> aliased = new ArrayList<>();
-          String missing =
-              isLocal(alias)
-                  ? localChecks(alias.service(), desired, checks, aliased, new HashSet<>())
-                  : remoteChecks(alias, aliased);
-          findings.add(
-              missing.isEmpty()
-                  ? worst(id, aliased)
-                  : new Finding(id, CheckStatus.CRITICAL, missing));
-        });
+    declared.forEach((id, alias) -> {
+      List<Check> aliased = new ArrayList<>();
+      String missing =
+          isLocal(alias)
+              ? localChecks(alias.service(), desired, checks, aliased, new HashSet<>())
+              : remoteChecks(alias, aliased);
+      findings.add(
+          missing.isEmpty() ? worst(id, aliased) : new Finding(id, CheckStatus.CRITICAL, missing));
+    });
     return findings;
   }
 

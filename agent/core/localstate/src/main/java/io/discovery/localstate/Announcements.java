@@ -117,12 +117,11 @@ final class Announcements {
   Checkpoint checkpoint(
       Collection<String> declared, Map<String, Checkpoint.Result> results, long now) {
     Set<String> announced = new TreeSet<>(declared);
-    removed.forEach(
-        (id, at) -> {
-          if (now - at < REMEMBERED) {
-            announced.add(id);
-          }
-        });
+    removed.forEach((id, at) -> {
+      if (now - at < REMEMBERED) {
+        announced.add(id);
+      }
+    });
     Map<String, Long> waited = new HashMap<>();
     waiting.forEach((id, wait) -> waited.put(id, now - wait.since));
     announced.removeAll(waited.keySet());
@@ -189,12 +188,11 @@ final class Announcements {
    * of files.
    */
   void firstView(CatalogState catalog, long now) {
-    catalog.each(
-        subject -> {
-          if (subject instanceof SyncItem.OfService s && answered(s.id(), catalog)) {
-            remember(s.id(), now);
-          }
-        });
+    catalog.each(subject -> {
+      if (subject instanceof SyncItem.OfService s && answered(s.id(), catalog)) {
+        remember(s.id(), now);
+      }
+    });
     // After a shutdown under an older version, nothing tells a new service from a known one.
     boolean unknown = previous.kind() == Resumption.Kind.UPGRADE && catalog.entry() == null;
     for (String id : waiting()) {

@@ -77,12 +77,11 @@ final class Checks {
   /** The results for a checkpoint; unless it is the last one, only reports outlast the process. */
   Map<String, Checkpoint.Result> results(boolean last, long now) {
     Map<String, Checkpoint.Result> results = new HashMap<>();
-    states.forEach(
-        (id, state) -> {
-          if (last || state.hasTtl()) {
-            results.put(id, state.result(now));
-          }
-        });
+    states.forEach((id, state) -> {
+      if (last || state.hasTtl()) {
+        results.put(id, state.result(now));
+      }
+    });
     return results;
   }
 

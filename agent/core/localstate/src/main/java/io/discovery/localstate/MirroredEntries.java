@@ -26,12 +26,11 @@ record MirroredEntries(DesiredState desired, CatalogState catalog) {
   /** Passes on the checks of a service that the agent has just taken over. */
   void remainders(SyncItem registered, Consumer<SyncItem> to) {
     if (registered instanceof SyncItem.OfService service && isReplaced(service)) {
-      catalog.each(
-          each -> {
-            if (each instanceof SyncItem.OfCheck && serviceOf(each).equals(service.id())) {
-              to.accept(each);
-            }
-          });
+      catalog.each(each -> {
+        if (each instanceof SyncItem.OfCheck && serviceOf(each).equals(service.id())) {
+          to.accept(each);
+        }
+      });
     }
   }
 

@@ -172,12 +172,11 @@ final class Ownership {
   void reloaded(StepContext step) {
     for (String id : hiddenServices) {
       step.touchedServices.add(id);
-      files.checks.forEach(
-          (checkId, check) -> {
-            if (check.inside().equals(id)) {
-              step.touchedChecks.add(checkId);
-            }
-          });
+      files.checks.forEach((checkId, check) -> {
+        if (check.inside().equals(id)) {
+          step.touchedChecks.add(checkId);
+        }
+      });
     }
     step.touchedChecks.addAll(hiddenChecks);
     hiddenServices.clear();

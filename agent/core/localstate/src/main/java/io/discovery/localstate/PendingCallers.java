@@ -39,12 +39,11 @@ final class PendingCallers {
     }
     boolean unreachable = timers.has(new ScheduledEvent.Retry());
     List<Long> done = new ArrayList<>();
-    waiting.forEach(
-        (ticket, subjects) -> {
-          if (unreachable || antiEntropy.inSync(subjects)) {
-            done.add(ticket);
-          }
-        });
+    waiting.forEach((ticket, subjects) -> {
+      if (unreachable || antiEntropy.inSync(subjects)) {
+        done.add(ticket);
+      }
+    });
     for (long ticket : done) {
       timers.cancel(new ScheduledEvent.CallerTimeout(ticket));
       waited(ticket, step);

@@ -299,14 +299,13 @@ class HistoriesEndInAgreementTest {
     }
 
     private void unchangedChecksKeepTheirState(Map<String, Check> was, Map<String, Check> is) {
-      was.forEach(
-          (id, check) -> {
-            Check now = is.get(id);
-            if (now != null && now.definitionDigest() == check.definitionDigest()) {
-              assertEquals(check.status(), now.status(), id);
-              assertEquals(check.output(), now.output(), id);
-            }
-          });
+      was.forEach((id, check) -> {
+        Check now = is.get(id);
+        if (now != null && now.definitionDigest() == check.definitionDigest()) {
+          assertEquals(check.status(), now.status(), id);
+          assertEquals(check.output(), now.output(), id);
+        }
+      });
     }
 
     private void quiet() {
@@ -327,24 +326,21 @@ class HistoriesEndInAgreementTest {
       m.view.services().forEach((id, each) -> assertEquals(each, value(entry.services(), id)));
       m.view
           .checks()
-          .forEach(
-              (id, each) ->
-                  assertEquals(each.storedAt(m.catalog.featureLevel()), value(entry.checks(), id)));
+          .forEach((id, each) ->
+              assertEquals(each.storedAt(m.catalog.featureLevel()), value(entry.checks(), id)));
       entry
           .services()
-          .forEach(
-              (id, each) ->
-                  assertTrue(
-                      m.view.services().containsKey(id)
-                          || each.value().port() == FOREIGN_PORT
-                          || ofEarlierProcess.contains(id),
-                      id));
+          .forEach((id, each) ->
+              assertTrue(
+                  m.view.services().containsKey(id)
+                      || each.value().port() == FOREIGN_PORT
+                      || ofEarlierProcess.contains(id),
+                  id));
       entry
           .checks()
           .keySet()
-          .forEach(
-              id ->
-                  assertTrue(m.view.checks().containsKey(id) || ofEarlierProcess.contains(id), id));
+          .forEach(id ->
+              assertTrue(m.view.checks().containsKey(id) || ofEarlierProcess.contains(id), id));
     }
 
     private static <T> @Nullable T value(Map<String, Versioned<T>> all, String id) {

@@ -42,12 +42,11 @@ final class Followers {
   void dropRemoved() {
     if (server.configurations.index() <= server.commitIndex) {
       all.values()
-          .removeIf(
-              each ->
-                  each.isRemoved()
-                      && (!each.recentlyActive
-                          || each.match() >= server.configurations.index()
-                          || each.state() == Progress.State.SNAPSHOT));
+          .removeIf(each ->
+              each.isRemoved()
+                  && (!each.recentlyActive
+                      || each.match() >= server.configurations.index()
+                      || each.state() == Progress.State.SNAPSHOT));
     }
   }
 

@@ -168,11 +168,10 @@ final class Server {
             wanted.index(), wanted.term(), wanted.configuration(), List.copyOf(state));
     cluster.world.after(
         5 * Cluster.MILLI,
-        inThisRun(
-            () -> {
-              disk.save(image);
-              step(new Input.SnapshotTaken(image.index(), image.bytes().length));
-            }));
+        inThisRun(() -> {
+          disk.save(image);
+          step(new Input.SnapshotTaken(image.index(), image.bytes().length));
+        }));
   }
 
   private void wake(long when) {
@@ -182,13 +181,12 @@ final class Server {
     wakeAt = when;
     cluster.world.after(
         Math.max(0, when - cluster.world.now()),
-        inThisRun(
-            () -> {
-              if (wakeAt == when) {
-                wakeAt = Output.NEVER;
-                step(new Input.TimePassed());
-              }
-            }));
+        inThisRun(() -> {
+          if (wakeAt == when) {
+            wakeAt = Output.NEVER;
+            step(new Input.TimePassed());
+          }
+        }));
   }
 
   private void send(List<Message> messages) {

@@ -51,10 +51,8 @@ class StalledDiskTest {
       cluster
           .servers
           .values()
-          .forEach(
-              each ->
-                  each.syncNanos =
-                      timeoutsPerWrite * ELECTION * cluster.random.nextInt(90, 110) / 100);
+          .forEach(each ->
+              each.syncNanos = timeoutsPerWrite * ELECTION * cluster.random.nextInt(90, 110) / 100);
       for (int i = 0; i < 60; i++) {
         var _ = cluster.propose(leader);
         cluster.run(cluster.random.nextLong(timeoutsPerWrite * ELECTION));

@@ -259,10 +259,8 @@ final class TranscriptCluster {
         .forEach(each -> lines.add(prefix + each.id() + " " + Format.of(each.outcome())));
     output
         .reads()
-        .forEach(
-            each ->
-                lines.add(
-                    prefix + "read " + each.id() + " is answered after entry " + each.index()));
+        .forEach(each ->
+            lines.add(prefix + "read " + each.id() + " is answered after entry " + each.index()));
   }
 
   /** The text of messages and state changes. */

@@ -41,13 +41,12 @@ public final class ClientDatacenters implements Datacenters, AutoCloseable {
         all != null
             ? all
             : known.reach().stream()
-                .map(
-                    each ->
-                        new Reachability(
-                            each.name(),
-                            false,
-                            "",
-                            "this agent cannot reach any server of its own datacenter"))
+                .map(each ->
+                    new Reachability(
+                        each.name(),
+                        false,
+                        "",
+                        "this agent cannot reach any server of its own datacenter"))
                 .toList());
     if (all != null) {
       listed = true;

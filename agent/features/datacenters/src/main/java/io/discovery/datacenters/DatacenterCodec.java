@@ -72,22 +72,20 @@ final class DatacenterCodec {
 
   private static List<ServerMessage> messages(List<Announcement.Server> servers) {
     return servers.stream()
-        .map(
-            each ->
-                ServerMessage.newBuilder()
-                    .setNode(each.node())
-                    .setAddress(each.address())
-                    .setAlive(each.alive())
-                    .build())
+        .map(each ->
+            ServerMessage.newBuilder()
+                .setNode(each.node())
+                .setAddress(each.address())
+                .setAlive(each.alive())
+                .build())
         .toList();
   }
 
   private static List<Announcement.Server> servers(List<ServerMessage> messages) {
     return messages.stream()
-        .map(
-            m ->
-                new Announcement.Server(
-                    m.getNode(), HostPort.of(m.getAddress()).toString(), m.getAlive()))
+        .map(m ->
+            new Announcement.Server(
+                m.getNode(), HostPort.of(m.getAddress()).toString(), m.getAlive()))
         .toList();
   }
 }

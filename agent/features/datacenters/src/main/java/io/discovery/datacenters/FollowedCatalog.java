@@ -113,14 +113,13 @@ final class FollowedCatalog implements CatalogAccess {
       CompletableFuture<CachedTopic.Content> fetched = follower.fetch(topic);
       var _ = result.whenComplete((_, _) -> fetched.cancel(false));
       var _ =
-          fetched.whenComplete(
-              (first, failure) -> {
-                if (failure == null) {
-                  finish(result, first);
-                } else {
-                  result.completeExceptionally(failure);
-                }
-              });
+          fetched.whenComplete((first, failure) -> {
+            if (failure == null) {
+              finish(result, first);
+            } else {
+              result.completeExceptionally(failure);
+            }
+          });
     }
     return result;
   }

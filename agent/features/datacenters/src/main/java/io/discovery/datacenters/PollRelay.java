@@ -49,11 +49,10 @@ record PollRelay(Scheduler scheduler, SerialExecutor thread, CatalogAccess catal
           return new HeldPoll.Attempt(
               updates,
               wake ->
-                  source.follower.listen(
-                      outcome -> {
-                        removed.putAll(outcome.removed());
-                        wake.run();
-                      }));
+                  source.follower.listen(outcome -> {
+                    removed.putAll(outcome.removed());
+                    wake.run();
+                  }));
         });
   }
 

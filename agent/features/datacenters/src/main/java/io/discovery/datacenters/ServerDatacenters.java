@@ -226,18 +226,17 @@ public final class ServerDatacenters
 
   @Override
   public void connected(DatacenterConnection connection) {
-    thread.execute(
-        () -> {
-          // The settings may have changed during the handshake.
-          String refusal = refusal(connection.peer());
-          if (refusal != null) {
-            connection.close(refusal);
-            return;
-          }
-          open.add(connection);
-          var _ = connection.closed().thenAcceptAsync(why -> disconnected(connection, why), thread);
-          askForAnnouncement(connection);
-        });
+    thread.execute(() -> {
+      // The settings may have changed during the handshake.
+      String refusal = refusal(connection.peer());
+      if (refusal != null) {
+        connection.close(refusal);
+        return;
+      }
+      open.add(connection);
+      var _ = connection.closed().thenAcceptAsync(why -> disconnected(connection, why), thread);
+      askForAnnouncement(connection);
+    });
   }
 
   private void askForAnnouncement(DatacenterConnection connection) {
@@ -248,12 +247,11 @@ public final class ServerDatacenters
             .thenApply(reply -> Map.entry(reply, System.nanoTime() - sentAt))
             .thenAcceptAsync(
                 timed -> announced(connection, timed.getKey(), timed.getValue()), thread)
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure != null) {
-                    connection.close(Failures.reason(failure));
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure != null) {
+                connection.close(Failures.reason(failure));
+              }
+            });
   }
 
   private void announced(DatacenterConnection connection, Reply reply, long roundTripNanos) {
@@ -294,16 +292,15 @@ public final class ServerDatacenters
   CompletableFuture<?> dial(String address) {
     return CompletableFuture.completedFuture(address)
         .thenComposeAsync(dialer::dialNow, thread)
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    new CommandFailure(
-                        CommandFailure.Kind.NO_SERVER,
-                        "cannot join "
-                            + address
-                            + " yet ("
-                            + Failures.reason(failure)
-                            + "); the local servers keep trying")));
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                new CommandFailure(
+                    CommandFailure.Kind.NO_SERVER,
+                    "cannot join "
+                        + address
+                        + " yet ("
+                        + Failures.reason(failure)
+                        + "); the local servers keep trying")));
   }
 
   CompletableFuture<?> remove(String datacenter) {

@@ -104,12 +104,11 @@ class ManyRemoteSubscribersTest {
     return server
         .polls()
         .relay(poll, server.copy(), () -> PARIS, () -> Permissions.BuiltIn.ALL)
-        .thenCompose(
-            reply ->
-                PollCodec.decodeAnswer(reply.body()).updates().getFirst()
-                        instanceof Update.Changed changed
-                    ? CompletableFuture.completedFuture(changed.version())
-                    : follow(agent, seen));
+        .thenCompose(reply ->
+            PollCodec.decodeAnswer(reply.body()).updates().getFirst()
+                    instanceof Update.Changed changed
+                ? CompletableFuture.completedFuture(changed.version())
+                : follow(agent, seen));
   }
 
   private long mark() {

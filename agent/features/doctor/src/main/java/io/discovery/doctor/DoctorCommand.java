@@ -92,16 +92,14 @@ public final class DoctorCommand extends ApiVerb implements AgentProgram.Receive
 
   static ReportJson report(AgentProgram installed, Map<String, List<Finding>> findings) {
     List<FindingJson> lines = new ArrayList<>();
-    findings.forEach(
-        (probe, all) ->
-            all.forEach(
-                each ->
-                    lines.add(
-                        new FindingJson(
-                            probe,
-                            each.status().name().toLowerCase(Locale.ROOT),
-                            each.text(),
-                            each.remedy()))));
+    findings.forEach((probe, all) ->
+        all.forEach(each ->
+            lines.add(
+                new FindingJson(
+                    probe,
+                    each.status().name().toLowerCase(Locale.ROOT),
+                    each.text(),
+                    each.remedy()))));
     String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     return new ReportJson(installed.version(), time, lines);
   }

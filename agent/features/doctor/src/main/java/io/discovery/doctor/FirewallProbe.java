@@ -50,11 +50,10 @@ final class FirewallProbe {
     for (Server server : servers) {
       try {
         Stream.of(InetAddress.getAllByName(server.host()))
-            .filter(
-                each ->
-                    each.getClass().equals(address.getClass())
-                        && !each.equals(address)
-                        && !each.isLoopbackAddress())
+            .filter(each ->
+                each.getClass().equals(address.getClass())
+                    && !each.equals(address)
+                    && !each.isLoopbackAddress())
             .forEach(sources::add);
       } catch (UnknownHostException e) {
         // The probe of the servers reports it.
@@ -98,16 +97,14 @@ final class FirewallProbe {
   private List<Finding> findings(List<Node.Port> ports, List<InetAddress> sources) {
     Map<Obstacle, List<Node.Port>> obstacles = new LinkedHashMap<>();
     for (Node.Port port : ports) {
-      rulesets.forEach(
-          (program, rules) ->
-              decisions(rules, port, sources)
-                  .forEach(
-                      (decision, from) ->
-                          obstacles
-                              .computeIfAbsent(
-                                  new Obstacle(program, decision, String.join(", ", from)),
-                                  _ -> new ArrayList<>())
-                              .add(port)));
+      rulesets.forEach((program, rules) ->
+          decisions(rules, port, sources)
+              .forEach((decision, from) ->
+                  obstacles
+                      .computeIfAbsent(
+                          new Obstacle(program, decision, String.join(", ", from)),
+                          _ -> new ArrayList<>())
+                      .add(port)));
     }
     obstacles.keySet().removeIf(each -> each.decision().verdict() == Ruleset.Verdict.ACCEPTED);
     if (obstacles.isEmpty()) {

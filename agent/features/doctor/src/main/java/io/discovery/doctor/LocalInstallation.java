@@ -216,14 +216,13 @@ record LocalInstallation(
           .map(HostPort::of)
           .filter(
               at -> !at.host().equals(node.address()) && !at.host().equalsIgnoreCase(node.name()))
-          .forEach(
-              at ->
-                  found.add(
-                      new Server(
-                          at.host(),
-                          at.host(),
-                          node.serverPort(),
-                          node.gossipPort() < 0 ? -1 : at.port())));
+          .forEach(at ->
+              found.add(
+                  new Server(
+                      at.host(),
+                      at.host(),
+                      node.serverPort(),
+                      node.gossipPort() < 0 ? -1 : at.port())));
     }
     return found.stream().limit(MAX_SERVERS).toList();
   }

@@ -40,11 +40,10 @@ final class ReportedRisks {
           .filter(each -> each.checkId().equals(risk.checkId()))
           .filter(each -> nodes.add(each.node()))
           .limit(MAX_PER_KIND)
-          .map(
-              each ->
-                  Finding.warning(
-                      each.node() + " reports that " + risk.summary(),
-                      (each.output() + " See docs/operate/faults.md.").strip()))
+          .map(each ->
+              Finding.warning(
+                  each.node() + " reports that " + risk.summary(),
+                  (each.output() + " See docs/operate/faults.md.").strip()))
           .forEach(found::add);
     }
     return found;

@@ -43,10 +43,9 @@ final class ResolverProbe {
     }
     List<CompletableFuture<CheckResult>> lookups =
         node.domains().stream()
-            .map(
-                domain ->
-                    ResolverSelfTest.run(
-                        machine.processes(), domain, node.address(), machine.timeout()))
+            .map(domain ->
+                ResolverSelfTest.run(
+                    machine.processes(), domain, node.address(), machine.timeout()))
             .toList();
     for (CompletableFuture<CheckResult> lookup : lookups) {
       if (lookup.join().status() == CheckStatus.PASSING) {

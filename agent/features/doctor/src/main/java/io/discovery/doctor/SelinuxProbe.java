@@ -67,13 +67,12 @@ final class SelinuxProbe {
   private static String log(Machine machine) throws IOException {
     return machine
         .read(LOG)
-        .orElseThrow(
-            () ->
-                new NotExamined(
-                    "SELinux is enforcing, but its denials cannot be read because "
-                        + LOG
-                        + " does not exist",
-                    "search the output of \"journalctl -k\" for denials"));
+        .orElseThrow(() ->
+            new NotExamined(
+                "SELinux is enforcing, but its denials cannot be read because "
+                    + LOG
+                    + " does not exist",
+                "search the output of \"journalctl -k\" for denials"));
   }
 
   /** Shows no path and no argument: the record may be that of any program. */

@@ -23,11 +23,10 @@ final class UnitProbe {
     return Machine.assignments(
         machine
             .run("systemctl", "show", PROPERTIES, unit)
-            .orElseThrow(
-                () ->
-                    new NotExamined(
-                        "systemctl is not installed",
-                        "install systemctl, or add its directory to PATH")));
+            .orElseThrow(() ->
+                new NotExamined(
+                    "systemctl is not installed",
+                    "install systemctl, or add its directory to PATH")));
   }
 
   static List<Finding> examine(Machine machine) throws IOException {

@@ -67,10 +67,8 @@ record AbsenceExplainer(AgentParts agent, OwnApi api) {
     String node = found.question().node();
     return (node.isEmpty() || node.equalsIgnoreCase(instance.node()))
         && found.chains().stream()
-            .noneMatch(
-                each ->
-                    each.node().equalsIgnoreCase(instance.node())
-                        && each.id().equals(instance.id()));
+            .noneMatch(each ->
+                each.node().equalsIgnoreCase(instance.node()) && each.id().equals(instance.id()));
   }
 
   private static InstanceExplanation explain(AbsenceJson of) {

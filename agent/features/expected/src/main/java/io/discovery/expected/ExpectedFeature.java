@@ -111,9 +111,8 @@ public final class ExpectedFeature implements Feature {
           .map(each -> FoldedNames.fold(each.service().name()))
           .distinct()
           .sorted()
-          .forEach(
-              name ->
-                  values.add(ABSENT, ServiceHealth.of(state, name, onlyPassing).absent(), name));
+          .forEach(name ->
+              values.add(ABSENT, ServiceHealth.of(state, name, onlyPassing).absent(), name));
     }
 
     @Override

@@ -62,15 +62,14 @@ public final class RetireCommand extends ApiVerb {
       return;
     }
     Columns table = new Columns("Node", "Service", "ID", "Machine", "Since", "Until");
-    absent.forEach(
-        each ->
-            table.row(
-                each.node(),
-                each.service(),
-                each.id(),
-                StatusText.of(each.cause()),
-                each.since(),
-                each.until()));
+    absent.forEach(each ->
+        table.row(
+            each.node(),
+            each.service(),
+            each.id(),
+            StatusText.of(each.cause()),
+            each.since(),
+            each.until()));
     table.print(out());
   }
 }

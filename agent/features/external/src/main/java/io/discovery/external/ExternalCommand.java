@@ -31,15 +31,14 @@ public final class ExternalCommand extends ApiVerb {
     } else {
       Columns table =
           new Columns("Node", "ID", "Checked by", "Confirmed by", "Declared on", "File");
-      services.forEach(
-          each ->
-              table.row(
-                  each.node(),
-                  each.id(),
-                  orDash(each.runner()),
-                  orDash(each.confirmer()),
-                  orDash(String.join(",", each.declaredBy())),
-                  orDash(each.file())));
+      services.forEach(each ->
+          table.row(
+              each.node(),
+              each.id(),
+              orDash(each.runner()),
+              orDash(each.confirmer()),
+              orDash(String.join(",", each.declaredBy())),
+              orDash(each.file())));
       table.print(out());
     }
     for (ServiceJson each : services) {

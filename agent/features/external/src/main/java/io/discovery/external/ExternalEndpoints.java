@@ -87,17 +87,9 @@ record ExternalEndpoints(
         refused.stream()
             .filter(
                 each -> !entries.containsKey(ExternalService.keyOfCheck(each.node(), each.id())))
-            .map(
-                each ->
-                    new ServiceJson(
-                        each.node(),
-                        "",
-                        each.id(),
-                        "",
-                        List.of(),
-                        "",
-                        "",
-                        RegisteredChecks.REFUSAL)));
+            .map(each ->
+                new ServiceJson(
+                    each.node(), "", each.id(), "", List.of(), "", "", RegisteredChecks.REFUSAL)));
   }
 
   private static ServiceJson json(Snapshot state, ExternalState.Entry entry) {

@@ -113,14 +113,13 @@ public final class ExternalFeature implements Feature {
             .map(ExternalDeclaration::declared)
             .filter(each -> !each.runOn().contains(FoldedNames.fold(agent.node())))
             .findFirst()
-            .ifPresent(
-                each ->
-                    LOG.log(
-                        System.Logger.Level.WARNING,
-                        "an external service in "
-                            + each.file()
-                            + " has no effect, because this is a client agent; declare the service"
-                            + " on the servers"));
+            .ifPresent(each ->
+                LOG.log(
+                    System.Logger.Level.WARNING,
+                    "an external service in "
+                        + each.file()
+                        + " has no effect, because this is a client agent; declare the service"
+                        + " on the servers"));
       }
       updateRunner();
     }
@@ -181,26 +180,21 @@ public final class ExternalFeature implements Feature {
       List<ServiceJson> unchecked = listed().filter(each -> !each.problem().isEmpty()).toList();
       unchecked.stream()
           .filter(each -> each.service().isEmpty() && isCheckOf(service, each))
-          .forEach(
-              each ->
-                  note.accept(
-                      "the servers do not run the check %s on %s: %s"
-                          .formatted(each.id(), each.node(), each.problem()),
-                      "correct the check or external_check_targets, or have consul-esm"
-                          + " run the check"));
+          .forEach(each ->
+              note.accept(
+                  "the servers do not run the check %s on %s: %s"
+                      .formatted(each.id(), each.node(), each.problem()),
+                  "correct the check or external_check_targets, or have consul-esm"
+                      + " run the check"));
       unchecked.stream()
           .filter(each -> each.service().equalsIgnoreCase(service))
-          .forEach(
-              each ->
-                  note.accept(
-                      "the external service on "
-                          + each.node()
-                          + " is not checked: "
-                          + each.problem(),
-                      "check the declaration in "
-                          + each.file()
-                          + " on "
-                          + String.join(", ", each.declaredBy())));
+          .forEach(each ->
+              note.accept(
+                  "the external service on " + each.node() + " is not checked: " + each.problem(),
+                  "check the declaration in "
+                      + each.file()
+                      + " on "
+                      + String.join(", ", each.declaredBy())));
     }
 
     private boolean isCheckOf(String service, ServiceJson check) {

@@ -64,30 +64,29 @@ final class OwnDeclarations {
         Stream.concat(ofFiles.stream(), registered.stream())
             .map(ExternalDeclaration::declared)
             .toList();
-    sync.use(
-        state -> {
-          ExternalCommands.Declare command =
-              ExternalState.in(state)
-                  .difference(node, own, file -> DeclarationSync.isBroken(file, paths));
-          long missing =
-              own.stream()
-                  .filter(each -> !ExternalState.in(state).entries().containsKey(each.key()))
-                  .count();
-          if (command.isEmpty() && missing > 0) {
-            LOG.log(
-                System.Logger.Level.WARNING,
-                "cannot register %d of the external services that this server declares, because a datacenter can have at most %d"
-                    .formatted(missing, ExternalState.MAX_ENTRIES));
-          }
-          return new DeclarationSync.Declaration(
-              command,
-              command.isEmpty(),
-              () ->
-                  LOG.log(
-                      System.Logger.Level.INFO,
-                      "external services declared changed=%d withdrawn=%d"
-                          .formatted(command.changed().size(), command.withdrawn().size())));
-        });
+    sync.use(state -> {
+      ExternalCommands.Declare command =
+          ExternalState.in(state)
+              .difference(node, own, file -> DeclarationSync.isBroken(file, paths));
+      long missing =
+          own.stream()
+              .filter(each -> !ExternalState.in(state).entries().containsKey(each.key()))
+              .count();
+      if (command.isEmpty() && missing > 0) {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "cannot register %d of the external services that this server declares, because a datacenter can have at most %d"
+                .formatted(missing, ExternalState.MAX_ENTRIES));
+      }
+      return new DeclarationSync.Declaration(
+          command,
+          command.isEmpty(),
+          () ->
+              LOG.log(
+                  System.Logger.Level.INFO,
+                  "external services declared changed=%d withdrawn=%d"
+                      .formatted(command.changed().size(), command.withdrawn().size())));
+    });
   }
 
   void close() {

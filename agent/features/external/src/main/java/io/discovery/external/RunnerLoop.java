@@ -190,11 +190,10 @@ final class RunnerLoop {
     effects.start().forEach(this::start);
     effects
         .notices()
-        .forEach(
-            each ->
-                LOG.log(
-                    each.warning() ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
-                    each.text()));
+        .forEach(each ->
+            LOG.log(
+                each.warning() ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
+                each.text()));
     if (effects.report() != null) {
       var _ =
           agent

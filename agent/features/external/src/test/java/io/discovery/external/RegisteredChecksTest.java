@@ -47,11 +47,10 @@ class RegisteredChecksTest {
     Map<String, String> targets =
         Map.of(
             "HTTP", "http://%s/", "TCP", "%s:1", "UDP", "%s:1", "GRPC", "%s:1", "H2PING", "%s:1");
-    targets.forEach(
-        (kind, target) -> {
-          register("a", kind, "'%s': '%s'".formatted(kind, target.formatted("db.dmz.example.lan")));
-          register("b", kind, "'%s': '%s'".formatted(kind, target.formatted("db.example.lan")));
-        });
+    targets.forEach((kind, target) -> {
+      register("a", kind, "'%s': '%s'".formatted(kind, target.formatted("db.dmz.example.lan")));
+      register("b", kind, "'%s': '%s'".formatted(kind, target.formatted("db.example.lan")));
+    });
     assertEquals(
         targets.keySet(), found().stream().map(CheckDefinition::id).collect(Collectors.toSet()));
     assertEquals(5, found().size());

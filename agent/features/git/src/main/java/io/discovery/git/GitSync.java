@@ -52,19 +52,17 @@ public final class GitSync implements MetricValues.Source, AutoCloseable {
   public synchronized void use(List<GitSettings> configured) {
     Map<String, SourceLoop> next = new HashMap<>();
     stopping.values().removeIf(CompletableFuture::isDone);
-    loops.forEach(
-        (name, loop) -> {
-          if (configured.contains(loop.settings())) {
-            next.put(name, loop);
-            return;
-          }
-          boolean removed = configured.stream().noneMatch(each -> each.name().equals(name));
-          stopping.put(name, loop.stop(removed));
-          if (removed) {
-            LOG.log(
-                System.Logger.Level.INFO, "git source removed name=" + name + ": its keys stay");
-          }
-        });
+    loops.forEach((name, loop) -> {
+      if (configured.contains(loop.settings())) {
+        next.put(name, loop);
+        return;
+      }
+      boolean removed = configured.stream().noneMatch(each -> each.name().equals(name));
+      stopping.put(name, loop.stop(removed));
+      if (removed) {
+        LOG.log(System.Logger.Level.INFO, "git source removed name=" + name + ": its keys stay");
+      }
+    });
     for (GitSettings each : configured) {
       if (!closed && !next.containsKey(each.name())) {
         SourceLoop loop =

@@ -60,9 +60,8 @@ record InventoryEndpoints(String datacenter, boolean onlyPassing) implements End
             format.apply(
                 (names.isEmpty() ? snapshot.registry().services().keySet() : names)
                     .stream()
-                        .flatMap(
-                            name ->
-                                members(exchange, filter, snapshot.registry().instances(name)))));
+                        .flatMap(name ->
+                            members(exchange, filter, snapshot.registry().instances(name)))));
   }
 
   private Stream<Member> members(HttpExchange exchange, InstanceFilter filter, List<Instance> all) {
@@ -70,9 +69,8 @@ record InventoryEndpoints(String datacenter, boolean onlyPassing) implements End
     boolean isFiltered = !exchange.query().text("filter").isEmpty();
     return all.stream()
         .filter(filter::matches)
-        .filter(
-            each ->
-                !isFiltered || exchange.listFilter().test(HealthJson.of(datacenter, each, false)))
+        .filter(each ->
+            !isFiltered || exchange.listFilter().test(HealthJson.of(datacenter, each, false)))
         .map(each -> Member.of(datacenter, each, answered.selects(each)));
   }
 }

@@ -81,13 +81,12 @@ class InventoryEndpointsTest {
             "warns", "'CheckID': 'c', 'ServiceID': 'web', 'Status': 'warning'",
             "fails", "'CheckID': 'c', 'ServiceID': 'web', 'Status': 'critical'",
             "node-fails", "'CheckID': 'c', 'Status': 'critical'");
-    checks.forEach(
-        (node, check) ->
-            register(
-                node,
-                "192.0.2.1",
-                "'Service': 'web', 'Port': 80",
-                ", 'Check': {'Name': 'c', " + check + "}"));
+    checks.forEach((node, check) ->
+        register(
+            node,
+            "192.0.2.1",
+            "'Service': 'web', 'Port': 80",
+            ", 'Check': {'Name': 'c', " + check + "}"));
     agent.registerLocal("{'Name': 'web', 'Port': 80}");
     assertEquals(
         Map.of(

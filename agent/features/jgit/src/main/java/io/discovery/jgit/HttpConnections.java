@@ -165,11 +165,10 @@ final class HttpConnections implements HttpConnectionFactory {
     @Override
     public Map<String, List<String>> getHeaderFields() {
       Map<String, List<String>> headers = new HashMap<>(super.getHeaderFields());
-      headers.replaceAll(
-          (name, values) ->
-              HttpSupport.HDR_WWW_AUTHENTICATE.equalsIgnoreCase(name)
-                  ? values.stream().flatMap(each -> Challenges.in(each).stream()).toList()
-                  : values);
+      headers.replaceAll((name, values) ->
+          HttpSupport.HDR_WWW_AUTHENTICATE.equalsIgnoreCase(name)
+              ? values.stream().flatMap(each -> Challenges.in(each).stream()).toList()
+              : values);
       return headers;
     }
 

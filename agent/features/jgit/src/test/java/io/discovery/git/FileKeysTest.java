@@ -43,12 +43,10 @@ class FileKeysTest extends SyncFixture {
             "empty.yaml", "---\n# nothing\n",
             "comments.yml", "# nothing\n",
             "list.json", "[1]\n")
-        .forEach(
-            (name, text) ->
-                origin.files.put(
-                    name,
-                    (saved.startsWith(BOM) ? BOM : "")
-                        + text.replace("\n", saved.replace(BOM, ""))));
+        .forEach((name, text) ->
+            origin.files.put(
+                name,
+                (saved.startsWith(BOM) ? BOM : "") + text.replace("\n", saved.replace(BOM, ""))));
     origin.files.put("other.txt", "a\r\n");
     assertTrue(commitAndSync(), () -> problem().text());
     assertEquals(

@@ -137,11 +137,10 @@ class SynchronizerTest extends SyncFixture {
       origin
           .files
           .keySet()
-          .removeIf(
-              other ->
-                  other.startsWith(path + "/")
-                      || path.startsWith(other + "/")
-                      || random.nextInt(5) == 0);
+          .removeIf(other ->
+              other.startsWith(path + "/")
+                  || path.startsWith(other + "/")
+                  || random.nextInt(5) == 0);
       origin.files.put(path, contents.get(random.nextInt(contents.size())));
       String commit = origin.commit();
       Store following = store;

@@ -84,16 +84,15 @@ final class Deliveries {
     unrepeated.retainAll(settings.channels().keySet());
     settings
         .channels()
-        .forEach(
-            (name, channel) -> {
-              List<AlertMessage> its =
-                  latest.stream().filter(each -> each.contacts().contains(name)).toList();
-              if (channel.getsRepetitions()
-                  && (!its.isEmpty() || unrepeated.contains(name))
-                  && outbox.startRepetition(now, name)) {
-                launch(name, null, () -> channels.repeat(channel, its));
-              }
-            });
+        .forEach((name, channel) -> {
+          List<AlertMessage> its =
+              latest.stream().filter(each -> each.contacts().contains(name)).toList();
+          if (channel.getsRepetitions()
+              && (!its.isEmpty() || unrepeated.contains(name))
+              && outbox.startRepetition(now, name)) {
+            launch(name, null, () -> channels.repeat(channel, its));
+          }
+        });
   }
 
   /** Ends all pauses, because an operator may have repaired the settings. */

@@ -53,12 +53,11 @@ record Findings(OwnApi api) {
         .forEach(item -> changes.computeIfAbsent(item, it -> lastChange(it, TIMELINE_TIMEOUT)));
     Map<Item, List<String>> found = new HashMap<>();
     notifications.forEach(each -> found.putAll(ofAgents(each)));
-    found.forEach(
-        (item, lines) ->
-            Optional.ofNullable(changes.get(item))
-                .flatMap(CompletableFuture::join)
-                .filter(change -> !change.text().isEmpty())
-                .ifPresent(change -> lines.add("change  " + change.text())));
+    found.forEach((item, lines) ->
+        Optional.ofNullable(changes.get(item))
+            .flatMap(CompletableFuture::join)
+            .filter(change -> !change.text().isEmpty())
+            .ifPresent(change -> lines.add("change  " + change.text())));
     return found;
   }
 
@@ -70,13 +69,12 @@ record Findings(OwnApi api) {
         .filter(wanted)
         .forEach(item -> asked.computeIfAbsent(item, it -> lastChange(it, TIMEOUT)));
     Map<Item, Long> starts = new HashMap<>();
-    asked.forEach(
-        (item, answer) ->
-            answer
-                .join()
-                .map(LastChangeJson::failed)
-                .filter(time -> !time.isEmpty())
-                .ifPresent(time -> starts.put(item, Instant.parse(time).toEpochMilli())));
+    asked.forEach((item, answer) ->
+        answer
+            .join()
+            .map(LastChangeJson::failed)
+            .filter(time -> !time.isEmpty())
+            .ifPresent(time -> starts.put(item, Instant.parse(time).toEpochMilli())));
     return starts;
   }
 
@@ -132,11 +130,10 @@ record Findings(OwnApi api) {
         .filter(step -> !NOT_OF_HEALTH.contains(step.link()))
         .filter(step -> stops(step) || (step.link().equals("check") && !step.mend().isEmpty()))
         .min(Comparator.comparing(step -> !stops(step)))
-        .ifPresent(
-            step -> {
-              lines.add("cause   " + step.text());
-              lines.add("remedy  " + step.mend());
-            });
+        .ifPresent(step -> {
+          lines.add("cause   " + step.text());
+          lines.add("remedy  " + step.mend());
+        });
   }
 
   private static boolean stops(ExplanationJson.Step step) {

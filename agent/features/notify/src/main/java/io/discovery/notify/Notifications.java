@@ -127,13 +127,12 @@ public final class Notifications implements Feature.Running {
           new CommandFailure(CommandFailure.Kind.BUSY, "another test message is still being sent"));
     }
     return CompletableFuture.supplyAsync(() -> test(now.channels(), present, chosen), TEST_THREADS)
-        .thenApply(
-            results -> {
-              results.stream()
-                  .filter(each -> each.failure().isEmpty())
-                  .forEach(each -> now.loop().tested(each.contact()));
-              return results;
-            })
+        .thenApply(results -> {
+          results.stream()
+              .filter(each -> each.failure().isEmpty())
+              .forEach(each -> now.loop().tested(each.contact()));
+          return results;
+        })
         .whenComplete((_, _) -> testing.set(false));
   }
 

@@ -130,11 +130,10 @@ record QueryExecution(AgentParts agent) implements Endpoints {
                         run.query().selection(),
                         new QueryFailover.Found(agent.datacenter(), local),
                         select);
-                result.collect(
-                    () -> {
-                      noteLookups(run, permissions, result);
-                      answer(run, result);
-                    });
+                result.collect(() -> {
+                  noteLookups(run, permissions, result);
+                  answer(run, result);
+                });
               });
         });
   }
@@ -277,12 +276,10 @@ record QueryExecution(AgentParts agent) implements Endpoints {
   private void answer(Run run, QueryFailover result) {
     List<HealthJson> nodes =
         result.found().stream()
-            .flatMap(
-                in ->
-                    in.instances().stream()
-                        .map(AddressTranslation.of(run.exchange(), in.datacenter())::instance)
-                        .map(
-                            each -> HealthJson.of(in.datacenter(), each, /* isProtected= */ false)))
+            .flatMap(in ->
+                in.instances().stream()
+                    .map(AddressTranslation.of(run.exchange(), in.datacenter())::instance)
+                    .map(each -> HealthJson.of(in.datacenter(), each, /* isProtected= */ false)))
             .limit(run.limit())
             .toList();
     Record json =

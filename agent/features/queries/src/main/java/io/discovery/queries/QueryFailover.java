@@ -117,14 +117,13 @@ final class QueryFailover {
                 .fetch(topics)
                 .toCompletableFuture()
                 .orTimeout(FETCH_MILLIS, TimeUnit.MILLISECONDS);
-    return fetched.handle(
-        (_, failure) ->
-            new Read(
-                catalog.published(topics),
-                catalog.lastContactMillis(),
-                failure != null && Failures.cause(failure) instanceof CommandFailure cause
-                    ? Failures.reason(cause)
-                    : "it has not answered in time"));
+    return fetched.handle((_, failure) ->
+        new Read(
+            catalog.published(topics),
+            catalog.lastContactMillis(),
+            failure != null && Failures.cause(failure) instanceof CommandFailure cause
+                ? Failures.reason(cause)
+                : "it has not answered in time"));
   }
 
   /** The age of the oldest data from a datacenter without a leader; 0 if all is current. */

@@ -30,32 +30,28 @@ record QueryReads() implements Endpoints {
   }
 
   private CatalogRead list(HttpExchange exchange) {
-    return read(
-        snapshot -> {
-          Permissions permissions = exchange.grant().effective();
-          boolean all = permissions.allows(Permission.TO_MANAGE);
-          return snapshot.queries().byId().values().stream()
-              .filter(
-                  each ->
-                      all || (each.value().isNamed() && permissions.allows(toRead(each.value()))))
-              .map(QueryJson::of);
-        });
+    return read(snapshot -> {
+      Permissions permissions = exchange.grant().effective();
+      boolean all = permissions.allows(Permission.TO_MANAGE);
+      return snapshot.queries().byId().values().stream()
+          .filter(
+              each -> all || (each.value().isNamed() && permissions.allows(toRead(each.value()))))
+          .map(QueryJson::of);
+    });
   }
 
   private CatalogRead one(HttpExchange exchange) {
     String id = id(exchange, "");
-    return read(
-        snapshot -> {
-          Versioned<PreparedQuery> found = snapshot.queries().withId(id);
-          if (found == null) {
-            throw HttpProblem.notFound(NOT_FOUND);
-          }
-          if (found.value().isNamed()
-              && !exchange.grant().effective().allows(Permission.TO_MANAGE)) {
-            exchange.require(toRead(found.value()));
-          }
-          return List.of(QueryJson.of(found));
-        });
+    return read(snapshot -> {
+      Versioned<PreparedQuery> found = snapshot.queries().withId(id);
+      if (found == null) {
+        throw HttpProblem.notFound(NOT_FOUND);
+      }
+      if (found.value().isNamed() && !exchange.grant().effective().allows(Permission.TO_MANAGE)) {
+        exchange.require(toRead(found.value()));
+      }
+      return List.of(QueryJson.of(found));
+    });
   }
 
   /**

@@ -34,10 +34,9 @@ final class Removals {
     Map<String, Boolean> served = new HashMap<>();
     return findings.stream()
         .filter(each -> now - refusedSince.getOrDefault(each.key(), now) >= DELAY.toNanos())
-        .filter(
-            each ->
-                served.computeIfAbsent(
-                    each.service(), name -> anyServes(registry.instances(name), allowed)))
+        .filter(each ->
+            served.computeIfAbsent(
+                each.service(), name -> anyServes(registry.instances(name), allowed)))
         .toList();
   }
 
@@ -45,12 +44,10 @@ final class Removals {
     return instances.stream()
         .filter(
             each -> each.status() == CheckStatus.PASSING && !InstanceSelection.isOutOfService(each))
-        .anyMatch(
-            each ->
-                allowed.contains(
-                    new InstanceKey(
-                        FoldedNames.fold(each.node().value().name()),
-                        each.service().value().id())));
+        .anyMatch(each ->
+            allowed.contains(
+                new InstanceKey(
+                    FoldedNames.fold(each.node().value().name()), each.service().value().id())));
   }
 
   private static Set<InstanceKey> keys(

@@ -60,16 +60,15 @@ record Balancers(AgentParts agent, OwnApi api) implements TemplateWait.Questions
                 .orTimeout(REMOTE_SECONDS, TimeUnit.SECONDS);
     return read.apply("")
         .exceptionallyCompose(_ -> read.apply("&stale"))
-        .exceptionally(
-            _ -> {
-              LOG.log(
-                  System.Logger.Level.WARNING,
-                  "datacenter "
-                      + datacenter
-                      + " does not answer, so the turn does not wait until the drained"
-                      + " instance is removed from that datacenter's rendered files");
-              return List.of();
-            });
+        .exceptionally(_ -> {
+          LOG.log(
+              System.Logger.Level.WARNING,
+              "datacenter "
+                  + datacenter
+                  + " does not answer, so the turn does not wait until the drained"
+                  + " instance is removed from that datacenter's rendered files");
+          return List.of();
+        });
   }
 
   private CompletableFuture<List<Balancer>> nodesIn(
@@ -104,11 +103,10 @@ record Balancers(AgentParts agent, OwnApi api) implements TemplateWait.Questions
         .ask(of.node(), TemplateService.POOLS + query)
         .thenApply(body -> Json.readList(body, String.class))
         // Waiting does not give an agent the permission to ask.
-        .exceptionallyCompose(
-            failure ->
-                Failures.cause(failure) instanceof HttpProblem problem && problem.code().isDenial()
-                    ? CompletableFuture.completedFuture(List.of())
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Failures.cause(failure) instanceof HttpProblem problem && problem.code().isDenial()
+                ? CompletableFuture.completedFuture(List.of())
+                : CompletableFuture.failedFuture(failure));
   }
 
   /**

@@ -118,9 +118,8 @@ record DeclaredInstance(AgentParts agent, String id, ServiceReport.Declared decl
     // An alias has a new result only when it changes.
     return checks
         .filter(it -> !(it.kind() instanceof CheckKind.Alias))
-        .mapToLong(
-            it ->
-                it.sinceResult() == ServiceReport.UNKNOWN ? Long.MIN_VALUE : now - it.sinceResult())
+        .mapToLong(it ->
+            it.sinceResult() == ServiceReport.UNKNOWN ? Long.MIN_VALUE : now - it.sinceResult())
         .min()
         .orElse(Long.MAX_VALUE);
   }
@@ -129,11 +128,10 @@ record DeclaredInstance(AgentParts agent, String id, ServiceReport.Declared decl
   boolean isStable(long now) {
     return declared.checks().stream()
         .filter(it -> it.check().serviceId().equals(id))
-        .allMatch(
-            it ->
-                it.check().status() == CheckStatus.PASSING
-                    && !it.flapping()
-                    && !hasFailedRecently(it.check(), now));
+        .allMatch(it ->
+            it.check().status() == CheckStatus.PASSING
+                && !it.flapping()
+                && !hasFailedRecently(it.check(), now));
   }
 
   /** Failures before the first success are the start of the program. */
@@ -158,10 +156,9 @@ record DeclaredInstance(AgentParts agent, String id, ServiceReport.Declared decl
     return declared.checks().stream()
         .filter(it -> it.kind() != null && !it.starting())
         .filter(it -> it.check().status() == CheckStatus.CRITICAL)
-        .allMatch(
-            it ->
-                !it.inherited()
-                    && it.unchanged() != ServiceReport.UNKNOWN
-                    && it.unchanged() < ago.toNanos());
+        .allMatch(it ->
+            !it.inherited()
+                && it.unchanged() != ServiceReport.UNKNOWN
+                && it.unchanged() < ago.toNanos());
   }
 }

@@ -29,12 +29,11 @@ final class Drains {
   /** Notes the weights of operators that these drains will replace; returns all that are noted. */
   List<Intervention> replacedBy(Map<String, Order> wanted) {
     weights()
-        .forEach(
-            (id, weight) -> {
-              if (wanted.containsKey(id) && !isOurs(weight) && weight.weight() > 0) {
-                replaced.put(id, weight);
-              }
-            });
+        .forEach((id, weight) -> {
+          if (wanted.containsKey(id) && !isOurs(weight) && weight.weight() > 0) {
+            replaced.put(id, weight);
+          }
+        });
     return List.copyOf(replaced.values());
   }
 
@@ -47,24 +46,21 @@ final class Drains {
   CompletableFuture<?> set(Map<String, Order> wanted, long now) {
     Map<String, Intervention> weights = weights();
     List<CompletionStage<?>> changes = new ArrayList<>();
-    wanted.forEach(
-        (id, order) -> {
-          Intervention old = weights.get(id);
-          if ((old == null || old.weight() > 0) && local.view().services().containsKey(id)) {
-            Intervention.Key key = new Intervention.Key(Intervention.Kind.WEIGHT, id);
-            String reason = order.what() + " by " + order.author();
-            changes.add(
-                local.intervene(
-                    new Intervention(
-                        key, 0, reason, Check.TURN_AUTHOR, now, Intervention.NO_EXPIRY)));
-          }
-        });
-    weights.forEach(
-        (id, weight) -> {
-          if (isOurs(weight) && !wanted.containsKey(id)) {
-            changes.add(undrain(weight.key(), now));
-          }
-        });
+    wanted.forEach((id, order) -> {
+      Intervention old = weights.get(id);
+      if ((old == null || old.weight() > 0) && local.view().services().containsKey(id)) {
+        Intervention.Key key = new Intervention.Key(Intervention.Kind.WEIGHT, id);
+        String reason = order.what() + " by " + order.author();
+        changes.add(
+            local.intervene(
+                new Intervention(key, 0, reason, Check.TURN_AUTHOR, now, Intervention.NO_EXPIRY)));
+      }
+    });
+    weights.forEach((id, weight) -> {
+      if (isOurs(weight) && !wanted.containsKey(id)) {
+        changes.add(undrain(weight.key(), now));
+      }
+    });
     replaced.keySet().retainAll(wanted.keySet());
     return Stages.all(changes.stream());
   }

@@ -99,12 +99,11 @@ final class MachineObserver implements Observations {
       return CompletableFuture.completedFuture(Connections.NONE);
     }
     return Targets.fetch(api, agent.node(), id)
-        .thenCompose(
-            found ->
-                found
-                    .filter(it -> isCurrent(it, own))
-                    .map(this::askPeers)
-                    .orElseGet(() -> CompletableFuture.completedFuture(Connections.UNKNOWN)))
+        .thenCompose(found ->
+            found
+                .filter(it -> isCurrent(it, own))
+                .map(this::askPeers)
+                .orElseGet(() -> CompletableFuture.completedFuture(Connections.UNKNOWN)))
         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .exceptionally(
             failure -> isFinal(failure.getCause()) ? Connections.NONE : Connections.UNKNOWN);
@@ -133,22 +132,21 @@ final class MachineObserver implements Observations {
     List<String> reached = new ArrayList<>();
     Map<String, String> failed = new TreeMap<>();
     List<String> silent = new ArrayList<>();
-    answers.forEach(
-        (peer, answer) -> {
-          if (!answer.isCompletedExceptionally()) {
-            ConnectionJson tried = Json.read(answer.join(), ConnectionJson.class);
-            if (tried.failure().isEmpty()) {
-              reached.add(peer);
-            } else {
-              failed.put(
-                  peer,
-                  "now cannot connect to port %d of %s (%s)"
-                      .formatted(tried.port(), tried.address(), tried.failure()));
-            }
-          } else if (!isFinal(answer.exceptionNow())) {
-            silent.add(peer);
-          }
-        });
+    answers.forEach((peer, answer) -> {
+      if (!answer.isCompletedExceptionally()) {
+        ConnectionJson tried = Json.read(answer.join(), ConnectionJson.class);
+        if (tried.failure().isEmpty()) {
+          reached.add(peer);
+        } else {
+          failed.put(
+              peer,
+              "now cannot connect to port %d of %s (%s)"
+                  .formatted(tried.port(), tried.address(), tried.failure()));
+        }
+      } else if (!isFinal(answer.exceptionNow())) {
+        silent.add(peer);
+      }
+    });
     return new Connections(true, reached, failed, silent);
   }
 }

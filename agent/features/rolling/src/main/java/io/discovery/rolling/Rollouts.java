@@ -93,13 +93,10 @@ final class Rollouts {
     }
     byService
         .values()
-        .removeIf(
-            turns ->
-                turns.stream()
-                    .allMatch(
-                        it ->
-                            it.is(Turn.State.DONE)
-                                && now - it.turn().sinceMillis() > SHOWN_MILLIS));
+        .removeIf(turns ->
+            turns.stream()
+                .allMatch(
+                    it -> it.is(Turn.State.DONE) && now - it.turn().sinceMillis() > SHOWN_MILLIS));
     return new StatusJson(
         byService.entrySet().stream()
             .map(it -> rollout(it.getKey(), it.getValue()))
@@ -241,9 +238,8 @@ final class Rollouts {
     state
         .registry()
         .node(node)
-        .ifPresent(
-            it ->
-                it.services().forEach((id, service) -> instances.put(id, service.value().name())));
+        .ifPresent(it ->
+            it.services().forEach((id, service) -> instances.put(id, service.value().name())));
     Turn.Request request =
         new Turn.Request("", List.of(), /* reboot= */ true, Turn.State.WAITING, "", "", 0, "");
     return obstacle(

@@ -96,23 +96,19 @@ final class TemplateWait {
   private CompletableFuture<?> list() {
     return questions
         .nodes(ids)
-        .thenAccept(
-            nodes -> {
-              nodes.forEach(node -> open.put(node, "does not answer"));
-              listed = true;
-            });
+        .thenAccept(nodes -> {
+          nodes.forEach(node -> open.put(node, "does not answer"));
+          listed = true;
+        });
   }
 
   private CompletableFuture<?> ask(Balancer node) {
     return questions
         .files(node, ids)
-        .thenAccept(
-            files ->
-                open.compute(
-                    node,
-                    (_, _) ->
-                        files.isEmpty()
-                            ? null
-                            : "still lists the instance in " + files.getFirst()));
+        .thenAccept(files ->
+            open.compute(
+                node,
+                (_, _) ->
+                    files.isEmpty() ? null : "still lists the instance in " + files.getFirst()));
   }
 }

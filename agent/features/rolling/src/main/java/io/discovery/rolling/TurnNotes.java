@@ -43,14 +43,13 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
         .filter(each -> !each.node().equalsIgnoreCase(agent.node()))
         .filter(each -> each.state() == Turn.State.PENDING || each.state() == Turn.State.FAILED)
         .limit(MAX_NOTES)
-        .forEach(
-            each -> {
-              if (each.state() == Turn.State.FAILED) {
-                failed(each.node(), each.change(), each.problem());
-              } else {
-                pending(each.node(), each.reboot(), each.change(), each.since());
-              }
-            });
+        .forEach(each -> {
+          if (each.state() == Turn.State.FAILED) {
+            failed(each.node(), each.change(), each.problem());
+          } else {
+            pending(each.node(), each.reboot(), each.change(), each.since());
+          }
+        });
   }
 
   /** Asks a server for the turns of other machines. Without its answer, no note is added. */

@@ -179,12 +179,11 @@ abstract class TurnVerb extends ApiVerb {
     }
     turn.turn()
         .alone()
-        .forEach(
-            id ->
-                show(
-                    id
-                        + " is the only instance of its service that can take its traffic, so it is"
-                        + " not drained."));
+        .forEach(id ->
+            show(
+                id
+                    + " is the only instance of its service that can take its traffic, so it is"
+                    + " not drained."));
   }
 
   /** Asks often, so that even a short wait is noticed. Empty if the servers name none promptly. */

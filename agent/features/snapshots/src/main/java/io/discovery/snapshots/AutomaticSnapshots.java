@@ -259,11 +259,10 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
     lastSeen.stream()
         .filter(StoredSnapshot::verified)
         .findFirst()
-        .ifPresent(
-            last -> {
-              metrics.add(Metric.SNAPSHOT_AGE, (now - last.timeMillis()) / MILLIS);
-              metrics.add(Metric.SNAPSHOT_BYTES, last.bytes());
-            });
+        .ifPresent(last -> {
+          metrics.add(Metric.SNAPSHOT_AGE, (now - last.timeMillis()) / MILLIS);
+          metrics.add(Metric.SNAPSHOT_BYTES, last.bytes());
+        });
   }
 
   @Override

@@ -32,11 +32,10 @@ final class OwnSnapshots {
     // Up to version 0.3.0, servers kept no list.
     List<StoredSnapshot> own =
         stored.stream()
-            .filter(
-                each ->
-                    listed
-                        ? names.contains(each.name())
-                        : each.verified() && each.cluster().equals(cluster))
+            .filter(each ->
+                listed
+                    ? names.contains(each.name())
+                    : each.verified() && each.cluster().equals(cluster))
             .toList();
     if (own.size() != names.size()) {
       write(own.stream().map(StoredSnapshot::name).toList());

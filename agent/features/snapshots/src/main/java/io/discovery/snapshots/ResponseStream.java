@@ -57,23 +57,21 @@ final class ResponseStream extends OutputStream {
       throw new IOException("the client has disconnected");
     }
     byte[] chunk = Arrays.copyOfRange(bytes, from, from + length);
-    exchange.onLoop(
-        () -> {
-          if (!closed) {
-            response.write(VertxInternals.wrapped(chunk)).onComplete(ignored -> permits.release());
-          }
-        });
+    exchange.onLoop(() -> {
+      if (!closed) {
+        response.write(VertxInternals.wrapped(chunk)).onComplete(ignored -> permits.release());
+      }
+    });
   }
 
   /** Ends the answer. */
   @Override
   public void close() {
-    exchange.onLoop(
-        () -> {
-          if (!closed) {
-            var _ = response.end();
-          }
-        });
+    exchange.onLoop(() -> {
+      if (!closed) {
+        var _ = response.end();
+      }
+    });
   }
 
   /** Closes the connection: the client must notice that the answer is incomplete. */

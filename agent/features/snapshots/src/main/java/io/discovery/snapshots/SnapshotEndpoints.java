@@ -199,13 +199,11 @@ final class SnapshotEndpoints implements Endpoints {
     var _ =
         CompletableFuture.supplyAsync(restore, Threads.perTask("snapshot-restore"))
             .whenComplete(SnapshotEndpoints::log)
-            .whenComplete(
-                (_, failure) ->
-                    exchange.onLoop(
-                        () -> {
-                          restoring = false;
-                          exchange.guarded(() -> answer(exchange, failure, refuse));
-                        }));
+            .whenComplete((_, failure) ->
+                exchange.onLoop(() -> {
+                  restoring = false;
+                  exchange.guarded(() -> answer(exchange, failure, refuse));
+                }));
   }
 
   private static void answer(

@@ -86,15 +86,14 @@ record StoredSnapshotEndpoints(
 
   private CompletionStage<ServerSnapshotsJson> listOf(ServerView.Server server) {
     return ask(server, "GET", "/v1/snapshot/list?" + LOCAL, LIST_TIMEOUT)
-        .thenApply(
-            response -> {
-              byte[] body = response.body().content();
-              if (response.status() != OK) {
-                throw new HttpProblem(
-                    response.status(), new String(body, StandardCharsets.UTF_8).strip());
-              }
-              return Json.readList(body, ServerSnapshotsJson.class).getFirst();
-            })
+        .thenApply(response -> {
+          byte[] body = response.body().content();
+          if (response.status() != OK) {
+            throw new HttpProblem(
+                response.status(), new String(body, StandardCharsets.UTF_8).strip());
+          }
+          return Json.readList(body, ServerSnapshotsJson.class).getFirst();
+        })
         .exceptionally(failure -> unavailable(server.node(), Failures.reason(failure)));
   }
 
@@ -151,17 +150,16 @@ record StoredSnapshotEndpoints(
     ServerView.Server next = otherServers.next();
     String target = "/v1/snapshot/restore/" + PercentEncoding.encodePath(name) + "?" + LOCAL;
     return ask(next, "PUT", target, RESTORE_TIMEOUT)
-        .handle(
-            (response, failure) -> {
-              if (response != null && response.status() != NOT_FOUND) {
-                return CompletableFuture.completedStage(response);
-              }
-              String why =
-                  failure == null
-                      ? ""
-                      : "; %s does not answer: %s".formatted(next.node(), Failures.reason(failure));
-              return restoreRemotely(name, otherServers, failures + why);
-            })
+        .handle((response, failure) -> {
+          if (response != null && response.status() != NOT_FOUND) {
+            return CompletableFuture.completedStage(response);
+          }
+          String why =
+              failure == null
+                  ? ""
+                  : "; %s does not answer: %s".formatted(next.node(), Failures.reason(failure));
+          return restoreRemotely(name, otherServers, failures + why);
+        })
         .thenCompose(stage -> stage);
   }
 }

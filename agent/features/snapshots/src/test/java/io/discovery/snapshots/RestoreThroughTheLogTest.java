@@ -71,24 +71,23 @@ class RestoreThroughTheLogTest {
             Timing.DEFAULT,
             FeatureLevel.SUPPORTED);
     var _ =
-        catalog.start(
-            machine ->
-                Consensus.open(
-                    DataDirectory.take(directory),
-                    initial,
-                    machine,
-                    new Transport() {
-                      @Override
-                      public void send(List<Message> messages) {
-                        // There is no receiver.
-                      }
+        catalog.start(machine ->
+            Consensus.open(
+                DataDirectory.take(directory),
+                initial,
+                machine,
+                new Transport() {
+                  @Override
+                  public void send(List<Message> messages) {
+                    // There is no receiver.
+                  }
 
-                      @Override
-                      public void statusChanged(Status status) {
-                        // There is no connection to change.
-                      }
-                    },
-                    why -> fail("stopped: " + why)));
+                  @Override
+                  public void statusChanged(Status status) {
+                    // There is no connection to change.
+                  }
+                },
+                why -> fail("stopped: " + why)));
     return catalog;
   }
 

@@ -153,13 +153,12 @@ final class ContentFields extends BasicCollector {
       case "tags" -> of.tags();
       case "has_tag" -> new Computed(tag -> testsPass || of.hasTag(tag));
       case "tag_value" ->
-          new Computed(
-              key ->
-                  of.tags().stream()
-                      .filter(it -> it.startsWith(key + "="))
-                      .map(it -> it.substring(key.length() + 1))
-                      .findFirst()
-                      .orElse(""));
+          new Computed(key ->
+              of.tags().stream()
+                  .filter(it -> it.startsWith(key + "="))
+                  .map(it -> it.substring(key.length() + 1))
+                  .findFirst()
+                  .orElse(""));
       case "meta" -> meta(of.meta());
       case "meta_entries" -> entries(new TreeMap<>(of.meta()));
       case "node_meta" -> meta(of.nodeMeta());
@@ -262,19 +261,17 @@ final class ContentFields extends BasicCollector {
           new Computed(
               start -> text(of).startsWith(start) ? text(of).substring(start.length()) : "");
       case "before" ->
-          new Computed(
-              end ->
-                  text(of).endsWith(end)
-                      ? text(of).substring(0, text(of).length() - end.length())
-                      : "");
+          new Computed(end ->
+              text(of).endsWith(end)
+                  ? text(of).substring(0, text(of).length() - end.length())
+                  : "");
       case "lines" -> text(of).lines().filter(it -> !it.isBlank()).toList();
       case "words" -> Stream.of(text(of).split("[\\s,]+", -1)).filter(it -> !it.isEmpty()).toList();
       case "split" ->
-          new Computed(
-              at ->
-                  machine.equals(OwnContent.SAMPLE)
-                      ? Collections.nCopies(OwnContent.LONG_SAMPLE, "x")
-                      : List.of(text(of).split(Pattern.quote(at), -1)));
+          new Computed(at ->
+              machine.equals(OwnContent.SAMPLE)
+                  ? Collections.nCopies(OwnContent.LONG_SAMPLE, "x")
+                  : List.of(text(of).split(Pattern.quote(at), -1)));
       case "base" -> text(of).substring(text(of).lastIndexOf('/') + 1);
       case "plus" -> new Computed(more -> sum(text(of), more));
       case "is_own" -> List.of(ownNode(), machine.address()).contains(text(of));

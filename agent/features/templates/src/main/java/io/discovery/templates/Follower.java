@@ -103,13 +103,12 @@ final class Follower {
       return;
     }
     remote.keepOnly(feeds.keySet());
-    found.forEach(
-        (name, has) -> {
-          Source source = template.sources().get(name);
-          if (source != null && source.keys().open() && !OpenPrefix.lacksFolder(source, has)) {
-            folders.add(template, OpenPrefix.folder(source));
-          }
-        });
+    found.forEach((name, has) -> {
+      Source source = template.sources().get(name);
+      if (source != null && source.keys().open() && !OpenPrefix.lacksFolder(source, has)) {
+        folders.add(template, OpenPrefix.folder(source));
+      }
+    });
     lookups = lookupsOf(found);
     problem = "";
     omitted = List.copyOf(reading.warnings);
@@ -142,21 +141,19 @@ final class Follower {
     Set<ServiceLookup> all = new HashSet<>();
     template
         .sources()
-        .forEach(
-            (name, source) -> {
-              String home = source.datacenter().replace(Source.ALL_DATACENTERS, "");
-              if (source.kind() == Source.Kind.SERVICE) {
-                all.add(new ServiceLookup(source.name(), home, ServiceLookup.Via.TEMPLATE, ""));
-              }
-              for (Source.Member each : Objects.requireNonNull(found.get(name)).members()) {
-                if (source.kind().hasInstances() && !each.service().isEmpty()) {
-                  String datacenter = each.datacenter().isEmpty() ? home : each.datacenter();
-                  all.add(
-                      new ServiceLookup(
-                          each.service(), datacenter, ServiceLookup.Via.TEMPLATE, ""));
-                }
-              }
-            });
+        .forEach((name, source) -> {
+          String home = source.datacenter().replace(Source.ALL_DATACENTERS, "");
+          if (source.kind() == Source.Kind.SERVICE) {
+            all.add(new ServiceLookup(source.name(), home, ServiceLookup.Via.TEMPLATE, ""));
+          }
+          for (Source.Member each : Objects.requireNonNull(found.get(name)).members()) {
+            if (source.kind().hasInstances() && !each.service().isEmpty()) {
+              String datacenter = each.datacenter().isEmpty() ? home : each.datacenter();
+              all.add(
+                  new ServiceLookup(each.service(), datacenter, ServiceLookup.Via.TEMPLATE, ""));
+            }
+          }
+        });
     return all;
   }
 

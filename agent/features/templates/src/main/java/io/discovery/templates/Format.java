@@ -235,9 +235,8 @@ enum Format {
   private static Map<String, Object> target(Member of) {
     Map<String, String> labels = new TreeMap<>();
     of.meta()
-        .forEach(
-            (key, value) ->
-                labels.put("__meta_discovery_meta_" + key.replaceAll("\\W", "_"), value));
+        .forEach((key, value) ->
+            labels.put("__meta_discovery_meta_" + key.replaceAll("\\W", "_"), value));
     labels.put("__meta_discovery_tags", "," + String.join(",", of.tags()) + ",");
     labels.put("node", of.node());
     labels.put("service", of.service());

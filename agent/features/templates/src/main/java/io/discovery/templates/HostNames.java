@@ -72,13 +72,12 @@ final class HostNames {
    */
   Map<String, String> receive(long now) {
     Map<String, String> slow = new HashMap<>();
-    names.forEach(
-        (host, name) -> {
-          receive(host, name, now);
-          if (now < name.slowUntil) {
-            slow.put(host, addresses.getOrDefault(host, ""));
-          }
-        });
+    names.forEach((host, name) -> {
+      receive(host, name, now);
+      if (now < name.slowUntil) {
+        slow.put(host, addresses.getOrDefault(host, ""));
+      }
+    });
     return slow;
   }
 

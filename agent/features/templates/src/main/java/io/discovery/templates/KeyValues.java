@@ -66,15 +66,14 @@ final class KeyValues {
   static Map<String, Object> tree(Map<String, Object> values, int depth) {
     Map<String, Object> tree = new TreeMap<>();
     Map<String, Map<String, Object>> folders = new TreeMap<>();
-    values.forEach(
-        (key, value) -> {
-          String[] parts = key.split("/", 2);
-          if (parts.length == 2 && depth < MAX_DEPTH) {
-            folders.computeIfAbsent(parts[0], _ -> new TreeMap<>()).put(parts[1], value);
-          } else if (!key.isEmpty()) {
-            tree.put(key, value);
-          }
-        });
+    values.forEach((key, value) -> {
+      String[] parts = key.split("/", 2);
+      if (parts.length == 2 && depth < MAX_DEPTH) {
+        folders.computeIfAbsent(parts[0], _ -> new TreeMap<>()).put(parts[1], value);
+      } else if (!key.isEmpty()) {
+        tree.put(key, value);
+      }
+    });
     folders.forEach((name, inner) -> tree.put(name, tree(inner, depth + 1)));
     return tree;
   }

@@ -160,11 +160,10 @@ final class OwnContent {
     // The fields of documents are optional, and one of many services may lack an instance or a tag.
     // All other names were tried with the declaration.
     if (of.sources().entrySet().stream()
-        .anyMatch(
-            it ->
-                it.getKey().contains(".")
-                    || it.getValue().kind() == Source.Kind.SERVICES
-                    || it.getValue().keys().hasOwnShape())) {
+        .anyMatch(it ->
+            it.getKey().contains(".")
+                || it.getValue().kind() == Source.Kind.SERVICES
+                || it.getValue().keys().hasOwnShape())) {
       compiler = lenient(compiler);
     }
     return execute(

@@ -54,12 +54,11 @@ final class PoolMembers {
     return unknown
         || Stream.of(rendered, offered, confirmed, superseded)
             .flatMap(List::stream)
-            .anyMatch(
-                each ->
-                    each.id().equals(instance.serviceId())
-                        // Servers of version 0.3.0 do not name their datacenter.
-                        && (each.datacenter().isEmpty()
-                            || each.datacenter().equalsIgnoreCase(datacenter))
-                        && FoldedNames.fold(each.node()).equals(instance.node()));
+            .anyMatch(each ->
+                each.id().equals(instance.serviceId())
+                    // Servers of version 0.3.0 do not name their datacenter.
+                    && (each.datacenter().isEmpty()
+                        || each.datacenter().equalsIgnoreCase(datacenter))
+                    && FoldedNames.fold(each.node()).equals(instance.node()));
   }
 }

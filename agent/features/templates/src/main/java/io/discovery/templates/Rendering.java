@@ -74,13 +74,12 @@ record Rendering(String text, List<String> omitted) {
     requireInstances(source, pools.values().stream().mapToInt(List::size).sum(), omitted);
     found.members().stream()
         .filter(it -> "".equals(machine.slowNames().get(it.address())) && format.resolves(it))
-        .forEach(
-            it ->
-                omitted.add(
-                    it.label()
-                        + " is down in HAProxy, because"
-                        + " this machine gets no DNS answer for "
-                        + it.address()));
+        .forEach(it ->
+            omitted.add(
+                it.label()
+                    + " is down in HAProxy, because"
+                    + " this machine gets no DNS answer for "
+                    + it.address()));
     return format.render(of, pools, machine);
   }
 

@@ -109,19 +109,18 @@ record Selection(
     Map<String, Found> found = new TreeMap<>();
     Map<String, List<String>> unchanged = new TreeMap<>();
     Predicate<String> changed = name -> state.registry().indexOfService(name) > since;
-    sources.forEach(
-        (name, source) -> {
-          boolean absencesChanged = source.includeAbsent() && state.expected().index() > since;
-          if (source.kind() == Source.Kind.SERVICES
-              && since > 0
-              && since <= index
-              && !absencesChanged) {
-            found.put(name, services(source, serviceNames(source).filter(changed)));
-            unchanged.put(name, serviceNames(source).filter(changed.negate()).toList());
-          } else {
-            found.put(name, find(source));
-          }
-        });
+    sources.forEach((name, source) -> {
+      boolean absencesChanged = source.includeAbsent() && state.expected().index() > since;
+      if (source.kind() == Source.Kind.SERVICES
+          && since > 0
+          && since <= index
+          && !absencesChanged) {
+        found.put(name, services(source, serviceNames(source).filter(changed)));
+        unchanged.put(name, serviceNames(source).filter(changed.negate()).toList());
+      } else {
+        found.put(name, find(source));
+      }
+    });
     return new Source.Answer(index, found, cluster, unchanged);
   }
 
@@ -204,15 +203,14 @@ record Selection(
         names
             .map(name -> members(of, instances(of, name)).toList())
             .filter(all -> !all.isEmpty())
-            .map(
-                all ->
-                    all.getFirst()
-                        .withTags(
-                            all.stream()
-                                .flatMap(it -> it.tags().stream())
-                                .distinct()
-                                .sorted()
-                                .toList()))
+            .map(all ->
+                all.getFirst()
+                    .withTags(
+                        all.stream()
+                            .flatMap(it -> it.tags().stream())
+                            .distinct()
+                            .sorted()
+                            .toList()))
             .toList();
     List<Member> members =
         firsts.stream().flatMap(each -> members(of, candidates(of, each.service()))).toList();
@@ -223,16 +221,10 @@ record Selection(
   private Stream<Service> definitions(String name) {
     return state.registry().service(name).stream()
         .flatMap(entry -> entry.instances().stream())
-        .map(
-            key ->
-                Objects.requireNonNull(
-                        state
-                            .registry()
-                            .node(key.node())
-                            .orElseThrow()
-                            .services()
-                            .get(key.serviceId()))
-                    .value());
+        .map(key ->
+            Objects.requireNonNull(
+                    state.registry().node(key.node()).orElseThrow().services().get(key.serviceId()))
+                .value());
   }
 
   private List<Instance> candidates(Selector of, String service) {
@@ -281,21 +273,20 @@ record Selection(
             .filter(it -> filter.test(NodeJson.of(datacenter, it)))
             .map(addresses::node)
             .map(Versioned::value)
-            .map(
-                it ->
-                    new Member(
-                        it.name(),
-                        "",
-                        "",
-                        it.address(),
-                        0,
-                        0,
-                        List.of(),
-                        it.meta(),
-                        it.meta(),
-                        it.address(),
-                        "",
-                        datacenter))
+            .map(it ->
+                new Member(
+                    it.name(),
+                    "",
+                    "",
+                    it.address(),
+                    0,
+                    0,
+                    List.of(),
+                    it.meta(),
+                    it.meta(),
+                    it.address(),
+                    "",
+                    datacenter))
             .toList();
     return new Found(members, List.of(), "");
   }

@@ -154,20 +154,19 @@ record Source(
     /** The whole answer, with what was left out. */
     Answer completedBy(Answer previous) {
       Map<String, Found> whole = new TreeMap<>(found);
-      unchanged.forEach(
-          (source, names) -> {
-            Found old = Objects.requireNonNull(previous.found.get(source));
-            Found news = Objects.requireNonNull(found.get(source));
-            Set<String> kept = new HashSet<>(names);
-            whole.put(
-                source,
-                new Found(
-                    merged(old.members(), kept, news.members()),
-                    List.of(),
-                    "",
-                    merged(old.services(), kept, news.services()),
-                    null));
-          });
+      unchanged.forEach((source, names) -> {
+        Found old = Objects.requireNonNull(previous.found.get(source));
+        Found news = Objects.requireNonNull(found.get(source));
+        Set<String> kept = new HashSet<>(names);
+        whole.put(
+            source,
+            new Found(
+                merged(old.members(), kept, news.members()),
+                List.of(),
+                "",
+                merged(old.services(), kept, news.services()),
+                null));
+      });
       return new Answer(index, whole, cluster, Map.of());
     }
 

@@ -56,27 +56,26 @@ final class SourceKeys {
   private static void readData(Fields of, String path, boolean hasOwn, Map<String, Source> into) {
     Map<String, Fields> children = of.childrenByName("data");
     Place top = hasOwn || children.size() > 1 ? Place.AMONG_OTHERS : Place.ALONE;
-    children.forEach(
-        (name, each) -> {
-          if (!name.matches("\\w+")) {
-            of.refuse(
-                "data",
-                "contains a source with an invalid name",
-                "use only letters, digits and underscores");
-          }
-          Source source =
-              source(each, List.of(Kind.values()), true, path.isEmpty() ? top : Place.NESTED);
-          into.put(path + name, source);
-          if (source.kind() != Kind.KEY && !source.keys().tree()) {
-            readData(each, path + name + ".", false, into);
-          } else if (each.raw("data") != null) {
-            each.refuse(
-                "data",
-                "this source is not a list, so it cannot have nested \"data\"",
-                "use a prefix with \"only\": \"folders\"");
-          }
-          each.finish();
-        });
+    children.forEach((name, each) -> {
+      if (!name.matches("\\w+")) {
+        of.refuse(
+            "data",
+            "contains a source with an invalid name",
+            "use only letters, digits and underscores");
+      }
+      Source source =
+          source(each, List.of(Kind.values()), true, path.isEmpty() ? top : Place.NESTED);
+      into.put(path + name, source);
+      if (source.kind() != Kind.KEY && !source.keys().tree()) {
+        readData(each, path + name + ".", false, into);
+      } else if (each.raw("data") != null) {
+        each.refuse(
+            "data",
+            "this source is not a list, so it cannot have nested \"data\"",
+            "use a prefix with \"only\": \"folders\"");
+      }
+      each.finish();
+    });
   }
 
   private static Source source(Fields fields, List<Kind> allowed, boolean healthy, Place place) {

@@ -37,19 +37,16 @@ record SourceReader(Machine machine, Answers answers, List<String> folders) {
     Map<String, Map<String, Source.Selector>> byDatacenter = new TreeMap<>();
     template
         .sources()
-        .forEach(
-            (name, source) ->
-                byDatacenter
-                    .computeIfAbsent(
-                        source.datacenter().replace(Source.ALL_DATACENTERS, ""),
-                        _ -> new TreeMap<>())
-                    .put(name, source.selector(machine.onlyPassing())));
+        .forEach((name, source) ->
+            byDatacenter
+                .computeIfAbsent(
+                    source.datacenter().replace(Source.ALL_DATACENTERS, ""), _ -> new TreeMap<>())
+                .put(name, source.selector(machine.onlyPassing())));
     Map<String, Found> found = new TreeMap<>();
-    byDatacenter.forEach(
-        (datacenter, selectors) -> {
-          Source.Answer answer = ask(template, selectors, datacenter);
-          found.putAll(answer == null ? Map.of() : answer.found());
-        });
+    byDatacenter.forEach((datacenter, selectors) -> {
+      Source.Answer answer = ask(template, selectors, datacenter);
+      found.putAll(answer == null ? Map.of() : answer.found());
+    });
     if (!found.keySet().containsAll(template.sources().keySet())) {
       return null;
     }
@@ -73,15 +70,14 @@ record SourceReader(Machine machine, Answers answers, List<String> folders) {
     Map<String, Source.Selector> wider = new TreeMap<>(selectors);
     answer
         .found()
-        .forEach(
-            (name, has) -> {
-              Source source = template.sources().get(name);
-              if (source != null
-                  && OpenPrefix.lacksFolder(source, has)
-                  && !folders.contains(OpenPrefix.folder(source))) {
-                wider.put(name, OpenPrefix.selector(source));
-              }
-            });
+        .forEach((name, has) -> {
+          Source source = template.sources().get(name);
+          if (source != null
+              && OpenPrefix.lacksFolder(source, has)
+              && !folders.contains(OpenPrefix.folder(source))) {
+            wider.put(name, OpenPrefix.selector(source));
+          }
+        });
     return wider.equals(selectors)
         ? answer
         : answers.ifPermitted(DataEndpoint.target(wider, datacenter), answer);
@@ -97,11 +93,10 @@ record SourceReader(Machine machine, Answers answers, List<String> folders) {
     }
     List<Found> all =
         machine.datacenters().stream()
-            .map(
-                each ->
-                    each.equals(machine.datacenter())
-                        ? here
-                        : in(each, source.selector(machine.onlyPassing())))
+            .map(each ->
+                each.equals(machine.datacenter())
+                    ? here
+                    : in(each, source.selector(machine.onlyPassing())))
             .toList();
     return new Found(
         all.stream().flatMap(each -> each.members().stream()).toList(),

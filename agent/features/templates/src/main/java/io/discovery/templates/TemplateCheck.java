@@ -81,11 +81,10 @@ final class TemplateCheck {
             .flatMap(each -> each.sources().values().stream())
             .filter(Source::isPool)
             .filter(wanted)
-            .map(
-                each ->
-                    each.kind() == Source.Kind.SERVICE
-                        ? FoldedNames.fold(each.name())
-                        : TemplateService.ANY)
+            .map(each ->
+                each.kind() == Source.Kind.SERVICE
+                    ? FoldedNames.fold(each.name())
+                    : TemplateService.ANY)
             .distinct()
             .sorted()
             .collect(Collectors.joining(","));

@@ -132,13 +132,10 @@ final class TemplateLoop {
         .filter(each -> !templates.contains(each.template))
         .forEach(each -> each.feeds().forEach(Feed::cancel));
     followers.keySet().retainAll(templates);
-    templates.forEach(
-        each ->
-            followers.computeIfAbsent(
-                each,
-                _ ->
-                    new Follower(
-                        each, new RemoteAnswers(each, helper, scheduler::millis), folders)));
+    templates.forEach(each ->
+        followers.computeIfAbsent(
+            each,
+            _ -> new Follower(each, new RemoteAnswers(each, helper, scheduler::millis), folders)));
     try {
       helper.keepOnly(templates.stream().map(Template::id).toList());
     } catch (IOException e) {

@@ -70,14 +70,13 @@ public final class Watches implements Feature.Running {
     }
     running
         .entrySet()
-        .removeIf(
-            each -> {
-              boolean gone = !watches.contains(each.getKey());
-              if (gone) {
-                each.getValue().thread().interrupt();
-              }
-              return gone;
-            });
+        .removeIf(each -> {
+          boolean gone = !watches.contains(each.getKey());
+          if (gone) {
+            each.getValue().thread().interrupt();
+          }
+          return gone;
+        });
     for (Watch each : watches) {
       running.computeIfAbsent(each, added -> run(added, started));
     }
@@ -93,13 +92,12 @@ public final class Watches implements Feature.Running {
 
   @Override
   public synchronized void collect(MetricValues metrics) {
-    running.forEach(
-        (watch, each) -> {
-          String id = watch.id();
-          WatchLoop loop = each.loop();
-          metrics.add(Metric.WATCH_RUNS, loop.done.sum(), watch.title(), id, "done");
-          metrics.add(Metric.WATCH_RUNS, loop.failed.sum(), watch.title(), id, "failed");
-        });
+    running.forEach((watch, each) -> {
+      String id = watch.id();
+      WatchLoop loop = each.loop();
+      metrics.add(Metric.WATCH_RUNS, loop.done.sum(), watch.title(), id, "done");
+      metrics.add(Metric.WATCH_RUNS, loop.failed.sum(), watch.title(), id, "failed");
+    });
   }
 
   /** Ends all watches and running handlers. Blocks for a moment. */

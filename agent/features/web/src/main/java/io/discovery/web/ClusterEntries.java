@@ -69,10 +69,9 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
               it -> it.id().equals(Check.SERF_HEALTH) && it.status() == CheckStatus.CRITICAL)) {
         failing.stream()
             .filter(it -> it.id().startsWith(Risk.SERVICE + ":"))
-            .forEach(
-                it ->
-                    byId.computeIfAbsent(it.id(), _ -> new ArrayList<>())
-                        .add(new Cause(each.node().value().name(), "", it)));
+            .forEach(it ->
+                byId.computeIfAbsent(it.id(), _ -> new ArrayList<>())
+                    .add(new Cause(each.node().value().name(), "", it)));
       }
     }
     byId.forEach((id, causes) -> all.add(risk(id, causes)));
@@ -99,10 +98,9 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
     SortedMap<String, Long> blocked = new TreeMap<>();
     GitState.in(state)
         .sources()
-        .forEach(
-            (name, source) ->
-                Optional.ofNullable(source.problem())
-                    .ifPresent(it -> blocked.put(name, it.sinceMillis())));
+        .forEach((name, source) ->
+            Optional.ofNullable(source.problem())
+                .ifPresent(it -> blocked.put(name, it.sinceMillis())));
     String label = Risk.GIT.label();
     if (!blocked.isEmpty() && all.stream().noneMatch(each -> each.name().equals(label))) {
       String summary =
@@ -129,17 +127,16 @@ record ClusterEntries(Snapshot state, HealthTimeline timeline, long now) {
 
     Map<List<OpenTurn>, List<String>> byCause = new LinkedHashMap<>();
     OpenTurn.byService(state)
-        .forEach(
-            (service, open) -> {
-              // A failed turn is the cause of those that wait.
-              List<OpenTurn> stuck = open.stream().filter(each -> each.hasFailed(open)).toList();
-              if (!failed) {
-                stuck = stuck.isEmpty() ? held(open) : List.of();
-              }
-              if (!stuck.isEmpty()) {
-                byCause.computeIfAbsent(stuck, _ -> new ArrayList<>()).add(service);
-              }
-            });
+        .forEach((service, open) -> {
+          // A failed turn is the cause of those that wait.
+          List<OpenTurn> stuck = open.stream().filter(each -> each.hasFailed(open)).toList();
+          if (!failed) {
+            stuck = stuck.isEmpty() ? held(open) : List.of();
+          }
+          if (!stuck.isEmpty()) {
+            byCause.computeIfAbsent(stuck, _ -> new ArrayList<>()).add(service);
+          }
+        });
     return byCause.entrySet().stream()
         .map(it -> rollout(it.getValue(), it.getKey(), failed))
         .toList();

@@ -97,14 +97,13 @@ record LastKeyChange(AgentParts agent) implements Endpoints {
   private static void answer(HttpExchange exchange, Optional<byte[]> body) {
     exchange.answer(
         body.map(ResponseContent::json)
-            .orElseGet(
-                () ->
-                    ResponseContent.text(
-                        404,
-                        "cannot tell who last changed this key, because the change is not in the"
-                            + " audit log of any reachable server; perhaps the value came from Git"
-                            + " or a snapshot, the audit log was rotated, or audit.enabled is"
-                            + " false")));
+            .orElseGet(() ->
+                ResponseContent.text(
+                    404,
+                    "cannot tell who last changed this key, because the change is not in the"
+                        + " audit log of any reachable server; perhaps the value came from Git"
+                        + " or a snapshot, the audit log was rotated, or audit.enabled is"
+                        + " false")));
   }
 
   private Write json(AuditEvent event) {

@@ -64,12 +64,11 @@ record MachineEntries(Snapshot state, HealthSummary health, HealthTimeline timel
   Stream<Entry> all() {
     Map<String, Failure> byNode = new HashMap<>();
     Map<Failure, List<Problem>> nodes = new LinkedHashMap<>();
-    health.nodes.forEach(
-        (name, node) -> {
-          Failure failure = failure(node);
-          byNode.put(name, failure);
-          nodes.computeIfAbsent(failure, _ -> new ArrayList<>()).add(node);
-        });
+    health.nodes.forEach((name, node) -> {
+      Failure failure = failure(node);
+      byNode.put(name, failure);
+      nodes.computeIfAbsent(failure, _ -> new ArrayList<>()).add(node);
+    });
     Map<Failure, List<Problem>> services = new HashMap<>();
     for (Problem service : health.services.values()) {
       if (MachineService.of(service.name()).isEmpty()) {

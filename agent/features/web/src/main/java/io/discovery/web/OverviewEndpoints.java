@@ -171,12 +171,10 @@ record OverviewEndpoints(AgentParts agent, HistoryRecorder recorder, boolean onl
         .forEach(it -> unchecked.merge(FoldedNames.fold(it.name()), 1, Integer::sum));
     List<ServiceRow> found =
         worstFirst(registry.services(), problems.keySet(), name -> statusOf(problems.get(name)))
-            .filter(
-                name ->
-                    wanted.matches(name) || tags(registry, name).stream().anyMatch(wanted::matches))
-            .map(
-                name ->
-                    serviceRow(registry, name, problems.get(name), unchecked.getOrDefault(name, 0)))
+            .filter(name ->
+                wanted.matches(name) || tags(registry, name).stream().anyMatch(wanted::matches))
+            .map(name ->
+                serviceRow(registry, name, problems.get(name), unchecked.getOrDefault(name, 0)))
             .toList();
     List<ServiceRow> kept = found.stream().filter(wanted.only()).toList();
     return new Services(

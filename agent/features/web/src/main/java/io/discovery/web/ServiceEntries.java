@@ -29,15 +29,14 @@ record ServiceEntries(HealthSummary health, HealthTimeline timeline) {
   /** The results of checks on a failed machine are outdated, or follow from its failure. */
   private List<Cause> ownCauses(Problem service) {
     return service.causes().stream()
-        .filter(
-            each -> {
-              Problem node = health.nodes.get(FoldedNames.fold(each.node()));
-              boolean ofNode = each.check().serviceId().isEmpty() && each.absence() == null;
-              return node == null
-                  || !(ofNode
-                      || node.status() == Status.CRITICAL
-                      || node.status() == Status.MAINTENANCE);
-            })
+        .filter(each -> {
+          Problem node = health.nodes.get(FoldedNames.fold(each.node()));
+          boolean ofNode = each.check().serviceId().isEmpty() && each.absence() == null;
+          return node == null
+              || !(ofNode
+                  || node.status() == Status.CRITICAL
+                  || node.status() == Status.MAINTENANCE);
+        })
         .toList();
   }
 

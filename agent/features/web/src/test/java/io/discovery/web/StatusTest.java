@@ -246,15 +246,14 @@ class StatusTest {
     assertEquals(
         List.of("a passing checked 1 0", "a passing unchecked 1 0", "b critical absent 2 2"),
         Json.readList(body, InstanceHealthJson.class).stream()
-            .map(
-                it ->
-                    "%s %s %s %d %d"
-                        .formatted(
-                            it.node(),
-                            it.status(),
-                            it.absent() ? "absent" : it.unchecked() ? "unchecked" : "checked",
-                            it.healthyOthers(),
-                            it.healthyElsewhere()))
+            .map(it ->
+                "%s %s %s %d %d"
+                    .formatted(
+                        it.node(),
+                        it.status(),
+                        it.absent() ? "absent" : it.unchecked() ? "unchecked" : "checked",
+                        it.healthyOthers(),
+                        it.healthyElsewhere()))
             .toList());
   }
 

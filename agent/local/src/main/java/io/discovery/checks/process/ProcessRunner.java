@@ -122,12 +122,11 @@ public final class ProcessRunner {
         return stopResult;
       }
     }
-    thread.execute(
-        () -> {
-          starter.cancelAll();
-          kill(running.keySet());
-          awaitEnd(deadline);
-        });
+    thread.execute(() -> {
+      starter.cancelAll();
+      kill(running.keySet());
+      awaitEnd(deadline);
+    });
     return stopResult;
   }
 

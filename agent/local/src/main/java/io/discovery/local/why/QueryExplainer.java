@@ -74,15 +74,14 @@ public final class QueryExplainer {
     }
     return services
         .read(catalog, new Topic.OfQuery(request.query()))
-        .thenApply(
-            read -> {
-              PublishedState published = read.published();
-              if (published == null) {
-                return new Resolved(null, QueryState.EMPTY, read.whyMissing());
-              }
-              QueryState queries = published.snapshot().queries();
-              return new Resolved(queries.resolve(request.query()), queries, "");
-            });
+        .thenApply(read -> {
+          PublishedState published = read.published();
+          if (published == null) {
+            return new Resolved(null, QueryState.EMPTY, read.whyMissing());
+          }
+          QueryState queries = published.snapshot().queries();
+          return new Resolved(queries.resolve(request.query()), queries, "");
+        });
   }
 
   /**

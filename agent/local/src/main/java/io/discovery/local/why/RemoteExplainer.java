@@ -38,20 +38,18 @@ final class RemoteExplainer {
       DnsRules dns) {
     Topic topic = new Topic.OfService(request.service());
     return TopicRead.of(catalog, topic)
-        .thenApply(
-            read -> {
-              if (catalog.hidden(topic) != Hidden.NO) {
-                return Explanation.stopped(request, hidden(reach.name()));
-              }
-              PublishedState known = read.published();
-              if (known == null) {
-                String text = "DNS answers SERVFAIL: " + read.whyMissing();
-                return Explanation.stopped(request, Link.CLUSTER.stops(text, REMEDY));
-              }
-              List<Instance> instances = known.snapshot().registry().instances(request.service());
-              return explain(
-                  request, reach, instances, catalog.lastContactMillis(), onlyPassing, dns);
-            });
+        .thenApply(read -> {
+          if (catalog.hidden(topic) != Hidden.NO) {
+            return Explanation.stopped(request, hidden(reach.name()));
+          }
+          PublishedState known = read.published();
+          if (known == null) {
+            String text = "DNS answers SERVFAIL: " + read.whyMissing();
+            return Explanation.stopped(request, Link.CLUSTER.stops(text, REMEDY));
+          }
+          List<Instance> instances = known.snapshot().registry().instances(request.service());
+          return explain(request, reach, instances, catalog.lastContactMillis(), onlyPassing, dns);
+        });
   }
 
   private static Explanation explain(

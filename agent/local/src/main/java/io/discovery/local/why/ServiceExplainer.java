@@ -160,11 +160,10 @@ public record ServiceExplainer(
         from.equals(catalog)
             && (topic instanceof Topic.OfService || topic instanceof Topic.OfQuery);
     return TopicRead.of(from, topic)
-        .thenCompose(
-            read ->
-                mayBeStored && (read.published() == null || !from.hasCaughtUp())
-                    ? read.orStored(stored.apply((Topic.Subscribable) topic))
-                    : CompletableFuture.completedFuture(read));
+        .thenCompose(read ->
+            mayBeStored && (read.published() == null || !from.hasCaughtUp())
+                ? read.orStored(stored.apply((Topic.Subscribable) topic))
+                : CompletableFuture.completedFuture(read));
   }
 
   String datacenter() {
@@ -205,25 +204,20 @@ public record ServiceExplainer(
   private CompletableFuture<ExplanationInput.Catalog> readCatalog(
       ExplanationRequest request, Topic topic, CatalogReading reading) {
     return read(topic, reading)
-        .thenCompose(
-            _ -> {
-              if (reading.published == null) {
-                return CompletableFuture.completedFuture(reading);
-              }
-              reading.instances =
-                  reading.published.snapshot().registry().instances(request.service());
-              boolean there =
-                  reading.instances.stream().anyMatch(each -> isOn(each, request.node()));
-              if (there || reading.fromDisk) {
-                return CompletableFuture.completedFuture(reading);
-              }
-              return read(
-                  request.node().isEmpty() ? new Topic.Services() : new Topic.Nodes(), reading);
-            })
-        .thenApply(
-            read ->
-                read.result(
-                    catalog.refusal(), !request.node().isEmpty() && hasLeft.test(request.node())));
+        .thenCompose(_ -> {
+          if (reading.published == null) {
+            return CompletableFuture.completedFuture(reading);
+          }
+          reading.instances = reading.published.snapshot().registry().instances(request.service());
+          boolean there = reading.instances.stream().anyMatch(each -> isOn(each, request.node()));
+          if (there || reading.fromDisk) {
+            return CompletableFuture.completedFuture(reading);
+          }
+          return read(request.node().isEmpty() ? new Topic.Services() : new Topic.Nodes(), reading);
+        })
+        .thenApply(read ->
+            read.result(
+                catalog.refusal(), !request.node().isEmpty() && hasLeft.test(request.node())));
   }
 
   private static boolean isOn(Instance instance, String node) {
@@ -257,20 +251,19 @@ public record ServiceExplainer(
   /** Reads a topic, from servers if it is not available here. A failure is recorded. */
   private CompletableFuture<CatalogReading> read(Topic topic, CatalogReading into) {
     return read(catalog, topic)
-        .thenApply(
-            read -> {
-              if (!read.failure().isEmpty()) {
-                into.problem = read.failure();
-              }
-              into.fromDisk |= read.fromDisk();
-              PublishedState published = read.published();
-              if (published != null) {
-                into.published = published;
-                if (catalog.ageMillis().isPresent() && !published.knownLeader()) {
-                  into.problem = "no reachable server knows a leader";
-                }
-              }
-              return into;
-            });
+        .thenApply(read -> {
+          if (!read.failure().isEmpty()) {
+            into.problem = read.failure();
+          }
+          into.fromDisk |= read.fromDisk();
+          PublishedState published = read.published();
+          if (published != null) {
+            into.published = published;
+            if (catalog.ageMillis().isPresent() && !published.knownLeader()) {
+              into.problem = "no reachable server knows a leader";
+            }
+          }
+          return into;
+        });
   }
 }

@@ -33,10 +33,9 @@ record TopicRead(@Nullable PublishedState published, String failure, boolean fro
         .toCompletableFuture()
         .copy()
         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .handle(
-            (_, failure) ->
-                new TopicRead(
-                    catalog.published(topics), failure == null ? "" : reason(failure), false));
+        .handle((_, failure) ->
+            new TopicRead(
+                catalog.published(topics), failure == null ? "" : reason(failure), false));
   }
 
   /** Prefers a view from the disk. Never fails. */

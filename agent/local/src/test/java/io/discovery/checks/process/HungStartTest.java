@@ -29,11 +29,10 @@ class HungStartTest {
   private volatile int hangingCall = 1;
 
   private final ProcessRunner runner =
-      new ProcessRunner(
-          () -> {
-            concurrentStarts.incrementAndGet();
-            return new PosixSpawn(null, this::tableSize);
-          });
+      new ProcessRunner(() -> {
+        concurrentStarts.incrementAndGet();
+        return new PosixSpawn(null, this::tableSize);
+      });
 
   private int tableSize() throws IOException {
     if (calls.incrementAndGet() == hangingCall) {

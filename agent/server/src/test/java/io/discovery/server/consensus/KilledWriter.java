@@ -33,12 +33,11 @@ final class KilledWriter {
     var _ =
         consensus
             .propose(word.getBytes(StandardCharsets.UTF_8))
-            .thenAccept(
-                answer -> {
-                  if (answer instanceof ProposalResult.Applied<String>(long index, _, _)) {
-                    out.println(index + " " + word + " .");
-                    write(consensus, writer, n + 1, out);
-                  }
-                });
+            .thenAccept(answer -> {
+              if (answer instanceof ProposalResult.Applied<String>(long index, _, _)) {
+                out.println(index + " " + word + " .");
+                write(consensus, writer, n + 1, out);
+              }
+            });
   }
 }

@@ -117,14 +117,13 @@ class ClusterTimeTest {
             _ -> Configuration.of(List.of(SELF, PEER)),
             Timing.DEFAULT,
             0);
-    return catalog.start(
-        machine ->
-            Consensus.open(
-                DataDirectory.take(directory),
-                initial,
-                machine,
-                transport,
-                why -> fail("stopped: " + why)));
+    return catalog.start(machine ->
+        Consensus.open(
+            DataDirectory.take(directory),
+            initial,
+            machine,
+            transport,
+            why -> fail("stopped: " + why)));
   }
 
   private static Entry stamped(long index, long stamp) {

@@ -28,13 +28,12 @@ class RefusedCommandsTest {
 
   private static void open(ReplicatedCatalog catalog, Path directory) throws IOException {
     var _ =
-        catalog.start(
-            machine ->
-                SoleServer.open(
-                    directory,
-                    new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()),
-                    machine,
-                    why -> fail("stopped: " + why)));
+        catalog.start(machine ->
+            SoleServer.open(
+                directory,
+                new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()),
+                machine,
+                why -> fail("stopped: " + why)));
   }
 
   @Test

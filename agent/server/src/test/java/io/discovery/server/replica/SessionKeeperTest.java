@@ -55,9 +55,8 @@ class SessionKeeperTest {
   @BeforeEach
   void start() throws IOException {
     var _ =
-        catalog.start(
-            machine ->
-                SoleServer.open(directory, IDENTITY, machine, why -> fail("stopped: " + why)));
+        catalog.start(machine ->
+            SoleServer.open(directory, IDENTITY, machine, why -> fail("stopped: " + why)));
     keeper.start();
     submit(
         new Command.Register(
@@ -123,9 +122,8 @@ class SessionKeeperTest {
     catalog = open();
     keeper = keeper();
     var _ =
-        catalog.start(
-            machine ->
-                SoleServer.open(directory, IDENTITY, machine, why -> fail("stopped: " + why)));
+        catalog.start(machine ->
+            SoleServer.open(directory, IDENTITY, machine, why -> fail("stopped: " + why)));
     assertTrue(catalog.published().snapshot().sessions().get("s").isPresent());
     keeper.start();
     awaitEnd("s");

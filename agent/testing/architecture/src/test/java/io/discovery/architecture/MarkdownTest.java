@@ -88,12 +88,11 @@ class MarkdownTest {
         List.of(),
         Stream.of(".java", ".md", ".rb", ".pp", ".py", ".bash")
             .flatMap(suffix -> Project.files(suffix).stream())
-            .flatMap(
-                file ->
-                    PAGE.matcher(Project.read(file))
-                        .results()
-                        .filter(page -> !Files.exists(Project.ROOT.resolve(page.group(1))))
-                        .map(page -> file + ": " + page.group(1)))
+            .flatMap(file ->
+                PAGE.matcher(Project.read(file))
+                    .results()
+                    .filter(page -> !Files.exists(Project.ROOT.resolve(page.group(1))))
+                    .map(page -> file + ": " + page.group(1)))
             .toList());
   }
 
@@ -128,11 +127,10 @@ class MarkdownTest {
   private static Stream<String> dead(Path page, String text) {
     Set<String> own = anchors(text);
     return links(text)
-        .filter(
-            link ->
-                link.startsWith("#")
-                    ? !own.contains(link.substring(1))
-                    : !exists(page, URI.create(link)));
+        .filter(link ->
+            link.startsWith("#")
+                ? !own.contains(link.substring(1))
+                : !exists(page, URI.create(link)));
   }
 
   private static boolean exists(Path page, URI link) {
@@ -146,13 +144,12 @@ class MarkdownTest {
 
   private static Stream<String> links(String text) {
     return nodes(text)
-        .flatMap(
-            node ->
-                switch (node) {
-                  case Link link -> Stream.of(link.getDestination());
-                  case Image image -> Stream.of(image.getDestination());
-                  default -> Stream.empty();
-                });
+        .flatMap(node ->
+            switch (node) {
+              case Link link -> Stream.of(link.getDestination());
+              case Image image -> Stream.of(image.getDestination());
+              default -> Stream.empty();
+            });
   }
 
   /** A heading's anchor is in lower case, without punctuation, and numbered if it is repeated. */

@@ -185,11 +185,9 @@ final class Client {
     if (last) {
       List<Long> calls = new ArrayList<>();
       what.values()
-          .forEach(
-              (register, value) ->
-                  calls.add(
-                      history.called(
-                          slot, register, new Operation.Action.Write(value), world.now())));
+          .forEach((register, value) ->
+              calls.add(
+                  history.called(slot, register, new Operation.Action.Write(value), world.now())));
       restoreCalls = calls;
     }
     send(target, new Call.Write(pendingCall, what.next()));

@@ -165,10 +165,9 @@ final class Cluster implements CommittedHistory.Watcher {
   public void applied(Entry entry, Snapshot before, Snapshot after, Command.Result result) {
     if (kind.forwards()) {
       Command command = CommandCodec.decode(entry.payload(), CheckedCatalog.PARTS).command();
-      world.log(
-          () ->
-              "applied %d at %d: %s: %s"
-                  .formatted(entry.index(), after.clusterTime(), Trace.of(command), result));
+      world.log(() ->
+          "applied %d at %d: %s: %s"
+              .formatted(entry.index(), after.clusterTime(), Trace.of(command), result));
       locks.applied(command, result, before, after, world.now());
       whenApplied.accept(command, after);
     }
@@ -218,12 +217,11 @@ final class Cluster implements CommittedHistory.Watcher {
   /** The server ids of machines that lost their data. */
   List<UUID> lost() {
     List<UUID> lost = new ArrayList<>();
-    byId.forEach(
-        (id, server) -> {
-          if (!server.id().equals(id)) {
-            lost.add(id);
-          }
-        });
+    byId.forEach((id, server) -> {
+      if (!server.id().equals(id)) {
+        lost.add(id);
+      }
+    });
     return lost;
   }
 

@@ -187,13 +187,12 @@ final class Server {
     }
     coverage().add(Coverage.Counter.STARTS);
     log(() -> "start id=%s features=%d".formatted(id, features));
-    attempt(
-        () -> {
-          ServerProcess next = new ServerProcess(this);
-          machine.flipBack();
-          running = next;
-          next.begin();
-        });
+    attempt(() -> {
+      ServerProcess next = new ServerProcess(this);
+      machine.flipBack();
+      running = next;
+      next.begin();
+    });
   }
 
   /** The disk is too full to repair the log at the start. */

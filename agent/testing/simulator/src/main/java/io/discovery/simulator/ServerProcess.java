@@ -105,17 +105,16 @@ final class ServerProcess implements ProcessScheduler.Owner {
   void begin() throws IOException {
     Consumer<String> fatal = why -> server.after(this, EXIT_NANOS, () -> checker.exit(why));
     Consensus<Command.Result> started =
-        catalog.start(
-            machine ->
-                Consensus.start(
-                    scheduler,
-                    store,
-                    List.of(),
-                    core,
-                    checkedCatalog.around(machine),
-                    checker,
-                    checker,
-                    fatal));
+        catalog.start(machine ->
+            Consensus.start(
+                scheduler,
+                store,
+                List.of(),
+                core,
+                checkedCatalog.around(machine),
+                checker,
+                checker,
+                fatal));
     local.opened(started);
     log = started;
     if (server.cluster.kind.forwards()) {

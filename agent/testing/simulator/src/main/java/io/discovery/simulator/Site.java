@@ -190,11 +190,10 @@ final class Site {
 
   /** Checks the state after the last fault. */
   DatacenterRun.Counts finish() {
-    told.forEach(
-        (id, outcome) ->
-            Violation.unless(
-                outcome == Told.UNKNOWN || (outcome == Told.DONE) == other.applied.contains(id),
-                () -> "the client of write " + id + " was wrongly told " + outcome));
+    told.forEach((id, outcome) ->
+        Violation.unless(
+            outcome == Told.UNKNOWN || (outcome == Told.DONE) == other.applied.contains(id),
+            () -> "the client of write " + id + " was wrongly told " + outcome));
     List<TopicReader> readers = new ArrayList<>(List.of(client));
     running().forEach(each -> readers.add(each.reader));
     for (TopicReader reader : readers) {

@@ -128,10 +128,9 @@ final class Trace {
     output.messages().forEach(each -> text.append(" send(").append(of(each)).append(')'));
     output
         .waiting()
-        .forEach(
-            each ->
-                text.append(
-                    " wait(%d/%d %s)".formatted(each.index(), each.term(), of(each.message()))));
+        .forEach(each ->
+            text.append(
+                " wait(%d/%d %s)".formatted(each.index(), each.term(), of(each.message()))));
     if (output.restored() != Output.NOTHING_RESTORED) {
       text.append(" restored=").append(output.restored());
     }

@@ -74,11 +74,10 @@ enum AgentBug implements BugSeams {
       List<Command> all = new ArrayList<>();
       seen.registry()
           .node(self)
-          .ifPresent(
-              entry ->
-                  entry.services().keySet().stream()
-                      .filter(id -> id.startsWith(STRAY))
-                      .forEach(id -> all.add(new Command.DeregisterService(self, id))));
+          .ifPresent(entry ->
+              entry.services().keySet().stream()
+                  .filter(id -> id.startsWith(STRAY))
+                  .forEach(id -> all.add(new Command.DeregisterService(self, id))));
       return all;
     }
   },

@@ -80,9 +80,8 @@ public record Simulation(String test, Run run) {
     inParallel(seeds, seed -> record(all, explained(seed), seeds.count()));
     System.out.println(all);
     long runs = seeds.count();
-    atLeast.forEach(
-        (what, count) ->
-            assertTrue(runs < minRuns || all.of(what) * 100 >= count * runs, what + " in " + all));
+    atLeast.forEach((what, count) ->
+        assertTrue(runs < minRuns || all.of(what) * 100 >= count * runs, what + " in " + all));
   }
 
   private static synchronized void record(Coverage all, Coverage run, long count) {

@@ -63,11 +63,10 @@ public final class NettyChannels {
       channel.pipeline().replace(vertx.handler(), "moved", new Reader(reader));
       channel
           .deregister()
-          .addListener(
-              _ -> {
-                // Netty closes the channel if this fails.
-                var _ = to.register(channel);
-              });
+          .addListener(_ -> {
+            // Netty closes the channel if this fails.
+            var _ = to.register(channel);
+          });
     }
   }
 

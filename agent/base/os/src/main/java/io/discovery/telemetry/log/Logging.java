@@ -47,11 +47,10 @@ public final class Logging {
 
     static void lowerToDebug() {
       for (Logger each : LOGGERS) {
-        each.setFilter(
-            event -> {
-              event.setLevel(Level.FINE);
-              return true;
-            });
+        each.setFilter(event -> {
+          event.setLevel(Level.FINE);
+          return true;
+        });
       }
     }
   }

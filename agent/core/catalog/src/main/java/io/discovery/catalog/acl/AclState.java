@@ -138,10 +138,8 @@ public record AclState(
         .map(Versioned::value)
         .filter(policy -> policy.certificates().matches(certname, role, authRole))
         .flatMap(policy -> policy.rules().stream())
-        .map(
-            r ->
-                new AclRule(
-                    r.resource(), r.name().replace(CERTNAME, certname), r.prefix(), r.level()))
+        .map(r ->
+            new AclRule(r.resource(), r.name().replace(CERTNAME, certname), r.prefix(), r.level()))
         .toList();
   }
 

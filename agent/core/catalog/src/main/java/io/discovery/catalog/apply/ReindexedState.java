@@ -55,20 +55,18 @@ public final class ReindexedState {
   static Registry derivedAnew(Registry r) {
     TreeMap<String, TreeSet<InstanceKey>> instances = new TreeMap<>();
     r.nodes()
-        .forEach(
-            (node, entry) -> {
-              for (Versioned<Service> service : entry.services().values()) {
-                instances
-                    .computeIfAbsent(FoldedNames.fold(service.value().name()), _ -> new TreeSet<>())
-                    .add(new InstanceKey(node, service.value().id()));
-              }
-            });
-    TreeMap<String, ServiceEntry> services = new TreeMap<>();
-    instances.forEach(
-        (folded, keys) -> {
-          ServiceEntry known = Invariant.present(r.services().get(folded), "entry of a service");
-          services.put(folded, new ServiceEntry(known.name(), TreePSet.fromSortedSet(keys), 0));
+        .forEach((node, entry) -> {
+          for (Versioned<Service> service : entry.services().values()) {
+            instances
+                .computeIfAbsent(FoldedNames.fold(service.value().name()), _ -> new TreeSet<>())
+                .add(new InstanceKey(node, service.value().id()));
+          }
         });
+    TreeMap<String, ServiceEntry> services = new TreeMap<>();
+    instances.forEach((folded, keys) -> {
+      ServiceEntry known = Invariant.present(r.services().get(folded), "entry of a service");
+      services.put(folded, new ServiceEntry(known.name(), TreePSet.fromSortedSet(keys), 0));
+    });
     return new Registry(
         r.nodes(), TreePMap.fromSortedMap(services), AddressIndex.of(r.nodes()), 0, 0, 0, 0, 0);
   }

@@ -203,13 +203,12 @@ final class TransactionApplier {
   /** Removes the values, which the client did not request and which may be long. */
   private static List<Found> withoutValues(List<Found> found) {
     return found.stream()
-        .map(
-            each ->
-                each instanceof Found.Key(Versioned<KvEntry> of)
-                    ? new Found.Key(
-                        new Versioned<>(
-                            of.value().withValue(NO_VALUE), of.createIndex(), of.modifyIndex()))
-                    : each)
+        .map(each ->
+            each instanceof Found.Key(Versioned<KvEntry> of)
+                ? new Found.Key(
+                    new Versioned<>(
+                        of.value().withValue(NO_VALUE), of.createIndex(), of.modifyIndex()))
+                : each)
         .toList();
   }
 }

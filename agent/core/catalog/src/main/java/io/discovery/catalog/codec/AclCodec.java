@@ -94,13 +94,12 @@ public final class AclCodec {
             .map(each -> record(each, entry().setToken(AclModelCodec.encode(each.value()))));
     var declarations =
         state.declarations().entrySet().stream()
-            .map(
-                each ->
-                    record(
-                        each.getValue(),
-                        entry()
-                            .setDeclaration(
-                                AclModelCodec.encode(each.getKey(), each.getValue().value()))));
+            .map(each ->
+                record(
+                    each.getValue(),
+                    entry()
+                        .setDeclaration(
+                            AclModelCodec.encode(each.getKey(), each.getValue().value()))));
     return Stream.concat(Stream.concat(policies, roles), Stream.concat(tokens, declarations));
   }
 

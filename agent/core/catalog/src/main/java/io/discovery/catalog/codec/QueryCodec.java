@@ -116,14 +116,13 @@ public final class QueryCodec {
   /** One record for each query. */
   public static Stream<SnapshotRecord> records(QueryState state) {
     return state.byId().values().stream()
-        .map(
-            each ->
-                versioned(each)
-                    .setQuery(
-                        Queries.Stored.newBuilder()
-                            .setQuery(encode(each.value()))
-                            .putAllDeclarations(state.declarationsOf(each.value().id())))
-                    .build());
+        .map(each ->
+            versioned(each)
+                .setQuery(
+                    Queries.Stored.newBuilder()
+                        .setQuery(encode(each.value()))
+                        .putAllDeclarations(state.declarationsOf(each.value().id())))
+                .build());
   }
 
   public static QueryState plus(QueryState state, SnapshotRecord record) {

@@ -101,14 +101,13 @@ public final class RegistryCodec {
             .setWarningWeight(s.weights().warning())
             .setEnableTagOverride(s.enableTagOverride());
     s.taggedAddresses()
-        .forEach(
-            (role, at) ->
-                b.putTaggedAddresses(
-                    role,
-                    io.discovery.catalog.wire.ServiceAddress.newBuilder()
-                        .setAddress(at.address())
-                        .setPort(at.port())
-                        .build()));
+        .forEach((role, at) ->
+            b.putTaggedAddresses(
+                role,
+                io.discovery.catalog.wire.ServiceAddress.newBuilder()
+                    .setAddress(at.address())
+                    .setPort(at.port())
+                    .build()));
     return b.build();
   }
 

@@ -71,9 +71,8 @@ final class RestoreCodec {
     }
     Stream<SnapshotRecord> partial =
         stream(SnapshotCodec.records(r.partial()))
-            .map(
-                record ->
-                    SnapshotRecord.newBuilder().setRestoringRecord(KvCodec.wrap(record)).build());
+            .map(record ->
+                SnapshotRecord.newBuilder().setRestoringRecord(KvCodec.wrap(record)).build());
     return Stream.concat(
         Stream.of(SnapshotRecord.newBuilder().setRestoring(restoring).build()), partial);
   }

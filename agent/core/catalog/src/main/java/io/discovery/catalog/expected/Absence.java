@@ -111,20 +111,19 @@ public record Absence(
         .map(Versioned::value)
         .filter(c -> c.serviceId().isEmpty() || c.serviceId().equals(serviceId))
         .filter(c -> !c.notes().isEmpty() || isMaintenance(c))
-        .map(
-            c ->
-                new Check(
-                        c.id(),
-                        c.name(),
-                        c.status(),
-                        c.notes(),
-                        isMaintenance(c) ? c.output() : "",
-                        c.serviceId(),
-                        "",
-                        List.of(),
-                        c.type(),
-                        0)
-                    .withDecision(isMaintenance(c) ? c.decision() : null))
+        .map(c ->
+            new Check(
+                    c.id(),
+                    c.name(),
+                    c.status(),
+                    c.notes(),
+                    isMaintenance(c) ? c.output() : "",
+                    c.serviceId(),
+                    "",
+                    List.of(),
+                    c.type(),
+                    0)
+                .withDecision(isMaintenance(c) ? c.decision() : null))
         .toList();
   }
 

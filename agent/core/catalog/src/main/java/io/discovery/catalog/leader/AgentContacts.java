@@ -181,9 +181,8 @@ public final class AgentContacts {
         current(calls, now - Math.max(RECENT.toNanos(), nodes * RECENT_NANOS_PER_NODE));
     callers.add(FoldedNames.fold(self));
     Map<String, Doubt> found = new HashMap<>();
-    doubts.forEach(
-        (doubt, all) ->
-            current(all, now - REPEAT_NANOS).forEach(it -> found.putIfAbsent(it, doubt)));
+    doubts.forEach((doubt, all) ->
+        current(all, now - REPEAT_NANOS).forEach(it -> found.putIfAbsent(it, doubt)));
     failures.values().removeIf(each -> each.last() < now - REPEAT_NANOS);
     Map<RefusedFailure, Series> lasting = new HashMap<>(failures);
     lasting.values().removeIf(each -> each.last() < each.countsFrom());
@@ -197,13 +196,12 @@ public final class AgentContacts {
   private static Set<String> current(Map<UUID, Series> all, long oldest) {
     all.values().removeIf(each -> each.last() < oldest);
     Set<String> agents = new HashSet<>();
-    all.forEach(
-        (id, each) -> {
-          if (each.last() >= each.countsFrom()) {
-            agents.add(id.toString());
-            agents.add(each.name());
-          }
-        });
+    all.forEach((id, each) -> {
+      if (each.last() >= each.countsFrom()) {
+        agents.add(id.toString());
+        agents.add(each.name());
+      }
+    });
     return agents;
   }
 }

@@ -76,11 +76,10 @@ final class GossipOutage {
     }
     giveUpUnheard(seen);
     return seen.input.agents().stream()
-        .map(
-            each ->
-                givenUp.contains(FoldedNames.fold(each.name())) || hasReturned(seen, each)
-                    ? new Agent(each.name(), each.id(), each.address(), MemberStatus.FAILED)
-                    : each)
+        .map(each ->
+            givenUp.contains(FoldedNames.fold(each.name())) || hasReturned(seen, each)
+                ? new Agent(each.name(), each.id(), each.address(), MemberStatus.FAILED)
+                : each)
         .toList();
   }
 

@@ -28,14 +28,13 @@ final class RefusedFailures {
     List<Command> commands = new ArrayList<>();
     registry
         .nodes()
-        .forEach(
-            (name, node) -> {
-              for (Check each : RefusedFailure.checksOn(node)) {
-                if (!missing.remove(new RefusedFailure(name, each.serviceId()))) {
-                  commands.add(new Command.DeregisterCheck(node.node().value().name(), each.id()));
-                }
-              }
-            });
+        .forEach((name, node) -> {
+          for (Check each : RefusedFailure.checksOn(node)) {
+            if (!missing.remove(new RefusedFailure(name, each.serviceId()))) {
+              commands.add(new Command.DeregisterCheck(node.node().value().name(), each.id()));
+            }
+          }
+        });
     for (RefusedFailure each : missing) {
       NodeEntry node = Objects.requireNonNull(registry.findNode(each.node()));
       commands.add(Reconciliation.register(node.node().value(), each.check()));

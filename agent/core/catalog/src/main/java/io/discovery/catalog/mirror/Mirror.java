@@ -43,20 +43,19 @@ public final class Mirror {
     Map<String, Long> absent = new HashMap<>();
     registry
         .nodes()
-        .forEach(
-            (name, ours) -> {
-              List<Versioned<Check>> markers = consul.containsKey(name) ? List.of() : markers(ours);
-              if (markers.isEmpty()) {
-                return;
-              }
-              long since = leftAt.getOrDefault(name, now);
-              absent.put(name, since);
-              boolean hadAgent = markers.stream().anyMatch(m -> Mirrored.isOfAgent(m.value()));
-              commands.addAll(
-                  hadAgent && now - since < handover.toNanos()
-                      ? NodeCopy.left(ours, markers)
-                      : NodeCopy.removal(ours, markers));
-            });
+        .forEach((name, ours) -> {
+          List<Versioned<Check>> markers = consul.containsKey(name) ? List.of() : markers(ours);
+          if (markers.isEmpty()) {
+            return;
+          }
+          long since = leftAt.getOrDefault(name, now);
+          absent.put(name, since);
+          boolean hadAgent = markers.stream().anyMatch(m -> Mirrored.isOfAgent(m.value()));
+          commands.addAll(
+              hadAgent && now - since < handover.toNanos()
+                  ? NodeCopy.left(ours, markers)
+                  : NodeCopy.removal(ours, markers));
+        });
     leftAt.clear();
     leftAt.putAll(absent);
     return commands;

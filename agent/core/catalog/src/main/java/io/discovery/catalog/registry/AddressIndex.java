@@ -54,13 +54,12 @@ public record AddressIndex(PSortedSet<Entry> entries) {
   /** The index of these nodes, whose names are folded. */
   public static AddressIndex of(Map<String, NodeEntry> nodes) {
     TreeSet<Entry> entries = new TreeSet<>();
-    nodes.forEach(
-        (node, entry) -> {
-          entries.addAll(entries(entry.node().value()));
-          for (Versioned<Service> service : entry.services().values()) {
-            entries.addAll(entries(node, service.value()));
-          }
-        });
+    nodes.forEach((node, entry) -> {
+      entries.addAll(entries(entry.node().value()));
+      for (Versioned<Service> service : entry.services().values()) {
+        entries.addAll(entries(node, service.value()));
+      }
+    });
     return new AddressIndex(TreePSet.fromSortedSet(entries));
   }
 

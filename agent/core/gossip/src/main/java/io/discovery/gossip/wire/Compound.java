@@ -18,15 +18,14 @@ final class Compound {
       throw new IllegalArgumentException(
           "a packet cannot contain " + messages.size() + " messages");
     }
-    return MessagePackWriter.write(
-        to -> {
-          to.octet(MessageType.COMPOUND).octet(messages.size());
-          for (Message message : messages) {
-            int size = MessageSize.of(message);
-            to.octet(size >>> 8).octet(size);
-          }
-          messages.forEach(message -> MessageWriter.write(message, to));
-        });
+    return MessagePackWriter.write(to -> {
+      to.octet(MessageType.COMPOUND).octet(messages.size());
+      for (Message message : messages) {
+        int size = MessageSize.of(message);
+        to.octet(size >>> 8).octet(size);
+      }
+      messages.forEach(message -> MessageWriter.write(message, to));
+    });
   }
 
   /** Returns all messages that can be read, at least one. */

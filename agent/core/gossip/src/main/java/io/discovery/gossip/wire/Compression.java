@@ -23,12 +23,11 @@ final class Compression {
       return plain;
     }
     byte[] message =
-        MessagePackWriter.write(
-            to -> {
-              to.octet(MessageType.COMPRESSED).map(2);
-              to.text("Algo").number(LZW);
-              to.text("Buf").raw(packed);
-            });
+        MessagePackWriter.write(to -> {
+          to.octet(MessageType.COMPRESSED).map(2);
+          to.text("Algo").number(LZW);
+          to.text("Buf").raw(packed);
+        });
     return message.length < plain.length ? message : plain;
   }
 

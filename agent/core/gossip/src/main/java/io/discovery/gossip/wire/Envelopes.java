@@ -12,17 +12,16 @@ public final class Envelopes {
 
   /** Returns the encoded envelope. */
   public static byte[] write(Envelope envelope) {
-    return MessagePackWriter.write(
-        to -> {
-          to.map(7);
-          to.text("ID").text(envelope.id());
-          to.text("n").text(envelope.name());
-          to.text("p").payload(envelope.payload());
-          to.text("nf").text(envelope.node());
-          to.text("sf").text(envelope.service());
-          to.text("tf").text(envelope.tag());
-          to.text("v").number(VERSION);
-        });
+    return MessagePackWriter.write(to -> {
+      to.map(7);
+      to.text("ID").text(envelope.id());
+      to.text("n").text(envelope.name());
+      to.text("p").payload(envelope.payload());
+      to.text("nf").text(envelope.node());
+      to.text("sf").text(envelope.service());
+      to.text("tf").text(envelope.tag());
+      to.text("v").number(VERSION);
+    });
   }
 
   /** Decodes an envelope. */

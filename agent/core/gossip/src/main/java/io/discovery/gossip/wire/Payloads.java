@@ -44,17 +44,16 @@ public final class Payloads {
 
   /** Encodes the payload of an acknowledgement. */
   public static byte[] coordinate(Coordinate coordinate) {
-    return MessagePackWriter.write(
-        to -> {
-          to.octet(COORDINATE_VERSION).map(4);
-          to.text("Adjustment").real(coordinate.adjustment());
-          to.text("Error").real(coordinate.error());
-          to.text("Height").real(coordinate.height());
-          to.text("Vec").array(coordinate.vector().length);
-          for (double dimension : coordinate.vector()) {
-            to.real(dimension);
-          }
-        });
+    return MessagePackWriter.write(to -> {
+      to.octet(COORDINATE_VERSION).map(4);
+      to.text("Adjustment").real(coordinate.adjustment());
+      to.text("Error").real(coordinate.error());
+      to.text("Height").real(coordinate.height());
+      to.text("Vec").array(coordinate.vector().length);
+      for (double dimension : coordinate.vector()) {
+        to.real(dimension);
+      }
+    });
   }
 
   /** Decodes a coordinate. Its numbers may be infinite or not a number. */
@@ -111,14 +110,13 @@ public final class Payloads {
 
   /** Encodes the answer to a key request. */
   public static byte[] keyAnswer(KeyAnswer answer) {
-    return MessagePackWriter.write(
-        to -> {
-          to.octet(SerfType.KEY_RESPONSE).map(4);
-          to.text("Keys").texts(answer.keys());
-          to.text("Message").text(answer.message());
-          to.text("PrimaryKey").text(answer.primary());
-          to.text("Result").flag(answer.done());
-        });
+    return MessagePackWriter.write(to -> {
+      to.octet(SerfType.KEY_RESPONSE).map(4);
+      to.text("Keys").texts(answer.keys());
+      to.text("Message").text(answer.message());
+      to.text("PrimaryKey").text(answer.primary());
+      to.text("Result").flag(answer.done());
+    });
   }
 
   /** Decodes the answer to a key request. */
@@ -133,23 +131,22 @@ public final class Payloads {
 
   /** Encodes the answer to {@code _serf_conflict}. The payload of that query is the name. */
   public static byte[] conflictResponse(ConflictResponse known) {
-    return MessagePackWriter.write(
-        to -> {
-          ProtocolVersions versions = known.versions();
-          to.octet(SerfType.CONFLICT_RESPONSE).map(11);
-          to.text("Addr").raw(known.endpoint().address().getAddress());
-          to.text("DelegateCur").number(versions.delegate());
-          to.text("DelegateMax").number(versions.delegateMax());
-          to.text("DelegateMin").number(versions.delegateMin());
-          to.text("Name").text(known.name());
-          to.text("Port").number(known.endpoint().port());
-          to.text("ProtocolCur").number(versions.protocol());
-          to.text("ProtocolMax").number(versions.protocolMax());
-          to.text("ProtocolMin").number(versions.protocolMin());
-          to.text("Status").number(known.status());
-          to.text("Tags");
-          tags(known.tags(), to);
-        });
+    return MessagePackWriter.write(to -> {
+      ProtocolVersions versions = known.versions();
+      to.octet(SerfType.CONFLICT_RESPONSE).map(11);
+      to.text("Addr").raw(known.endpoint().address().getAddress());
+      to.text("DelegateCur").number(versions.delegate());
+      to.text("DelegateMax").number(versions.delegateMax());
+      to.text("DelegateMin").number(versions.delegateMin());
+      to.text("Name").text(known.name());
+      to.text("Port").number(known.endpoint().port());
+      to.text("ProtocolCur").number(versions.protocol());
+      to.text("ProtocolMax").number(versions.protocolMax());
+      to.text("ProtocolMin").number(versions.protocolMin());
+      to.text("Status").number(known.status());
+      to.text("Tags");
+      tags(known.tags(), to);
+    });
   }
 
   /** Decodes the answer to {@code _serf_conflict}. */

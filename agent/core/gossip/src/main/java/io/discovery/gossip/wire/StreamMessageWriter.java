@@ -61,12 +61,11 @@ public final class StreamMessageWriter {
         yield MessagePackWriter.write(to -> pushPull(state, rest, to));
       }
       case StreamMessage.OneWay oneWay ->
-          MessagePackWriter.write(
-              to -> {
-                to.octet(MessageType.USER).map(1);
-                to.text("UserMsgLen").number(MessageSize.of(oneWay.content()));
-                SerfWriter.write(oneWay.content(), to);
-              });
+          MessagePackWriter.write(to -> {
+            to.octet(MessageType.USER).map(1);
+            to.text("UserMsgLen").number(MessageSize.of(oneWay.content()));
+            SerfWriter.write(oneWay.content(), to);
+          });
       case StreamMessage.Refused refused ->
           MessagePackWriter.write(
               to -> to.octet(MessageType.ERROR).map(1).text("Error").text(refused.why()));

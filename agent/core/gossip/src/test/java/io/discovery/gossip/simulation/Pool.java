@@ -28,18 +28,17 @@ final class Pool {
           Map.of(
               Member.ID, "00000000-0000-4000-8000-%012d".formatted(i), "role", "node", "dc", "dc1");
       machines.add(
-          world.machine(
-              endpoint ->
-                  new Settings(
-                      name,
-                      endpoint,
-                      tags,
-                      world.random.nextLong(),
-                      Keyring.NONE,
-                      Timing.LAN,
-                      MembershipPolicy.OPEN,
-                      coordinates,
-                      SwimRules.OF_SWIM)));
+          world.machine(endpoint ->
+              new Settings(
+                  name,
+                  endpoint,
+                  tags,
+                  world.random.nextLong(),
+                  Keyring.NONE,
+                  Timing.LAN,
+                  MembershipPolicy.OPEN,
+                  coordinates,
+                  SwimRules.OF_SWIM)));
     }
   }
 

@@ -105,9 +105,8 @@ class PoolCheckerTest {
 
   private Machine start(String name) {
     Machine machine =
-        world.machine(
-            endpoint ->
-                Settings.lan(name, endpoint, Map.of(), 1, Keyring.NONE, MembershipPolicy.OPEN));
+        world.machine(endpoint ->
+            Settings.lan(name, endpoint, Map.of(), 1, Keyring.NONE, MembershipPolicy.OPEN));
     checker.setOwner(machine);
     world.start(machine);
     return machine;

@@ -144,18 +144,17 @@ final class SimulationRun implements World.Observer {
     String id = "id-" + pool.size();
     long seed = random.nextLong();
     Machine machine =
-        world.machine(
-            endpoint ->
-                new Settings(
-                    name,
-                    endpoint,
-                    Map.of(Member.ID, id),
-                    seed,
-                    Keyring.NONE,
-                    Timing.LAN,
-                    MembershipPolicy.OPEN,
-                    true,
-                    rules));
+        world.machine(endpoint ->
+            new Settings(
+                name,
+                endpoint,
+                Map.of(Member.ID, id),
+                seed,
+                Keyring.NONE,
+                Timing.LAN,
+                MembershipPolicy.OPEN,
+                true,
+                rules));
     machine.speed = 1 + random.nextDouble(-0.01, 0.01);
     pool.add(machine);
     checker.setOwner(machine);

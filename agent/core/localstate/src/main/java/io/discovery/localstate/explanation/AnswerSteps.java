@@ -129,20 +129,19 @@ record AnswerSteps(ExplanationRequest question, DnsRules dns, boolean anyIpv4) {
       Map<String, String> meta,
       List<ExplanationStep> steps) {
     List<String> unmet = QuerySelection.unmet(required, meta);
-    required.forEach(
-        (key, value) -> {
-          String has =
-              subject
-                  + (meta.containsKey(key)
-                      ? " has the metadata " + key + "=\"" + meta.get(key) + '"'
-                      : " has no metadata " + key);
-          steps.add(
-              unmet.contains(key)
-                  ? Link.META.stops(
-                      has + ", but the query requires \"" + value + '"',
-                      "change the metadata, or the query")
-                  : Link.META.fine(has));
-        });
+    required.forEach((key, value) -> {
+      String has =
+          subject
+              + (meta.containsKey(key)
+                  ? " has the metadata " + key + "=\"" + meta.get(key) + '"'
+                  : " has no metadata " + key);
+      steps.add(
+          unmet.contains(key)
+              ? Link.META.stops(
+                  has + ", but the query requires \"" + value + '"',
+                  "change the metadata, or the query")
+              : Link.META.fine(has));
+    });
   }
 
   private static String token(DnsRules dns) {

@@ -20,10 +20,9 @@ final class DefinitionLocations {
   /** Whether the file's problem already appears in a refused check of the instance. */
   static boolean isReportedByCheck(ServiceReport.Declared declared, ExplanationInput.File file) {
     return declared.checks().stream()
-        .anyMatch(
-            each ->
-                each.kind() instanceof CheckKind.Refused refused
-                    && refused.problem().source().equals(file.path()));
+        .anyMatch(each ->
+            each.kind() instanceof CheckKind.Refused refused
+                && refused.problem().source().equals(file.path()));
   }
 
   /** {@code file:line}, or only the file; empty if no file declares the instance. */

@@ -132,10 +132,9 @@ public final class Explainer {
     for (ExplanationInput.File file : evidence.files()) {
       boolean inEffect =
           evidence.local().declared().stream()
-              .anyMatch(
-                  each ->
-                      DefinitionLocations.isFrom(each, file)
-                          || DefinitionLocations.isReportedByCheck(each, file));
+              .anyMatch(each ->
+                  DefinitionLocations.isFrom(each, file)
+                      || DefinitionLocations.isReportedByCheck(each, file));
       if (file.named() && !file.problems().isEmpty() && !inEffect) {
         chains.add(here(file.path(), DefinitionLocations.refusal(file)));
       }

@@ -35,13 +35,12 @@ final class ExternalSteps {
         .map(Versioned::value)
         .filter(each -> !each.externalDefinition().isEmpty() && !each.type().equals("ttl"))
         .filter(each -> each.output().isEmpty())
-        .map(
-            each ->
-                Link.CHECK.note(
-                    "the check " + each.id() + " has no output, so it may never have run",
-                    "list the check's target host in external_check_targets on the servers,"
-                        + " or run consul-esm;"
-                        + " \"discovery external\" shows which checks the servers run"))
+        .map(each ->
+            Link.CHECK.note(
+                "the check " + each.id() + " has no output, so it may never have run",
+                "list the check's target host in external_check_targets on the servers,"
+                    + " or run consul-esm;"
+                    + " \"discovery external\" shows which checks the servers run"))
         .toList();
   }
 

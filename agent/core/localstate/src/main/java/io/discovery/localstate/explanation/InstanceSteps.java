@@ -42,12 +42,11 @@ final class InstanceSteps {
         InstanceSelection.of(visible.stream().map(rules::judged).toList(), rules.onlyPassing());
     boolean anyIpv4 =
         visible.stream()
-            .anyMatch(
-                each ->
-                    selection.selects(rules.judged(each))
-                        && rules.matches(each)
-                        && question.matchesTag(each.service().value())
-                        && evidence.dns().target(each).ipv4());
+            .anyMatch(each ->
+                selection.selects(rules.judged(each))
+                    && rules.matches(each)
+                    && question.matchesTag(each.service().value())
+                    && evidence.dns().target(each).ipv4());
     answer = new AnswerSteps(question, evidence.dns(), anyIpv4);
   }
 

@@ -48,9 +48,8 @@ record ManualChecks(String node, String place, boolean showsSecrets) {
     }
     http.header()
         .reveal()
-        .forEach(
-            (name, values) ->
-                values.forEach(value -> words.addAll(List.of("-H", name + ": " + value))));
+        .forEach((name, values) ->
+            values.forEach(value -> words.addAll(List.of("-H", name + ": " + value))));
     if (!http.body().isEmpty()) {
       words.addAll(List.of("--data-raw", http.body().reveal()));
     }

@@ -146,9 +146,8 @@ public final class QueryExplanation {
         question,
         steps.stream()
             .distinct()
-            .map(
-                step ->
-                    answered && step.stops() ? step.link().note(step.text(), step.remedy()) : step)
+            .map(step ->
+                answered && step.stops() ? step.link().note(step.text(), step.remedy()) : step)
             .toList(),
         chains);
   }

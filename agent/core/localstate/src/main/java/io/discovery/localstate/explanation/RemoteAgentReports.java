@@ -67,9 +67,8 @@ public final class RemoteAgentReports {
         && !MirrorSteps.isIn(chain)
         && !ExternalSteps.isIn(chain)
         && chain.steps().stream()
-            .noneMatch(
-                step ->
-                    step.link() == Link.NODE && step.finding() == ExplanationStep.Finding.STOPS);
+            .noneMatch(step ->
+                step.link() == Link.NODE && step.finding() == ExplanationStep.Finding.STOPS);
   }
 
   /**
@@ -80,13 +79,12 @@ public final class RemoteAgentReports {
   public static Explanation with(Explanation known, Map<String, Report> accounts) {
     List<InstanceExplanation> chains = new ArrayList<>();
     Set<String> explained = new HashSet<>();
-    accounts.forEach(
-        (node, account) -> {
-          if (account instanceof Report.Explained it && !it.chains().isEmpty()) {
-            it.chains().forEach(each -> chains.add(merged(known, each)));
-            explained.add(node);
-          }
-        });
+    accounts.forEach((node, account) -> {
+      if (account instanceof Report.Explained it && !it.chains().isEmpty()) {
+        it.chains().forEach(each -> chains.add(merged(known, each)));
+        explained.add(node);
+      }
+    });
     for (InstanceExplanation chain : known.chains()) {
       if (!chain.datacenter().isEmpty() || !explained.contains(chain.node())) {
         chains.add(

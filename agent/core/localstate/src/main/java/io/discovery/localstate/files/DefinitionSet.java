@@ -253,22 +253,20 @@ public final class DefinitionSet {
   /** Whether the content of a file is unknown, also before that is reported. */
   public boolean isIncomplete() {
     return files.entrySet().stream()
-        .anyMatch(
-            each ->
-                each.getValue().partial
-                    && !each.getValue().bad.isEmpty()
-                    && !claims.holdsAny(each.getKey()));
+        .anyMatch(each ->
+            each.getValue().partial
+                && !each.getValue().bad.isEmpty()
+                && !claims.holdsAny(each.getKey()));
   }
 
   /** The last good contents of the files that are refused now, by path. */
   public SortedMap<String, PathState.Contents> lastGood() {
     SortedMap<String, PathState.Contents> found = new TreeMap<>();
-    files.forEach(
-        (path, file) -> {
-          if (!file.bad.isEmpty() && file.accepted != null) {
-            found.put(path, file.accepted);
-          }
-        });
+    files.forEach((path, file) -> {
+      if (!file.bad.isEmpty() && file.accepted != null) {
+        found.put(path, file.accepted);
+      }
+    });
     return found;
   }
 
@@ -392,12 +390,11 @@ public final class DefinitionSet {
 
   private SortedMap<String, List<Problem>> quarantined() {
     SortedMap<String, List<Problem>> quarantined = new TreeMap<>();
-    files.forEach(
-        (path, file) -> {
-          if (!file.reported.isEmpty()) {
-            quarantined.put(path, file.reported);
-          }
-        });
+    files.forEach((path, file) -> {
+      if (!file.reported.isEmpty()) {
+        quarantined.put(path, file.reported);
+      }
+    });
     return Collections.unmodifiableSortedMap(quarantined);
   }
 }

@@ -194,9 +194,8 @@ final class IdClaims {
       }
     }
     SortedMap<String, Declaration> inEffect = new TreeMap<>();
-    services.forEach(
-        (path, own) ->
-            inEffect.put(path, new Declaration(own, checks.getOrDefault(path, List.of()))));
+    services.forEach((path, own) ->
+        inEffect.put(path, new Declaration(own, checks.getOrDefault(path, List.of()))));
     checks.forEach((path, own) -> inEffect.putIfAbsent(path, new Declaration(List.of(), own)));
     return Collections.unmodifiableSortedMap(inEffect);
   }

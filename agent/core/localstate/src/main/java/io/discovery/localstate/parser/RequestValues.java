@@ -14,11 +14,9 @@ final class RequestValues {
   static Value.Obj translate(Value.Obj body) {
     SequencedMap<String, Value.Member> members = new LinkedHashMap<>();
     body.members()
-        .forEach(
-            (key, member) ->
-                members.put(
-                    key,
-                    new Value.Member(member.keyAt(), translate(Keys.fold(key), member.value()))));
+        .forEach((key, member) ->
+            members.put(
+                key, new Value.Member(member.keyAt(), translate(Keys.fold(key), member.value()))));
     return new Value.Obj(body.at(), members);
   }
 

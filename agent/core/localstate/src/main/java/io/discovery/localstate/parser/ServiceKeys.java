@@ -169,11 +169,10 @@ final class ServiceKeys {
   static final List<DefinitionKey> MESH =
       Stream.of("connect", "proxy", "ai")
           .map(name -> DefinitionKey.of(name, new ValueForm.EmptyObject()))
-          .map(
-              key ->
-                  key.doc(
-                      "Not supported. The key is accepted only if all values inside it are empty, 0"
-                          + " or `false`."))
+          .map(key ->
+              key.doc(
+                  "Not supported. The key is accepted only if all values inside it are empty, 0"
+                      + " or `false`."))
           .toList();
 
   static final List<DefinitionKey> ALL =

@@ -229,10 +229,8 @@ final class ServiceReader {
     }
     fields
         .childrenByName(ServiceKeys.TAGGED_ADDRESSES.name())
-        .forEach(
-            (role, one) ->
-                addresses.put(
-                    role, new ServiceAddress(address(one), ServiceKeys.PORT.whole(one, 0))));
+        .forEach((role, one) ->
+            addresses.put(role, new ServiceAddress(address(one), ServiceKeys.PORT.whole(one, 0))));
     return addresses;
   }
 

@@ -83,18 +83,17 @@ public final class RuleReader {
     for (Value.Obj names : blocks(key, value)) {
       names
           .members()
-          .forEach(
-              (name, member) -> {
-                for (Value.Obj block : blocks(key, member.value())) {
-                  Fields body = Fields.of(block, key, problems);
-                  level(body, "policy", resource == AclRule.Resource.KEY)
-                      .ifPresent(level -> rules.add(new AclRule(resource, name, prefix, level)));
-                  if (resource == AclRule.Resource.SERVICE) {
-                    optionalLevel(body, "intentions");
-                  }
-                  body.finish();
-                }
-              });
+          .forEach((name, member) -> {
+            for (Value.Obj block : blocks(key, member.value())) {
+              Fields body = Fields.of(block, key, problems);
+              level(body, "policy", resource == AclRule.Resource.KEY)
+                  .ifPresent(level -> rules.add(new AclRule(resource, name, prefix, level)));
+              if (resource == AclRule.Resource.SERVICE) {
+                optionalLevel(body, "intentions");
+              }
+              body.finish();
+            }
+          });
     }
   }
 

@@ -214,22 +214,21 @@ public final class QueryReader {
       String why = "Node metadata cannot contain more than " + MAX_META_PAIRS + " key/value pairs";
       refuse(fields, "node_meta", why, remedy);
     }
-    meta.forEach(
-        (key, value) -> {
-          String pair = "Couldn't load metadata pair ('%s', '%s'): ".formatted(key, value);
-          if (key.isEmpty()) {
-            refuse(fields, "node_meta", pair + "Key cannot be blank", remedy);
-          } else if (!META_KEY.matcher(key).matches()) {
-            refuse(
-                fields,
-                "node_meta",
-                pair + "Key contains invalid characters",
-                "write at most 128 letters, digits, - and _");
-          } else if (value.length() > MAX_META_VALUE) {
-            String why = "Value is too long (limit: " + MAX_META_VALUE + " characters)";
-            refuse(fields, "node_meta", pair + why, remedy);
-          }
-        });
+    meta.forEach((key, value) -> {
+      String pair = "Couldn't load metadata pair ('%s', '%s'): ".formatted(key, value);
+      if (key.isEmpty()) {
+        refuse(fields, "node_meta", pair + "Key cannot be blank", remedy);
+      } else if (!META_KEY.matcher(key).matches()) {
+        refuse(
+            fields,
+            "node_meta",
+            pair + "Key contains invalid characters",
+            "write at most 128 letters, digits, - and _");
+      } else if (value.length() > MAX_META_VALUE) {
+        String why = "Value is too long (limit: " + MAX_META_VALUE + " characters)";
+        refuse(fields, "node_meta", pair + why, remedy);
+      }
+    });
   }
 
   /** A bare number means seconds in files, as everywhere. Consul's API refuses it. */
@@ -262,17 +261,16 @@ public final class QueryReader {
       return;
     }
     var _ =
-        selection.map(
-            (path, text) -> {
-              try {
-                return variables.interpolate(text);
-              } catch (QueryTemplate.Invalid e) {
-                String kind = e.isSyntax() ? "format" : "evaluation for";
-                String why = "Bad %s '%s' in Service.%s: ".formatted(kind, text, path);
-                refuseTemplate(ofService, "", why + e.getMessage(), VARIABLES);
-                return text;
-              }
-            });
+        selection.map((path, text) -> {
+          try {
+            return variables.interpolate(text);
+          } catch (QueryTemplate.Invalid e) {
+            String kind = e.isSyntax() ? "format" : "evaluation for";
+            String why = "Bad %s '%s' in Service.%s: ".formatted(kind, text, path);
+            refuseTemplate(ofService, "", why + e.getMessage(), VARIABLES);
+            return text;
+          }
+        });
   }
 
   private void refuse(Fields of, String key, String reason, String remedy) {

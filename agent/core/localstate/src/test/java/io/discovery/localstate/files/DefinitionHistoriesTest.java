@@ -111,40 +111,36 @@ class DefinitionHistoriesTest {
     Set<String> checks = new HashSet<>();
     output
         .inEffect()
-        .forEach(
-            (path, declaration) -> {
-              for (ServiceDefinition service : declaration.services()) {
-                String id = service.service().id();
-                assertEquals(null, owners.put(id, path), "two owners of " + id);
-                service.checks().forEach(check -> assertTrue(checks.add(check.id())));
-              }
-            });
+        .forEach((path, declaration) -> {
+          for (ServiceDefinition service : declaration.services()) {
+            String id = service.service().id();
+            assertEquals(null, owners.put(id, path), "two owners of " + id);
+            service.checks().forEach(check -> assertTrue(checks.add(check.id())));
+          }
+        });
     return owners;
   }
 
   private static void everyValidIdIsInEffect(
       Map<String, Set<String>> good, Map<String, String> owners) {
-    good.forEach(
-        (path, ids) ->
-            ids.forEach(id -> assertTrue(owners.containsKey(id), path + " wants " + id)));
+    good.forEach((path, ids) ->
+        ids.forEach(id -> assertTrue(owners.containsKey(id), path + " wants " + id)));
   }
 
   private static void ownersKeepTheirIds(
       Map<String, Set<String>> good, Map<String, String> before, Map<String, String> now) {
-    before.forEach(
-        (id, path) -> {
-          if (good.getOrDefault(path, Set.of()).contains(id)) {
-            assertEquals(path, now.get(id), "owner of " + id);
-          }
-        });
+    before.forEach((id, path) -> {
+      if (good.getOrDefault(path, Set.of()).contains(id)) {
+        assertEquals(path, now.get(id), "owner of " + id);
+      }
+    });
   }
 
   private static void onlyDeclaredIdsAreInEffect(
       Duration settle, Map<String, Set<String>> good, Map<String, String> owners) {
     if (settle.isZero()) {
-      owners.forEach(
-          (id, path) ->
-              assertFalse(!good.getOrDefault(path, Set.of()).contains(id), path + " has " + id));
+      owners.forEach((id, path) ->
+          assertFalse(!good.getOrDefault(path, Set.of()).contains(id), path + " has " + id));
     }
   }
 }

@@ -100,9 +100,8 @@ class DefinitionParserTest {
             "{\"service\": {\"name\": \"web\", \"announce\": \"at_once\"}}", AnnouncePolicy.AT_ONCE,
             "{\"service\": {\"name\": \"web\", \"announce\": \"after_run\"}}",
                 AnnouncePolicy.AFTER_RUN)
-        .forEach(
-            (json, announce) ->
-                assertEquals(announce, accepted(json).services().getFirst().announce(), json));
+        .forEach((json, announce) ->
+            assertEquals(announce, accepted(json).services().getFirst().announce(), json));
     byte[] waits = bytes("{\"Name\": \"web\", \"Announce\": \"after_run\"}");
     assertEquals(
         "body:1:29: announce: only a definition file may set this value (\"after_run\"); remove the"
@@ -380,12 +379,10 @@ class DefinitionParserTest {
             "cannot be looked up",
             "é".repeat(32),
             "cannot be looked up")
-        .forEach(
-            (name, text) -> {
-              byte[] json = bytes("{\"service\": {\"name\": \"" + name + "\"}}");
-              String notices =
-                  accept(DefinitionParser.file("f", json, List.of())).notices().toString();
-              assertContains(notices, text);
-            });
+        .forEach((name, text) -> {
+          byte[] json = bytes("{\"service\": {\"name\": \"" + name + "\"}}");
+          String notices = accept(DefinitionParser.file("f", json, List.of())).notices().toString();
+          assertContains(notices, text);
+        });
   }
 }

@@ -75,10 +75,9 @@ class PagesTest {
       String text = Files.readString(page);
       Matcher matcher = TABLE.matcher(text);
       String right =
-          matcher.replaceAll(
-              found ->
-                  Matcher.quoteReplacement(
-                      found.group(1) + table(keys(found.group(2))) + found.group(3)));
+          matcher.replaceAll(found ->
+              Matcher.quoteReplacement(
+                  found.group(1) + table(keys(found.group(2))) + found.group(3)));
       Matcher names = TABLE.matcher(text);
       while (names.find()) {
         documented.add(names.group(2));

@@ -182,12 +182,11 @@ final class BootstrapReport {
   private String tried() {
     List<String> each = new ArrayList<>();
     Map<String, String> outcomes = polling.outcomes();
-    outcomes.forEach(
-        (address, result) -> {
-          if (each.size() < MAX_SHOWN && !result.equals(ITSELF)) {
-            each.add("%s (%s)".formatted(address, result));
-          }
-        });
+    outcomes.forEach((address, result) -> {
+      if (each.size() < MAX_SHOWN && !result.equals(ITSELF)) {
+        each.add("%s (%s)".formatted(address, result));
+      }
+    });
     if (each.isEmpty()) {
       return "no server, because retry_join lists no other server";
     }

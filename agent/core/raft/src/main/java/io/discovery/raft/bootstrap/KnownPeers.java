@@ -49,10 +49,8 @@ final class KnownPeers {
     // Another server at this address was replaced by this one, and no longer runs.
     contacts
         .values()
-        .removeIf(
-            each ->
-                each.status().address().equals(address)
-                    && !each.status().self().equals(status.self()));
+        .removeIf(each ->
+            each.status().address().equals(address) && !each.status().self().equals(status.self()));
     contacts.remove(status.self());
     contacts.put(status.self(), new Contact(status, now));
     if (contacts.size() > MAX_PEERS) {

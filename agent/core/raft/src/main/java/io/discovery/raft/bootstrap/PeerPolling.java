@@ -81,19 +81,18 @@ final class PeerPolling {
   /** Returns the addresses that are due, and records that they are polled now. */
   List<String> due(long now) {
     List<String> due = new ArrayList<>();
-    targets.forEach(
-        (address, target) -> {
-          if (now >= target.nextAt()) {
-            if (target.inProgress) {
-              target.tried = true;
-              target.result = "no answer within 10 s";
-            }
-            target.inProgress = true;
-            target.again = false;
-            target.sentAt = now;
-            due.add(address);
-          }
-        });
+    targets.forEach((address, target) -> {
+      if (now >= target.nextAt()) {
+        if (target.inProgress) {
+          target.tried = true;
+          target.result = "no answer within 10 s";
+        }
+        target.inProgress = true;
+        target.again = false;
+        target.sentAt = now;
+        due.add(address);
+      }
+    });
     return due;
   }
 

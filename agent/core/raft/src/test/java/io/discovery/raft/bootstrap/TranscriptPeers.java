@@ -235,12 +235,11 @@ final class TranscriptPeers {
     }
     after
         .refused()
-        .forEach(
-            (proposer, number) -> {
-              if (number > before.refused(proposer)) {
-                line(peer, "refuses " + proposer + "'s plans up to " + number);
-              }
-            });
+        .forEach((proposer, number) -> {
+          if (number > before.refused(proposer)) {
+            line(peer, "refuses " + proposer + "'s plans up to " + number);
+          }
+        });
     if (after.cluster() != null && before.cluster() == null) {
       line(peer, "belongs to " + after.cluster());
     }

@@ -111,10 +111,9 @@ public final class NftRules extends Ruleset {
     List<BaseChain> shared =
         baseChains.stream()
             .filter(each -> each.name().startsWith(table + " "))
-            .filter(
-                each ->
-                    iptables.size(words[1], each.name().substring(table.length() + 1))
-                        == chains.getOrDefault(each.name(), List.of()).size())
+            .filter(each ->
+                iptables.size(words[1], each.name().substring(table.length() + 1))
+                    == chains.getOrDefault(each.name(), List.of()).size())
             .toList();
     List<List<Value>> rules =
         chains.entrySet().stream()
@@ -161,13 +160,12 @@ public final class NftRules extends Ruleset {
   /** nft 1.0.6 prints an arbitrary text in place of a single flag. */
   private static Match isDormant(Value table) {
     return items(get(table, "flags")).stream()
-        .map(
-            flag ->
-                switch (text(flag)) {
-                  case "dormant" -> Match.YES;
-                  case "owner", "persist" -> Match.NO;
-                  default -> Match.MAYBE;
-                })
+        .map(flag ->
+            switch (text(flag)) {
+              case "dormant" -> Match.YES;
+              case "owner", "persist" -> Match.NO;
+              default -> Match.MAYBE;
+            })
         .reduce(Match.NO, Match::or);
   }
 
@@ -176,10 +174,9 @@ public final class NftRules extends Ruleset {
     String family = packet.ipv6() ? "ip6 " : "ip ";
     return baseChains.stream()
         .filter(each -> Stream.of("inet ", "netdev ", family).anyMatch(each.name()::startsWith))
-        .map(
-            each ->
-                new BaseChain(
-                    each.name(), each.accepts(), each.dormant().or(isElsewhere(each, packet))))
+        .map(each ->
+            new BaseChain(
+                each.name(), each.accepts(), each.dormant().or(isElsewhere(each, packet))))
         .toList();
   }
 

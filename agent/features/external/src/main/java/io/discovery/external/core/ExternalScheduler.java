@@ -107,12 +107,11 @@ public final class ExternalScheduler {
         .filter(server -> state.registry().node(server).isEmpty())
         .forEach(server -> departed.put(server, departedSince.getOrDefault(server, now)));
     departedSince = departed;
-    departed.forEach(
-        (server, since) -> {
-          if (now - since >= DEPARTED.toNanos()) {
-            commands.add(ExternalState.in(state).difference(server, List.of(), _ -> false));
-          }
-        });
+    departed.forEach((server, since) -> {
+      if (now - since >= DEPARTED.toNanos()) {
+        commands.add(ExternalState.in(state).difference(server, List.of(), _ -> false));
+      }
+    });
     return commands;
   }
 
@@ -195,11 +194,10 @@ public final class ExternalScheduler {
       boolean stays = able.contains(entry.runner());
       String best =
           able.stream()
-              .filter(
-                  name ->
-                      !stays
-                          || now - Objects.requireNonNull(machines.get(name)).since()
-                              >= STABLE.toNanos())
+              .filter(name ->
+                  !stays
+                      || now - Objects.requireNonNull(machines.get(name)).since()
+                          >= STABLE.toNanos())
               .min(Comparator.comparingInt(this::load))
               .filter(name -> !stays || load(entry.runner()) - load(name) > checks)
               .orElse(entry.runner());

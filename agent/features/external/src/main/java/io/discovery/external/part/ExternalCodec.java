@@ -165,31 +165,28 @@ final class ExternalCodec {
   static Stream<SnapshotRecord> records(ExternalState state) {
     Stream<ExternalWire.Stored.Builder> entries =
         state.entries().values().stream()
-            .map(
-                it ->
-                    ExternalWire.Entry.newBuilder()
-                        .setDeclaration(encode(it.service()))
-                        .putAllDeclaredBy(it.declaredBy())
-                        .setRunner(it.runner())
-                        .setConfirmer(it.confirmer())
-                        .addAllSuspected(it.suspected()))
+            .map(it ->
+                ExternalWire.Entry.newBuilder()
+                    .setDeclaration(encode(it.service()))
+                    .putAllDeclaredBy(it.declaredBy())
+                    .setRunner(it.runner())
+                    .setConfirmer(it.confirmer())
+                    .addAllSuspected(it.suspected()))
             .map(it -> ExternalWire.Stored.newBuilder().setEntry(it));
     Stream<ExternalWire.Stored.Builder> runners =
         state.runners().entrySet().stream()
-            .map(
-                it ->
-                    ExternalWire.Runner.newBuilder()
-                        .setNode(it.getKey())
-                        .setIndex(it.getValue().index())
-                        .setVersion(it.getValue().version()))
+            .map(it ->
+                ExternalWire.Runner.newBuilder()
+                    .setNode(it.getKey())
+                    .setIndex(it.getValue().index())
+                    .setVersion(it.getValue().version()))
             .map(it -> ExternalWire.Stored.newBuilder().setRunner(it));
     Stream<ExternalWire.Stored.Builder> interventions =
         state.interventions().values().stream()
             .map(it -> ExternalWire.Stored.newBuilder().setIntervention(intervention(it)));
     return Stream.concat(entries, Stream.concat(runners, interventions))
-        .map(
-            stored ->
-                SnapshotRecord.newBuilder().setExternal(stored.build().toByteString()).build());
+        .map(stored ->
+            SnapshotRecord.newBuilder().setExternal(stored.build().toByteString()).build());
   }
 
   static long recordCount(ExternalState state) {

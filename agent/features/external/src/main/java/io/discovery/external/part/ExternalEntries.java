@@ -128,10 +128,9 @@ public final class ExternalEntries {
     if (node != null) {
       node.checks().values().stream()
           .map(Versioned::value)
-          .filter(
-              it ->
-                  it.serviceId().equals(serviceId)
-                      && kept.stream().noneMatch(each -> each.id().equals(it.id())))
+          .filter(it ->
+              it.serviceId().equals(serviceId)
+                  && kept.stream().noneMatch(each -> each.id().equals(it.id())))
           .forEach(it -> removeCheck(name, it.id()));
     }
   }

@@ -150,10 +150,8 @@ public record ExternalState(
     List<String> withdrawn =
         entries.entrySet().stream()
             .filter(each -> each.getValue().declaredBy().containsKey(name))
-            .filter(
-                each ->
-                    !keys.contains(each.getKey())
-                        && !isBroken.test(each.getValue().service().file()))
+            .filter(each ->
+                !keys.contains(each.getKey()) && !isBroken.test(each.getValue().service().file()))
             .map(Map.Entry::getKey)
             .limit(DECLARATION_SIZE / ENTRY_SIZE)
             .toList();

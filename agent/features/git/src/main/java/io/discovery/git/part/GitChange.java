@@ -136,11 +136,10 @@ public final class GitChange {
   }
 
   private static GitState withoutOwner(GitState git, String key) {
-    return git.map(
-        other ->
-            other.owned().byName().containsKey(key)
-                ? other.with(other.owned().minus(key), other.edited().minus(key))
-                : other);
+    return git.map(other ->
+        other.owned().byName().containsKey(key)
+            ? other.with(other.owned().minus(key), other.edited().minus(key))
+            : other);
   }
 
   private ApplyResult report(GitCommands.Report c) {

@@ -99,13 +99,11 @@ final class GitCodec {
         source.staged().changes().byName().values().stream()
             .map(k -> GitWire.Stored.newBuilder().setStaged(encode(k.key(), k.value())));
     return Stream.of(Stream.of(GitWire.Stored.newBuilder().setBegin(begin)), owned, staged)
-        .map(
-            part ->
-                part.map(
-                    each ->
-                        SnapshotRecord.newBuilder()
-                            .setGit(each.setSource(named.getKey()).build().toByteString())
-                            .build()));
+        .map(part ->
+            part.map(each ->
+                SnapshotRecord.newBuilder()
+                    .setGit(each.setSource(named.getKey()).build().toByteString())
+                    .build()));
   }
 
   /**

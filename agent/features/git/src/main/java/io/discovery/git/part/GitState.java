@@ -59,16 +59,15 @@ public record GitState(PSortedMap<String, GitSource> sources) implements Part.St
 
   /** These sources of a backup, restored at the index beside that store. */
   public GitState restored(long index, KvStore store) {
-    return map(
-        old -> {
-          GitSource source =
-              new GitSource(
-                  old.revision(), index, old.owned(), old.edited(), null, GitSource.Staged.NONE);
-          for (String key : old.owned().byName().keySet()) {
-            source = source.compared(key, store);
-          }
-          return source;
-        });
+    return map(old -> {
+      GitSource source =
+          new GitSource(
+              old.revision(), index, old.owned(), old.edited(), null, GitSource.Staged.NONE);
+      for (String key : old.owned().byName().keySet()) {
+        source = source.compared(key, store);
+      }
+      return source;
+    });
   }
 
   /** Drops all staged changes. */

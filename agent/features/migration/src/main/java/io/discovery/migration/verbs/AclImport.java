@@ -216,10 +216,8 @@ final class AclImport {
         "TemplatedPolicies",
         sorted(
             of.templatedPolicies().stream()
-                .map(
-                    each ->
-                        TemplatedPolicy.of(
-                            each.templateName(), each.variable(), each.datacenters()))));
+                .map(each ->
+                    TemplatedPolicy.of(each.templateName(), each.variable(), each.datacenters()))));
     grants.values().removeAll(List.of("", List.of()));
     return grants;
   }

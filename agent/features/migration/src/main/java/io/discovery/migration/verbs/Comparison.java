@@ -102,12 +102,11 @@ final class Comparison {
     }
     services.remove(SERVERS);
     List<Question> questions = new ArrayList<>();
-    services.forEach(
-        (name, tags) -> {
-          questions.add(new Question("health of " + name, () -> health(name)));
-          ask(questions, name + ".service", DnsProbe.Type.values());
-          tags.forEach(tag -> ask(questions, tag + "." + name + ".service", DnsProbe.Type.SRV));
-        });
+    services.forEach((name, tags) -> {
+      questions.add(new Question("health of " + name, () -> health(name)));
+      ask(questions, name + ".service", DnsProbe.Type.values());
+      tags.forEach(tag -> ask(questions, tag + "." + name + ".service", DnsProbe.Type.SRV));
+    });
     nodes.forEach(name -> ask(questions, name + ".node", DnsProbe.Type.A, DnsProbe.Type.AAAA));
     for (Query query : consul.api().get("/v1/query").list(Query.class)) {
       // A template has no name of its own to ask for, and a query of a session is not imported.
@@ -156,18 +155,16 @@ final class Comparison {
     }
     SortedMap<String, Map<String, String>> ours = instances(discovery, service);
     List<String> lines = new ArrayList<>(onlyOne(theirs.keySet(), ours.keySet()));
-    theirs.forEach(
-        (instance, fields) -> {
-          Map<String, String> others = ours.getOrDefault(instance, fields);
-          fields.forEach(
-              (field, value) -> {
-                if (!value.equals(others.get(field))) {
-                  lines.add(
-                      "%s: %s is %s in Consul, and %s in discovery"
-                          .formatted(instance, field, value, others.get(field)));
-                }
-              });
-        });
+    theirs.forEach((instance, fields) -> {
+      Map<String, String> others = ours.getOrDefault(instance, fields);
+      fields.forEach((field, value) -> {
+        if (!value.equals(others.get(field))) {
+          lines.add(
+              "%s: %s is %s in Consul, and %s in discovery"
+                  .formatted(instance, field, value, others.get(field)));
+        }
+      });
+    });
     return lines;
   }
 

@@ -138,17 +138,16 @@ final class ImportRun {
     if (!reasons.isEmpty()) {
       out.println("\n" + heading);
     }
-    reasons.forEach(
-        (reason, all) -> {
-          out.println(TerminalText.of("%7d  %s".formatted(all.size(), reason)));
-          List<String> names = all.stream().filter(each -> !each.isEmpty()).distinct().toList();
-          int shown = detailed ? names.size() : Math.min(names.size(), NAMES_SHOWN);
-          String more = shown < names.size() ? ", and more (-detailed)" : "";
-          if (shown > 0) {
-            String listed = String.join(", ", names.subList(0, shown));
-            out.println(TerminalText.of(" ".repeat(9) + listed + more));
-          }
-        });
+    reasons.forEach((reason, all) -> {
+      out.println(TerminalText.of("%7d  %s".formatted(all.size(), reason)));
+      List<String> names = all.stream().filter(each -> !each.isEmpty()).distinct().toList();
+      int shown = detailed ? names.size() : Math.min(names.size(), NAMES_SHOWN);
+      String more = shown < names.size() ? ", and more (-detailed)" : "";
+      if (shown > 0) {
+        String listed = String.join(", ", names.subList(0, shown));
+        out.println(TerminalText.of(" ".repeat(9) + listed + more));
+      }
+    });
   }
 
   private static String word(Outcome outcome) {

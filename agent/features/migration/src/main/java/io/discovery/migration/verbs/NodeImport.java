@@ -35,14 +35,13 @@ record NodeImport(ImportRun run) {
           "Consul's API cannot look up this node name; register the node under another name";
       run.count(NODES, name, Outcome.REFUSED, why);
     }
-    state.nodes.forEach(
-        (name, machine) -> {
-          if (hasAgent(machine.checks())) {
-            omit(name, machine);
-          } else {
-            copy(name, machine);
-          }
-        });
+    state.nodes.forEach((name, machine) -> {
+      if (hasAgent(machine.checks())) {
+        omit(name, machine);
+      } else {
+        copy(name, machine);
+      }
+    });
   }
 
   private void omit(String name, ConsulState.Machine machine) {

@@ -40,11 +40,10 @@ final class Health {
   static boolean isInMaintenance(NodeEntry node) {
     return node.checks().values().stream()
         .map(Versioned::value)
-        .anyMatch(
-            c ->
-                c.serviceId().isEmpty()
-                    && c.type().equals(Check.MAINTENANCE)
-                    && c.status() == CheckStatus.CRITICAL);
+        .anyMatch(c ->
+            c.serviceId().isEmpty()
+                && c.type().equals(Check.MAINTENANCE)
+                && c.status() == CheckStatus.CRITICAL);
   }
 
   /** The instances of a machine by their ids. */
@@ -54,13 +53,11 @@ final class Health {
             .collect(Collectors.groupingBy(each -> each.value().serviceId()));
     Map<String, Instance> instances = new TreeMap<>();
     node.services()
-        .forEach(
-            (id, service) -> {
-              List<Versioned<Check>> checks =
-                  new ArrayList<>(byService.getOrDefault("", List.of()));
-              checks.addAll(byService.getOrDefault(id, List.of()));
-              instances.put(id, new Instance(node.node(), service, checks));
-            });
+        .forEach((id, service) -> {
+          List<Versioned<Check>> checks = new ArrayList<>(byService.getOrDefault("", List.of()));
+          checks.addAll(byService.getOrDefault(id, List.of()));
+          instances.put(id, new Instance(node.node(), service, checks));
+        });
     return instances;
   }
 

@@ -35,11 +35,10 @@ public final class LatestMessages {
     open.forEach(each -> ids.add(each.id()));
     byIncident
         .values()
-        .removeIf(
-            each ->
-                isRecovery(each)
-                    ? now - each.timeMillis() >= END_REPEATED_MILLIS
-                    : !ids.contains(each.incident()));
+        .removeIf(each ->
+            isRecovery(each)
+                ? now - each.timeMillis() >= END_REPEATED_MILLIS
+                : !ids.contains(each.incident()));
   }
 
   /**

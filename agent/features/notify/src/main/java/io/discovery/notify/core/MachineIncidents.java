@@ -42,12 +42,11 @@ final class MachineIncidents {
       follow(incident);
     }
     Map<String, Long> since = new LinkedHashMap<>();
-    signals.machines.forEach(
-        (name, signal) -> {
-          if (!reported.contains(name) && isBad(name) && !isSilenced(name)) {
-            since.put(name, signal.since(now, timing));
-          }
-        });
+    signals.machines.forEach((name, signal) -> {
+      if (!reported.contains(name) && isBad(name) && !isSilenced(name)) {
+        since.put(name, signal.since(now, timing));
+      }
+    });
     List<String> due = due(since);
     if (!due.isEmpty()) {
       long first = due.stream().mapToLong(each -> since.getOrDefault(each, now)).min().orElse(now);
@@ -62,12 +61,11 @@ final class MachineIncidents {
     failed.values().removeIf(at -> at > now);
     SortedSet<String> due = new TreeSet<>(Batch.due(now, failed, timing.hold(), timing));
     if (!due.isEmpty()) {
-      since.forEach(
-          (name, at) -> {
-            if (view.mayBeRebooting(name) && shutdowns.joins(name, at)) {
-              due.add(name);
-            }
-          });
+      since.forEach((name, at) -> {
+        if (view.mayBeRebooting(name) && shutdowns.joins(name, at)) {
+          due.add(name);
+        }
+      });
     }
     return due.stream().limit(Decisions.MAX_MEMBERS).toList();
   }
@@ -160,11 +158,8 @@ final class MachineIncidents {
   private boolean isSettled(Incident incident) {
     return incident.members().stream()
         .map(signals.machines::get)
-        .allMatch(
-            each ->
-                each == null
-                    || each.isBad(now, timing)
-                    || now - each.changedAt() >= timing.grace());
+        .allMatch(each ->
+            each == null || each.isBad(now, timing) || now - each.changedAt() >= timing.grace());
   }
 
   /**
@@ -181,11 +176,10 @@ final class MachineIncidents {
     return signal == null
         || (signal.isClear(now, timing)
             && signals.on(name).entrySet().stream()
-                .noneMatch(
-                    each ->
-                        each.getValue().isFailing()
-                            && signals.isExplainedByMachine(
-                                now, each.getKey(), each.getValue(), timing)));
+                .noneMatch(each ->
+                    each.getValue().isFailing()
+                        && signals.isExplainedByMachine(
+                            now, each.getKey(), each.getValue(), timing)));
   }
 
   private void end(Incident incident) {

@@ -36,13 +36,11 @@ final class MissingServices {
     comparedAt = now;
     Map<String, Missing> found = new TreeMap<>();
     PuppetDeclarations.unregistered(state)
-        .forEach(
-            (certname, ids) -> {
-              Missing before = byCertname.get(certname);
-              long since =
-                  before == null || isInMaintenance(state, certname) ? now : before.since();
-              found.put(certname, new Missing(since, ids));
-            });
+        .forEach((certname, ids) -> {
+          Missing before = byCertname.get(certname);
+          long since = before == null || isInMaintenance(state, certname) ? now : before.since();
+          found.put(certname, new Missing(since, ids));
+        });
     byCertname = found;
   }
 
@@ -76,12 +74,11 @@ final class MissingServices {
       }
     }
     Map<String, Long> since = new LinkedHashMap<>();
-    byCertname.forEach(
-        (certname, missing) -> {
-          if (!reported.contains(certname) && !isSilenced(out, certname)) {
-            since.put(certname, missing.since());
-          }
-        });
+    byCertname.forEach((certname, missing) -> {
+      if (!reported.contains(certname) && !isSilenced(out, certname)) {
+        since.put(certname, missing.since());
+      }
+    });
     List<String> due = Batch.due(out.now, since, out.timing.missing(), out.timing);
     if (!due.isEmpty()) {
       long first = since.values().stream().mapToLong(Long::longValue).min().orElse(out.now);
@@ -112,10 +109,8 @@ final class MissingServices {
         new ArrayList<>(
             certnames.stream()
                 .limit(MACHINES_LISTED)
-                .map(
-                    each ->
-                        "Missing on %s: %s."
-                            .formatted(each, Phrases.list(ids(each), MACHINES_LISTED)))
+                .map(each ->
+                    "Missing on %s: %s.".formatted(each, Phrases.list(ids(each), MACHINES_LISTED)))
                 .toList());
     notes.add(
         "On the machine, check that the agent runs (\"systemctl status discovery\") and has joined"

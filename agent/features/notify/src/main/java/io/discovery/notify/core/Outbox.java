@@ -64,11 +64,10 @@ public final class Outbox {
       ids.add(message.id());
       newest.put(message.incident(), message.id());
     }
-    refused.forEach(
-        (contact, its) -> {
-          var _ = its.remove(each -> !ids.contains(each.id()) || isFinished(each.id(), contact));
-          its.release(now, newest);
-        });
+    refused.forEach((contact, its) -> {
+      var _ = its.remove(each -> !ids.contains(each.id()) || isFinished(each.id(), contact));
+      its.release(now, newest);
+    });
     refused.values().removeIf(RefusedMessages::isEmpty);
     for (AlertMessage message : waiting) {
       for (String contact : message.contacts()) {
@@ -164,13 +163,12 @@ public final class Outbox {
    */
   public List<Delivery> expire(long now, Set<String> removed) {
     List<Delivery> expired = new ArrayList<>();
-    refused.forEach(
-        (contact, its) -> {
-          long limit = removed.contains(contact) ? Long.MAX_VALUE : now - GIVE_UP_MILLIS;
-          if (!running.contains(contact)) {
-            expired.addAll(giveUp(contact, its.remove(each -> each.timeMillis() <= limit)));
-          }
-        });
+    refused.forEach((contact, its) -> {
+      long limit = removed.contains(contact) ? Long.MAX_VALUE : now - GIVE_UP_MILLIS;
+      if (!running.contains(contact)) {
+        expired.addAll(giveUp(contact, its.remove(each -> each.timeMillis() <= limit)));
+      }
+    });
     return expired;
   }
 

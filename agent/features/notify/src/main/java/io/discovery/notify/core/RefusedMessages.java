@@ -66,13 +66,12 @@ final class RefusedMessages {
    * @param newest the id of the newest message of each incident
    */
   void release(long now, Map<String, String> newest) {
-    incidents.forEach(
-        (incident, of) -> {
-          // A further message makes them obsolete, so they get a last chance before it.
-          if (!of.newest.equals(newest.get(incident))) {
-            of.skipped.clear();
-          }
-        });
+    incidents.forEach((incident, of) -> {
+      // A further message makes them obsolete, so they get a last chance before it.
+      if (!of.newest.equals(newest.get(incident))) {
+        of.skipped.clear();
+      }
+    });
     if (now >= retryAt && !incidents.isEmpty()) {
       Map.Entry<String, OfIncident> first = incidents.pollFirstEntry();
       first.getValue().skipped.clear();

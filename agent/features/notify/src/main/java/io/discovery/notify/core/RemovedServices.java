@@ -63,18 +63,17 @@ final class RemovedServices {
   void decide(Decisions out, Signals signals) {
     Map<String, Long> waiting = new TreeMap<>();
     Map<String, Removal> lost = new TreeMap<>();
-    latest.forEach(
-        (service, removal) -> {
-          Long at = since.get(service);
-          if (at != null && lost.size() < Decisions.MAX_SERVICES) {
-            lost.put(service, removal);
-            if (needsMessage(out, removal)) {
-              waiting.put(service, at);
-            } else {
-              out.settle(service);
-            }
-          }
-        });
+    latest.forEach((service, removal) -> {
+      Long at = since.get(service);
+      if (at != null && lost.size() < Decisions.MAX_SERVICES) {
+        lost.put(service, removal);
+        if (needsMessage(out, removal)) {
+          waiting.put(service, at);
+        } else {
+          out.settle(service);
+        }
+      }
+    });
     List<String> due = Batch.due(out.now, waiting, out.timing.hold(), out.timing);
     if (due.isEmpty() || out.isFull() || out.now - sentAt < out.timing.betweenNotices()) {
       return;

@@ -44,38 +44,33 @@ final class ServiceIncidents {
 
   void decide() {
     Map<String, Map<InstanceId, Signal>> bad = new TreeMap<>();
-    signals.instances.forEach(
-        (key, signal) -> {
-          if (isRunOfFailedRestart(key)) {
-            signal.explain(now);
-          }
-          if (signal.isBad(now, timing)
-              && !signal.isExplained(now, timing)
-              && isInService(key)
-              && (!signals.isExplainedByMachine(now, key, signal, timing) || cannotWait(key))) {
-            bad.computeIfAbsent(key.service(), _ -> new LinkedHashMap<>()).put(key, signal);
-          }
-        });
+    signals.instances.forEach((key, signal) -> {
+      if (isRunOfFailedRestart(key)) {
+        signal.explain(now);
+      }
+      if (signal.isBad(now, timing)
+          && !signal.isExplained(now, timing)
+          && isInService(key)
+          && (!signals.isExplainedByMachine(now, key, signal, timing) || cannotWait(key))) {
+        bad.computeIfAbsent(key.service(), _ -> new LinkedHashMap<>()).put(key, signal);
+      }
+    });
     shared.merge(bad);
     for (Incident incident : out.incidents(Incident.Kind.SERVICE)) {
       String service = FoldedNames.fold(incident.services().getFirst());
       Map<InstanceId, Signal> ofService = bad.remove(service);
       follow(incident, service, ofService == null ? Map.of() : ofService);
     }
-    bad.forEach(
-        (service, failing) -> {
-          List<InstanceId> due = due(failing);
-          if (!due.isEmpty() && !out.isFull()) {
-            Map<InstanceId, Signal> reported = new LinkedHashMap<>();
-            due.forEach(key -> reported.put(key, failing.get(key)));
-            long since =
-                reported.values().stream()
-                    .mapToLong(each -> each.since(now, timing))
-                    .min()
-                    .orElse(now);
-            begin(due, since, report(service, reported));
-          }
-        });
+    bad.forEach((service, failing) -> {
+      List<InstanceId> due = due(failing);
+      if (!due.isEmpty() && !out.isFull()) {
+        Map<InstanceId, Signal> reported = new LinkedHashMap<>();
+        due.forEach(key -> reported.put(key, failing.get(key)));
+        long since =
+            reported.values().stream().mapToLong(each -> each.since(now, timing)).min().orElse(now);
+        begin(due, since, report(service, reported));
+      }
+    });
   }
 
   /**
@@ -136,9 +131,8 @@ final class ServiceIncidents {
     return !critical.isEmpty()
         && critical.stream().allMatch(check -> check.type().equals(Check.PUPPET))
         && RollingState.in(out.state).of(key.node()).turns().stream()
-            .anyMatch(
-                turn ->
-                    turn.state() == Turn.State.FAILED && !turn.instances().containsKey(key.id()));
+            .anyMatch(turn ->
+                turn.state() == Turn.State.FAILED && !turn.instances().containsKey(key.id()));
   }
 
   private List<InstanceId> due(Map<InstanceId, Signal> failing) {
@@ -324,19 +318,18 @@ final class ServiceIncidents {
 
   private List<Item> items(String name, Map<InstanceId, Signal> failing) {
     List<Item> items = new ArrayList<>();
-    failing.forEach(
-        (key, signal) -> {
-          NodeEntry node = view.nodes().get(key.node());
-          if (node != null) {
-            items.add(
-                new Item(
-                    node.node().value().name(),
-                    name,
-                    key.id(),
-                    signal.since(now, timing),
-                    view.failures(key.node(), key.id())));
-          }
-        });
+    failing.forEach((key, signal) -> {
+      NodeEntry node = view.nodes().get(key.node());
+      if (node != null) {
+        items.add(
+            new Item(
+                node.node().value().name(),
+                name,
+                key.id(),
+                signal.since(now, timing),
+                view.failures(key.node(), key.id())));
+      }
+    });
     return items;
   }
 

@@ -76,16 +76,15 @@ final class Signals {
     view = view.at(state);
     if (view != before) {
       view.nodes()
-          .forEach(
-              (name, node) -> {
-                NodeEntry old = seen.put(name, node);
-                if (old != node) {
-                  if (old != null && old.services() != node.services()) {
-                    rememberContacts(old);
-                  }
-                  update(now, name, node, timing);
-                }
-              });
+          .forEach((name, node) -> {
+            NodeEntry old = seen.put(name, node);
+            if (old != node) {
+              if (old != null && old.services() != node.services()) {
+                rememberContacts(old);
+              }
+              update(now, name, node, timing);
+            }
+          });
       if (seen.size() > view.nodes().size()) {
         Set<String> removed = new HashSet<>(seen.keySet());
         removed.removeIf(view.nodes()::containsKey);
@@ -152,16 +151,15 @@ final class Signals {
       }
     }
     on(name)
-        .forEach(
-            (key, signal) -> {
-              signal.set(now, failing.contains(key), timing);
-              // Each turn that tries a repair drains the instance, and so interrupts its failure.
-              if (node != null
-                  && node.services().containsKey(key.id())
-                  && !view.isInService(name, key.id())) {
-                signal.forgetFailures();
-              }
-            });
+        .forEach((key, signal) -> {
+          signal.set(now, failing.contains(key), timing);
+          // Each turn that tries a repair drains the instance, and so interrupts its failure.
+          if (node != null
+              && node.services().containsKey(key.id())
+              && !view.isInService(name, key.id())) {
+            signal.forgetFailures();
+          }
+        });
     Absence absence = view.absence(name);
     if (absence == null ? view.isShutDown(name) : absence.cause() == Absence.Cause.SHUT_DOWN) {
       // Planned stops are no flapping, nor are the services that stop and start with them.

@@ -148,11 +148,8 @@ public record AlertState(
   private AlertState delivered(AlertCommands.Delivery c) {
     List<AlertMessage> waiting =
         outbox.stream()
-            .map(
-                each ->
-                    c.finished() && each.id().equals(c.message())
-                        ? each.without(c.contact())
-                        : each)
+            .map(each ->
+                c.finished() && each.id().equals(c.message()) ? each.without(c.contact()) : each)
             .filter(each -> !each.contacts().isEmpty())
             .toList();
     Failure failure = c.failure();

@@ -43,11 +43,10 @@ enum NotifierBug {
       }
       List<AlertMessage> sent = new ArrayList<>(c.messages());
       for (Incident each : AlertState.in(before).incidents().values()) {
-        sent.removeIf(
-            it ->
-                each.acknowledgement() != null
-                    && it.incident().equals(each.id())
-                    && it.event().equals("update"));
+        sent.removeIf(it ->
+            each.acknowledgement() != null
+                && it.incident().equals(each.id())
+                && it.event().equals("update"));
       }
       return List.of(
           new AlertCommands.Decide(c.version(), c.open(), c.closed(), sent, c.settled()));

@@ -53,12 +53,11 @@ class NotifierSimulationTest {
   void aPlantedBugIsFound(NotifierBug bug) {
     assertTrue(
         IntStream.range(0, 200)
-            .anyMatch(
-                seed -> {
-                  Run run = new Run(seed);
-                  run.site.bug = bug;
-                  return run.violation().startsWith(bug.violation);
-                }));
+            .anyMatch(seed -> {
+              Run run = new Run(seed);
+              run.site.bug = bug;
+              return run.violation().startsWith(bug.violation);
+            }));
   }
 
   private static final class Server {

@@ -65,10 +65,8 @@ public record Baseline(Map<String, Before> instances, List<String> others) {
     return own != null
         ? own
         : instances.entrySet().stream()
-            .filter(
-                it ->
-                    !result.services().contains(it.getKey())
-                        && !result.lost().contains(it.getKey()))
+            .filter(it ->
+                !result.services().contains(it.getKey()) && !result.lost().contains(it.getKey()))
             .map(Map.Entry::getValue)
             .reduce(Before::common)
             .orElse(null);

@@ -57,11 +57,9 @@ public final class RunPermits {
     release(node);
     permits
         .entrySet()
-        .removeIf(
-            it ->
-                now >= it.getValue().until()
-                    || awaitingRun(state, it.getKey(), it.getValue().turn().request().id())
-                        == null);
+        .removeIf(it ->
+            now >= it.getValue().until()
+                || awaitingRun(state, it.getKey(), it.getValue().turn().request().id()) == null);
     Turn turn = awaitingRun(state, node, id);
     if (turn == null) {
       return new Answer(false, MIN_RETRY_MILLIS);

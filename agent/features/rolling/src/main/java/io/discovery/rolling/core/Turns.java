@@ -239,10 +239,9 @@ public final class Turns {
     List<String> awaited =
         result.services().stream()
             .filter(order.serviceIds()::contains)
-            .filter(
-                id ->
-                    !(unchanged || result.stopped().contains(id))
-                        || order.proof().was(id) != CheckStatus.CRITICAL)
+            .filter(id ->
+                !(unchanged || result.stopped().contains(id))
+                    || order.proof().was(id) != CheckStatus.CRITICAL)
             .toList();
     List<String> lost =
         order.serviceIds().stream()

@@ -78,11 +78,10 @@ final class OperatorDecisions {
     NodeTurns old = draft.next.of(c.node());
     String service = c.decision().service();
     List<Turn> turns = new ArrayList<>(old.turns());
-    turns.replaceAll(
-        turn ->
-            turn.state().isOpen() && (service.isEmpty() || turn.concerns(service))
-                ? turn.in(State.RELEASED, draft.at.clusterTime())
-                : turn);
+    turns.replaceAll(turn ->
+        turn.state().isOpen() && (service.isEmpty() || turn.concerns(service))
+            ? turn.in(State.RELEASED, draft.at.clusterTime())
+            : turn);
     ApplyResult released = ExpectedChange.release(draft.at, c.node());
     draft.at = released.next();
     draft.changed.addAll(released.changed());

@@ -125,22 +125,19 @@ final class RollingCodec {
                       .setLeft(each.left())));
     }
     of.repairs()
-        .forEach(
-            (service, time) ->
-                all.add(
-                    RollingWire.Stored.newBuilder()
-                        .setRepair(
-                            RollingWire.Repair.newBuilder().setService(service).setTime(time))));
+        .forEach((service, time) ->
+            all.add(
+                RollingWire.Stored.newBuilder()
+                    .setRepair(RollingWire.Repair.newBuilder().setService(service).setTime(time))));
     of.departures()
-        .forEach(
-            (node, each) ->
-                all.add(
-                    RollingWire.Stored.newBuilder()
-                        .setDeparture(
-                            RollingWire.Departure.newBuilder()
-                                .setNode(node)
-                                .setSince(each.sinceMillis())
-                                .putAllSizes(each.sizes()))));
+        .forEach((node, each) ->
+            all.add(
+                RollingWire.Stored.newBuilder()
+                    .setDeparture(
+                        RollingWire.Departure.newBuilder()
+                            .setNode(node)
+                            .setSince(each.sinceMillis())
+                            .putAllSizes(each.sizes()))));
     for (Acceptance each : of.acceptances().values()) {
       all.add(
           RollingWire.Stored.newBuilder()
@@ -251,9 +248,8 @@ final class RollingCodec {
             Stream.concat(
                 state.pauses().values().stream().map(RollingCodec::encode),
                 encode(state.budgets())))
-        .map(
-            stored ->
-                SnapshotRecord.newBuilder().setRolling(stored.build().toByteString()).build());
+        .map(stored ->
+            SnapshotRecord.newBuilder().setRolling(stored.build().toByteString()).build());
   }
 
   static long recordCount(RollingState state) {

@@ -87,12 +87,10 @@ public sealed interface RollingCommands extends PartCommand {
     return switch (this) {
       case Declare c ->
           c.requests().stream()
-              .filter(
-                  it ->
-                      RollingState.in(before).of(c.node()).turns().stream()
-                          .noneMatch(
-                              old ->
-                                  old.request().id().equals(it.id()) && old.state() == it.state()))
+              .filter(it ->
+                  RollingState.in(before).of(c.node()).turns().stream()
+                      .noneMatch(
+                          old -> old.request().id().equals(it.id()) && old.state() == it.state()))
               .map(it -> audit(c.node(), it))
               .toList();
       case Pause c -> AuditedChange.one("rolling.pause", "" + c.decision());

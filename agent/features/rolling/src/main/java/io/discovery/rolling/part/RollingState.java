@@ -92,21 +92,19 @@ public record RollingState(
   /** Whether the node reboots in its turn, and is not overdue at that cluster time. */
   public boolean isRebooting(String node, long now) {
     return of(node).turns().stream()
-        .anyMatch(
-            turn ->
-                turn.request().reboot()
-                    && turn.state() == Turn.State.HELD
-                    && now - turn.sinceMillis() < turn.request().limitMillis());
+        .anyMatch(turn ->
+            turn.request().reboot()
+                && turn.state() == Turn.State.HELD
+                && now - turn.sinceMillis() < turn.request().limitMillis());
   }
 
   @Override
   public boolean isRepairing(String node, String serviceId) {
     return of(node).turns().stream()
         .filter(turn -> turn.state().holds() && turn.isChange())
-        .anyMatch(
-            turn ->
-                turn.instances().containsKey(serviceId)
-                    && !turn.request().run().served().contains(serviceId));
+        .anyMatch(turn ->
+            turn.instances().containsKey(serviceId)
+                && !turn.request().run().served().contains(serviceId));
   }
 
   RollingState plus(NodeTurns next) {

@@ -158,11 +158,10 @@ final class RolloutOrder {
     return standbys.stream()
         .filter(it -> RollingState.in(state).of(it).turns().stream().noneMatch(this::isProof))
         .findFirst()
-        .map(
-            it ->
-                ("the primary of %s waits up to %d minutes for the standby %s to change first; run"
-                        + " Puppet there, or run: %s")
-                    .formatted(service, STANDBYS_MILLIS / 60_000, it, Doubt.remedy(service)))
+        .map(it ->
+            ("the primary of %s waits up to %d minutes for the standby %s to change first; run"
+                    + " Puppet there, or run: %s")
+                .formatted(service, STANDBYS_MILLIS / 60_000, it, Doubt.remedy(service)))
         .orElse("");
   }
 }

@@ -142,10 +142,9 @@ final class TurnDeclarations {
             && draft.next.nodes().values().stream()
                 .flatMap(each -> each.turns().stream())
                 .filter(turn -> turn.concerns(service))
-                .anyMatch(
-                    turn ->
-                        turn.state() != State.DONE
-                            || draft.at.clusterTime() - turn.sinceMillis() < ROLLOUT_GAP_MILLIS);
+                .anyMatch(turn ->
+                    turn.state() != State.DONE
+                        || draft.at.clusterTime() - turn.sinceMillis() < ROLLOUT_GAP_MILLIS);
     if (goesOn) {
       return;
     }

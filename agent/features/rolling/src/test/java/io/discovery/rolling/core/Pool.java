@@ -150,27 +150,26 @@ final class Pool {
     private void register() {
       List<Service> services = new ArrayList<>();
       List<Check> checks = new ArrayList<>();
-      instances.forEach(
-          (id, status) -> {
-            int weight = turns.drains().containsKey(id) ? 0 : 1;
-            String pool = service.isEmpty() ? id : service;
-            services.add(
-                Samples.withMeta(meta, Service.of(id, pool, 80))
-                    .withWeights(new Weights(weight, weight)));
-            checks.add(new Check(id, id, status, "", "", id, pool, List.of(), "tcp", 0));
-            checks.add(
-                new Check(
-                    "weight:" + id,
-                    "",
-                    CheckStatus.PASSING,
-                    "",
-                    "",
-                    id,
-                    pool,
-                    List.of(),
-                    Check.WEIGHT,
-                    0));
-          });
+      instances.forEach((id, status) -> {
+        int weight = turns.drains().containsKey(id) ? 0 : 1;
+        String pool = service.isEmpty() ? id : service;
+        services.add(
+            Samples.withMeta(meta, Service.of(id, pool, 80))
+                .withWeights(new Weights(weight, weight)));
+        checks.add(new Check(id, id, status, "", "", id, pool, List.of(), "tcp", 0));
+        checks.add(
+            new Check(
+                "weight:" + id,
+                "",
+                CheckStatus.PASSING,
+                "",
+                "",
+                id,
+                pool,
+                List.of(),
+                Check.WEIGHT,
+                0));
+      });
       apply(new Command.Register(Node.ofAgent(name, "", "192.0.2.1"), false, services, checks));
       registered.stream()
           .filter(id -> !instances.containsKey(id))

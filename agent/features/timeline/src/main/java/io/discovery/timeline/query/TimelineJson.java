@@ -74,14 +74,13 @@ public final class TimelineJson {
     static List<GapJson> within(TimeRange range, List<Gap> gaps) {
       return gaps.stream()
           .filter(gap -> gap.toMillis() > range.since() && gap.fromMillis() < range.until())
-          .map(
-              gap ->
-                  new GapJson(
-                      time(Math.max(gap.fromMillis(), range.since())),
-                      time(Math.min(gap.toMillis(), range.until())),
-                      gap.fromMillis() <= 0
-                          ? "the timeline does not reach back that far"
-                          : "the servers were down, had no leader, or could not record"))
+          .map(gap ->
+              new GapJson(
+                  time(Math.max(gap.fromMillis(), range.since())),
+                  time(Math.min(gap.toMillis(), range.until())),
+                  gap.fromMillis() <= 0
+                      ? "the timeline does not reach back that far"
+                      : "the servers were down, had no leader, or could not record"))
           .toList();
     }
   }

@@ -40,13 +40,12 @@ class EventVisibilityTest {
   @Test
   void noKindShowsAHiddenName() {
     allKinds()
-        .forEach(
-            event -> {
-              assertNull(seen(Permissions.BuiltIn.NONE, event.node("n1").service("web")));
-              assertNull(seen(TEAM, event.node("hidden")));
-              Event shown = seen(TEAM, event.node("n1").service("hidden"));
-              assertTrue(shown == null || shown.services().isEmpty(), () -> "" + shown);
-            });
+        .forEach(event -> {
+          assertNull(seen(Permissions.BuiltIn.NONE, event.node("n1").service("web")));
+          assertNull(seen(TEAM, event.node("hidden")));
+          Event shown = seen(TEAM, event.node("n1").service("hidden"));
+          assertTrue(shown == null || shown.services().isEmpty(), () -> "" + shown);
+        });
   }
 
   @Test

@@ -189,9 +189,8 @@ class StoreFaultsTest {
           shown.contains(each.index())
               || unknown.stream().anyMatch(it -> it.fromMillis() <= at && at <= it.toMillis())
               || summaries.stream()
-                  .anyMatch(
-                      it ->
-                          it.kind() == each.kind() && it.firstMillis() <= at && at <= it.millis()),
+                  .anyMatch(it ->
+                      it.kind() == each.kind() && it.firstMillis() <= at && at <= it.millis()),
           each::toString);
     }
   }

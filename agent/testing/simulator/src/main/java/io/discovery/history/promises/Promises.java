@@ -211,15 +211,14 @@ public final class Promises {
             && facts.isFreeOf(Condition.PAUSED, limits.rollout())
             && facts.isFreeOf(Condition.NO_PUPPET, limits.rollout())
             && facts.instances.keySet().stream().allMatch(this::holdsNobody);
-    facts.instances.forEach(
-        (machine, instance) -> {
-          require(!free || isCurrent(machine), 2, "a good commit does not reach %s", machine);
-          boolean due =
-              facts.lasts(facts.instances, machine, Instance.FAILED, limits.message())
-                  && facts.isFreeOf(Condition.SILENCED, limits.message());
-          boolean told = lastAlarm > lastRecovery || lastAlarm >= instance.time();
-          require(!due || told, 3, "no message tells of the outage of %s", machine);
-        });
+    facts.instances.forEach((machine, instance) -> {
+      require(!free || isCurrent(machine), 2, "a good commit does not reach %s", machine);
+      boolean due =
+          facts.lasts(facts.instances, machine, Instance.FAILED, limits.message())
+              && facts.isFreeOf(Condition.SILENCED, limits.message());
+      boolean told = lastAlarm > lastRecovery || lastAlarm >= instance.time();
+      require(!due || told, 3, "no message tells of the outage of %s", machine);
+    });
   }
 
   /** Whether a rollout has had no reason to wait for this machine. A bad commit is none. */

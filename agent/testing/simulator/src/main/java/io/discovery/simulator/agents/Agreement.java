@@ -38,12 +38,11 @@ record Agreement(NodeEntry entry, LocalView view, Predicate<Versioned<?>> foreig
   private <T> SortedMap<String, T> remaining(
       SortedMap<String, Versioned<T>> all, Set<String> known) {
     SortedMap<String, T> remaining = new TreeMap<>();
-    all.forEach(
-        (id, each) -> {
-          if (known.contains(id) || !foreign.test(each)) {
-            remaining.put(id, each.value());
-          }
-        });
+    all.forEach((id, each) -> {
+      if (known.contains(id) || !foreign.test(each)) {
+        remaining.put(id, each.value());
+      }
+    });
     return remaining;
   }
 

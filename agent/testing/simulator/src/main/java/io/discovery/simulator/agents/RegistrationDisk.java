@@ -57,11 +57,10 @@ final class RegistrationDisk {
 
   void keep(Checkpoint next) {
     long at = world.now();
-    write(
-        () -> {
-          checkpoint = next;
-          checkpointAt = at;
-        });
+    write(() -> {
+      checkpoint = next;
+      checkpointAt = at;
+    });
   }
 
   /**

@@ -70,12 +70,10 @@ final class BootstrapChecker {
     }
     before
         .refused()
-        .forEach(
-            (proposer, number) ->
-                Violation.unless(
-                    memory.refused().getOrDefault(proposer, 0L) >= number,
-                    () ->
-                        "server %s has lost its refusal of a plan of %s".formatted(id, proposer)));
+        .forEach((proposer, number) ->
+            Violation.unless(
+                memory.refused().getOrDefault(proposer, 0L) >= number,
+                () -> "server %s has lost its refusal of a plan of %s".formatted(id, proposer)));
     if (memory.refused().size() > before.refused().size()) {
       coverage.add(Coverage.Counter.REFUSALS);
     }
@@ -146,23 +144,19 @@ final class BootstrapChecker {
         () -> "server %s reports a cluster that is not durable".formatted(status.self()));
     status
         .refused()
-        .forEach(
-            (proposer, number) ->
-                Violation.unless(
-                    memory.refused().getOrDefault(proposer, 0L) >= number,
-                    () ->
-                        "server %s reports a refusal that is not durable"
-                            .formatted(memory.self())));
+        .forEach((proposer, number) ->
+            Violation.unless(
+                memory.refused().getOrDefault(proposer, 0L) >= number,
+                () -> "server %s reports a refusal that is not durable".formatted(memory.self())));
     if (promise != null) {
       status
           .promised()
-          .forEach(
-              each ->
-                  Violation.unless(
-                      hasAccepted(each, promise),
-                      () ->
-                          "server %s never reported that it accepted %s"
-                              .formatted(each, describe(promise))));
+          .forEach(each ->
+              Violation.unless(
+                  hasAccepted(each, promise),
+                  () ->
+                      "server %s never reported that it accepted %s"
+                          .formatted(each, describe(promise))));
     }
   }
 
@@ -213,18 +207,16 @@ final class BootstrapChecker {
     }
     coverage.add(Coverage.Counter.CLUSTERS);
     Violation.unless(!single || formed.size() == 1, () -> "a second cluster was formed: " + formed);
-    formed.forEach(
-        (other, members) ->
-            Violation.unless(
-                other.equals(cluster) || members.voters().stream().noneMatch(has(initial)),
-                () -> "clusters %s and %s have a server in common".formatted(other, cluster)));
+    formed.forEach((other, members) ->
+        Violation.unless(
+            other.equals(cluster) || members.voters().stream().noneMatch(has(initial)),
+            () -> "clusters %s and %s have a server in common".formatted(other, cluster)));
     Set<UUID> agreed = new HashSet<>();
-    accepted.forEach(
-        (plan, servers) -> {
-          if (plan.cluster().equals(cluster)) {
-            agreed.addAll(servers);
-          }
-        });
+    accepted.forEach((plan, servers) -> {
+      if (plan.cluster().equals(cluster)) {
+        agreed.addAll(servers);
+      }
+    });
     Violation.unless(
         agreed.containsAll(initial.voters()),
         () ->

@@ -152,12 +152,10 @@ public final class LockChecker {
    */
   void held(String key, LockTenure tenure) {
     List<LockTenure> history = tenures.computeIfAbsent(key, _ -> new ArrayList<>());
-    history.replaceAll(
-        each ->
-            each.holder().equals(tenure.holder()) && each.until() > tenure.from()
-                ? new LockTenure(
-                    each.holder(), each.number(), each.from(), tenure.from(), each.delay())
-                : each);
+    history.replaceAll(each ->
+        each.holder().equals(tenure.holder()) && each.until() > tenure.from()
+            ? new LockTenure(each.holder(), each.number(), each.from(), tenure.from(), each.delay())
+            : each);
     history.add(tenure);
   }
 
@@ -175,10 +173,9 @@ public final class LockChecker {
    * At the end of a run: checks that no two clients were certain to hold a lock at the same time.
    */
   public void checkExclusivity() {
-    tenures.forEach(
-        (key, history) -> {
-          List<String> wrong = LockExclusivity.check(history);
-          Violation.unless(wrong.isEmpty(), () -> key + ": " + wrong.getFirst());
-        });
+    tenures.forEach((key, history) -> {
+      List<String> wrong = LockExclusivity.check(history);
+      Violation.unless(wrong.isEmpty(), () -> key + ": " + wrong.getFirst());
+    });
   }
 }

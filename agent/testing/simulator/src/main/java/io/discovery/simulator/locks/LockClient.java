@@ -133,18 +133,17 @@ public final class LockClient {
     long sent = world.now();
     connection.submit(
         new Command.SessionCreate(session),
-        whileRunning(
-            answer -> {
-              switch (answer) {
-                case DONE -> {
-                  checker.renewed(session, sent);
-                  later(partOfTtl(), this::renew);
-                  later(0, this::acquire);
-                }
-                case REFUSED -> registerNode();
-                case CONFLICT, NOT_NOW, UNKNOWN -> restart(retryNanos());
-              }
-            }));
+        whileRunning(answer -> {
+          switch (answer) {
+            case DONE -> {
+              checker.renewed(session, sent);
+              later(partOfTtl(), this::renew);
+              later(0, this::acquire);
+            }
+            case REFUSED -> registerNode();
+            case CONFLICT, NOT_NOW, UNKNOWN -> restart(retryNanos());
+          }
+        }));
   }
 
   private void registerNode() {
@@ -164,17 +163,16 @@ public final class LockClient {
     long sent = world.now();
     connection.renew(
         session.id(),
-        whileRunning(
-            answer -> {
-              switch (answer) {
-                case DONE -> {
-                  checker.renewed(session, sent);
-                  later(partOfTtl(), this::renew);
-                }
-                case REFUSED -> restart(retryNanos());
-                case CONFLICT, NOT_NOW, UNKNOWN -> later(retryNanos(), this::renew);
-              }
-            }));
+        whileRunning(answer -> {
+          switch (answer) {
+            case DONE -> {
+              checker.renewed(session, sent);
+              later(partOfTtl(), this::renew);
+            }
+            case REFUSED -> restart(retryNanos());
+            case CONFLICT, NOT_NOW, UNKNOWN -> later(retryNanos(), this::renew);
+          }
+        }));
   }
 
   private void acquire() {
@@ -184,17 +182,16 @@ public final class LockClient {
     long sent = world.now();
     connection.submit(
         new Command.KvAcquire(key, value(), 0, session.id()),
-        whileRunning(
-            answer -> {
-              switch (answer) {
-                case DONE -> acquired(sent);
-                case CONFLICT, REFUSED -> {
-                  lost();
-                  later(retryNanos(), this::acquire);
-                }
-                case NOT_NOW, UNKNOWN -> later(retryNanos(), this::acquire);
-              }
-            }));
+        whileRunning(answer -> {
+          switch (answer) {
+            case DONE -> acquired(sent);
+            case CONFLICT, REFUSED -> {
+              lost();
+              later(retryNanos(), this::acquire);
+            }
+            case NOT_NOW, UNKNOWN -> later(retryNanos(), this::acquire);
+          }
+        }));
   }
 
   private byte[] value() {
@@ -229,15 +226,14 @@ public final class LockClient {
     lost();
     connection.submit(
         new Command.KvRelease(key, value(), 0, session.id()),
-        whileRunning(
-            answer -> {
-              switch (answer) {
-                case DONE, CONFLICT, REFUSED -> later(retryNanos(), this::acquire);
-                // The release may still be in flight, and would end a lock that the session
-                // acquires now.
-                case NOT_NOW, UNKNOWN -> restart(retryNanos());
-              }
-            }));
+        whileRunning(answer -> {
+          switch (answer) {
+            case DONE, CONFLICT, REFUSED -> later(retryNanos(), this::acquire);
+            // The release may still be in flight, and would end a lock that the session
+            // acquires now.
+            case NOT_NOW, UNKNOWN -> restart(retryNanos());
+          }
+        }));
   }
 
   private void crash() {

@@ -144,12 +144,11 @@ final class Host {
   /** Writes a file, in which {@code '} stands for {@code "}. */
   void write(String file, String content) {
     Path path = directory.resolve(file);
-    unchecked(
-        () -> {
-          Files.createDirectories(path.getParent());
-          Files.writeString(path, content.replace('\'', '"'));
-          Files.setLastModifiedTime(path, FileTime.fromMillis(site.world.now() / Site.MILLI));
-        });
+    unchecked(() -> {
+      Files.createDirectories(path.getParent());
+      Files.writeString(path, content.replace('\'', '"'));
+      Files.setLastModifiedTime(path, FileTime.fromMillis(site.world.now() / Site.MILLI));
+    });
     if (agent != null && file.startsWith(CONFIG)) {
       agent.process.changedFiles.release();
     }

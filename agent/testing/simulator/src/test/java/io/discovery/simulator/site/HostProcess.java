@@ -54,15 +54,14 @@ final class HostProcess implements ProcessScheduler.Owner {
     scheduler = new ProcessScheduler(this, new LocalClock(site.world, random, 0));
     Thread carrier = site.thread;
     threads =
-        virtualThreads(
-            task -> {
-              Thread waker = Thread.currentThread();
-              // A timer of the JDK, or a contended monitor.
-              if (!waker.isVirtual() && !waker.equals(carrier)) {
-                site.outsideWaker = waker.getName();
-              }
-              after(0, task);
-            });
+        virtualThreads(task -> {
+          Thread waker = Thread.currentThread();
+          // A timer of the JDK, or a contended monitor.
+          if (!waker.isVirtual() && !waker.equals(carrier)) {
+            site.outsideWaker = waker.getName();
+          }
+          after(0, task);
+        });
     host.processes.add(this);
   }
 

@@ -158,11 +158,10 @@ final class Observer {
     boolean ofVoters =
         message.subject().contains("voters")
             && site.servers.stream()
-                .anyMatch(
-                    it ->
-                        it.hasLeft
-                            || site.world.now() - it.repairedAt < 2 * SETTLE_NANOS
-                            || !it.isSound());
+                .anyMatch(it ->
+                    it.hasLeft
+                        || site.world.now() - it.repairedAt < 2 * SETTLE_NANOS
+                        || !it.isSound());
     // The facts are those of one service, and know neither clocks nor a server that is away.
     return !ofKilledTurn
         && !ofScript
@@ -246,31 +245,29 @@ final class Observer {
   private void read(Host host, String target, Consumer<Response> judge) {
     var _ =
         host.request("GET", target)
-            .thenAccept(
-                answer -> {
-                  if (answer.status() == 200) {
-                    site.operator.after(0, () -> judge.accept(answer));
-                  }
-                });
+            .thenAccept(answer -> {
+              if (answer.status() == 200) {
+                site.operator.after(0, () -> judge.accept(answer));
+              }
+            });
   }
 
   /** A program that holds a lock by a session, and writes without a pause for a moment. */
   void work(Host host, Duration time) {
-    site.operator.step(
-        () -> {
-          long end = site.world.now() + time.toNanos();
-          Response created = call(host, "/v1/session/create", "{\"TTL\": \"30s\"}");
-          if (created.status() != 200) {
-            return;
-          }
-          String session = created.as(Session.class).id();
-          String lock = "/v1/kv/" + session + "?acquire=" + session;
-          while (site.world.now() < end && call(host, lock, "").isTrue()) {
-            site.operator.pause(0, 10 * Site.MILLI);
-          }
-          var _ = call(host, "/v1/session/renew/" + session, "");
-          var _ = host.request("DELETE", "/v1/kv/" + session);
-        });
+    site.operator.step(() -> {
+      long end = site.world.now() + time.toNanos();
+      Response created = call(host, "/v1/session/create", "{\"TTL\": \"30s\"}");
+      if (created.status() != 200) {
+        return;
+      }
+      String session = created.as(Session.class).id();
+      String lock = "/v1/kv/" + session + "?acquire=" + session;
+      while (site.world.now() < end && call(host, lock, "").isTrue()) {
+        site.operator.pause(0, 10 * Site.MILLI);
+      }
+      var _ = call(host, "/v1/session/renew/" + session, "");
+      var _ = host.request("DELETE", "/v1/kv/" + session);
+    });
   }
 
   private record Session(String id) {}

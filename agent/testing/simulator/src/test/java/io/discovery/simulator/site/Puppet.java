@@ -74,13 +74,12 @@ final class Puppet {
 
   void startDaemon() {
     HostProcess daemon = new HostProcess(site, host);
-    daemon.step(
-        () -> {
-          while (true) {
-            var _ = start(Mode.WHOLE);
-            daemon.pause(INTERVAL.toNanos(), INTERVAL.toNanos());
-          }
-        });
+    daemon.step(() -> {
+      while (true) {
+        var _ = start(Mode.WHOLE);
+        daemon.pause(INTERVAL.toNanos(), INTERVAL.toNanos());
+      }
+    });
   }
 
   /** Answers as the root helper {@code run-puppet} does. */
@@ -106,16 +105,14 @@ final class Puppet {
     HostProcess process = new HostProcess(site, host);
     run = process;
     var _ =
-        process.ended.thenRun(
-            () -> {
-              run = null;
-              applies = false;
-            });
-    process.step(
-        () -> {
-          run(process, mode);
-          process.end();
+        process.ended.thenRun(() -> {
+          run = null;
+          applies = false;
         });
+    process.step(() -> {
+      run(process, mode);
+      process.end();
+    });
     return true;
   }
 
@@ -257,19 +254,18 @@ final class Puppet {
     HostProcess process = new HostProcess(site, host);
     scripts++;
     var _ = process.ended.thenRun(() -> scripts--);
-    process.step(
-        () -> {
-          int status =
-              command(
-                  reboot == null ? "-service=web restart" : "-reboot",
-                  "",
-                  () -> {
-                    site.observer.turnBegins(host, unproved);
-                    Objects.requireNonNullElse(reboot, this::restart).run();
-                  });
-          site.count(status == 0 ? "script" : "postponed");
-          process.end();
-        });
+    process.step(() -> {
+      int status =
+          command(
+              reboot == null ? "-service=web restart" : "-reboot",
+              "",
+              () -> {
+                site.observer.turnBegins(host, unproved);
+                Objects.requireNonNullElse(reboot, this::restart).run();
+              });
+      site.count(status == 0 ? "script" : "postponed");
+      process.end();
+    });
   }
 
   /**
@@ -300,14 +296,13 @@ final class Puppet {
             .registerConverter(Duration.class, text -> Durations.parse(text).orElseThrow())
             .setOut(out)
             .setErr(out)
-            .setExecutionExceptionHandler(
-                (e, _, _) -> {
-                  if (!(e instanceof ApiException)) {
-                    throw site.fail(e);
-                  }
-                  out.println(e.getMessage());
-                  return 1;
-                })
+            .setExecutionExceptionHandler((e, _, _) -> {
+              if (!(e instanceof ApiException)) {
+                throw site.fail(e);
+              }
+              out.println(e.getMessage());
+              return 1;
+            })
             .execute(arguments.split(" "));
     site.observer.openCommands--;
     return status;

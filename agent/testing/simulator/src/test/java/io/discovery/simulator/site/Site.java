@@ -95,9 +95,8 @@ final class Site implements AutoCloseable {
     promises = new Promises(facts, Limits.DEFAULTS, breach -> fail(breach));
     truth = new Truth(this);
     observer = new Observer(this);
-    world.log(
-        () ->
-            hosts + " acls=" + acls + " serversLeave=" + serversLeave + " limit=" + maxUnavailable);
+    world.log(() ->
+        hosts + " acls=" + acls + " serversLeave=" + serversLeave + " limit=" + maxUnavailable);
     hosts.forEach(Host::boot);
     operator.after(SECOND, this::eachSecond);
   }

@@ -87,10 +87,9 @@ final class SiteRun implements AutoCloseable {
   private void live() {
     CompletableFuture<?> over = CompletableFuture.runAsync(this::operate, site.operator::step);
     var _ =
-        over.exceptionally(
-            e -> {
-              throw site.fail(Failures.rootCause(e));
-            });
+        over.exceptionally(e -> {
+          throw site.fail(Failures.rootCause(e));
+        });
     do {
       site.run(1);
     } while (!over.isDone());

@@ -66,16 +66,14 @@ final class Truth {
   void committed(Snapshot state) {
     if (state.index() > index) {
       index = state.index();
-      timelines.forEach(
-          (instance, line) -> {
-            if (line.listed != instance.isListed(state.registry())) {
-              line.listed = !line.listed;
-              line.lastPresent = site.world.now();
-              line.lastAbsent = site.world.now();
-              site.world.log(
-                  () -> "CATALOG %d %s listed=%s".formatted(index, instance, line.listed));
-            }
-          });
+      timelines.forEach((instance, line) -> {
+        if (line.listed != instance.isListed(state.registry())) {
+          line.listed = !line.listed;
+          line.lastPresent = site.world.now();
+          line.lastAbsent = site.world.now();
+          site.world.log(() -> "CATALOG %d %s listed=%s".formatted(index, instance, line.listed));
+        }
+      });
     }
   }
 
@@ -119,20 +117,19 @@ final class Truth {
         site.servers.stream()
             .noneMatch(
                 each -> each.has(Host.Fault.GOSSIP_BLOCKED) || each.has(Host.Fault.PARTITIONED));
-    timelines.forEach(
-        (instance, line) -> {
-          line.lastPresent = line.listed || instance.works() ? now : line.lastPresent;
-          line.lastAbsent = line.listed && instance.works() ? line.lastAbsent : now;
-          boolean gossips = open && !instance.host.has(Host.Fault.GOSSIP_BLOCKED);
-          line.lastFault = gossips && !site.restores ? lastFault(instance) : now;
-          Verdict verdict = verdict(instance, gossips || blocked);
-          if (verdict != line.verdict) {
-            line.verdict = verdict;
-            line.since = now;
-          } else if (current != null && now - Math.max(line.since, stableSince) >= SETTLE_NANOS) {
-            require(instance, line, current);
-          }
-        });
+    timelines.forEach((instance, line) -> {
+      line.lastPresent = line.listed || instance.works() ? now : line.lastPresent;
+      line.lastAbsent = line.listed && instance.works() ? line.lastAbsent : now;
+      boolean gossips = open && !instance.host.has(Host.Fault.GOSSIP_BLOCKED);
+      line.lastFault = gossips && !site.restores ? lastFault(instance) : now;
+      Verdict verdict = verdict(instance, gossips || blocked);
+      if (verdict != line.verdict) {
+        line.verdict = verdict;
+        line.since = now;
+      } else if (current != null && now - Math.max(line.since, stableSince) >= SETTLE_NANOS) {
+        require(instance, line, current);
+      }
+    });
   }
 
   /**

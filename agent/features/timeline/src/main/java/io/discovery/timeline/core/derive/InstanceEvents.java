@@ -88,23 +88,21 @@ final class InstanceEvents {
       addOtherAbsences(before, after, byNode);
       addOtherAbsences(after, before, byNode);
     }
-    byNode.forEach(
-        (node, ids) -> {
-          sides(before, node, ids).forEach(side -> changeOf(side).before = side);
-          sides(after, node, ids).forEach(side -> changeOf(side).after = side);
-        });
+    byNode.forEach((node, ids) -> {
+      sides(before, node, ids).forEach(side -> changeOf(side).before = side);
+      sides(after, node, ids).forEach(side -> changeOf(side).after = side);
+    });
     byService.forEach(this::addOfService);
   }
 
   private static void addOtherAbsences(Snapshot of, Snapshot other, Map<String, Set<String>> to) {
     of.expected()
         .absences()
-        .forEach(
-            (key, absence) -> {
-              if (!Objects.equals(absence, other.expected().absences().get(key))) {
-                to.computeIfAbsent(key.node(), _ -> new HashSet<>()).add(key.serviceId());
-              }
-            });
+        .forEach((key, absence) -> {
+          if (!Objects.equals(absence, other.expected().absences().get(key))) {
+            to.computeIfAbsent(key.node(), _ -> new HashSet<>()).add(key.serviceId());
+          }
+        });
   }
 
   private static List<Side> sides(Snapshot state, String node, Set<String> ids) {

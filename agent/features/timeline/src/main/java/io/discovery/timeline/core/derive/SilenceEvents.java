@@ -77,14 +77,13 @@ final class SilenceEvents {
       silences.stream()
           .filter(each -> each.isActive(failure.millis()) && targets.contains(each.target()))
           .findFirst()
-          .ifPresent(
-              silence ->
-                  events.add(
-                      Event.of(EventKind.INCIDENT_SILENCED)
-                          .node(failure.node())
-                          .services(failure.services())
-                          .actor(silence.author())
-                          .text(silence.reason())));
+          .ifPresent(silence ->
+              events.add(
+                  Event.of(EventKind.INCIDENT_SILENCED)
+                      .node(failure.node())
+                      .services(failure.services())
+                      .actor(silence.author())
+                      .text(silence.reason())));
     }
   }
 

@@ -58,10 +58,9 @@ class CheckOutputReadersTest {
               .registry()
               .node("n1")
               .stream()
-              .anyMatch(
-                  it ->
-                      it.checks().containsKey("c")
-                          && (!needsService || it.services().containsKey("web")));
+              .anyMatch(it ->
+                  it.checks().containsKey("c")
+                      && (!needsService || it.services().containsKey("web")));
       EventVisibility visibility = new EventVisibility(reader, false, "");
       assertEquals(
           inCatalog,

@@ -217,12 +217,11 @@ class InstanceEventsTest {
       case 8 ->
           new Command.Transaction(
               Stream.of(register("n1", service, other), register(node, service, result))
-                  .map(
-                      it ->
-                          new Operation(
-                              new Operation.Subject.OfNode("n1"),
-                              new Operation.Expected.Anything(),
-                              it))
+                  .map(it ->
+                      new Operation(
+                          new Operation.Subject.OfNode("n1"),
+                          new Operation.Expected.Anything(),
+                          it))
                   .toList());
       default -> register(node, service, result);
     };

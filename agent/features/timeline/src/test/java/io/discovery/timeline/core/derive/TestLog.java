@@ -62,9 +62,8 @@ public final class TestLog {
     for (Event each : events) {
       byte[] bytes = EventCodec.encode(each);
       List<Event> decoded = new ArrayList<>();
-      assertDoesNotThrow(
-          () ->
-              new EventDecoder(bytes, Selection.EVERYTHING, 0, decoded::add).pass(0, bytes.length));
+      assertDoesNotThrow(() ->
+          new EventDecoder(bytes, Selection.EVERYTHING, 0, decoded::add).pass(0, bytes.length));
       assertEquals(List.of(each), decoded);
     }
     return events;
