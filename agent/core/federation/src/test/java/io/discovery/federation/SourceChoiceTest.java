@@ -250,6 +250,9 @@ class SourceChoiceTest {
     }
 
     assertEquals(124_000, client.freshness(now).ageMillis());
+    stall(1, 40);
+    report(client, true, false);
+    assertEquals(164_000, client.outdatedMillis(now));
   }
 
   @Test

@@ -64,6 +64,7 @@ public final class SourceChoice {
   private volatile boolean reachable;
   private volatile Completeness completeness;
   private boolean answeredSinceStall;
+  private boolean stalledSinceReport;
   private long firstLedAt = NEVER;
 
   /** When the data from the disk was current; {@link #NEVER} while it is not used. */
@@ -178,13 +179,16 @@ public final class SourceChoice {
       settling.interrupt();
     }
     judgeCompleteness(now);
+    // A new connection carries its first, small report even if it stalls right afterwards.
     boolean good =
         state.hasLeader()
+            && !stalledSinceReport
             && !state.lagging()
             && !holdsBack(now)
             && !failedPolls.lasts(now)
             && !stalls.lasts(now);
     dataAge.reported(now, now - state.behindMillis() * MILLI, good);
+    stalledSinceReport = false;
   }
 
   /** Returns for how long the data in memory has not been updated. */
@@ -302,6 +306,7 @@ public final class SourceChoice {
   public synchronized void late(long now) {
     if (answeredSinceStall) {
       stalls.add(now);
+      stalledSinceReport = true;
       dataAge.retractReport(now);
     }
     answeredSinceStall = false;
