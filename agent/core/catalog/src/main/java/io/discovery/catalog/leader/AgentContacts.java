@@ -70,7 +70,7 @@ public final class AgentContacts {
 
   /**
    * Records a refused write of an agent, if it concerns its own node. A refused new service casts
-   * no doubt on the registered ones.
+   * no doubt on the registered ones. Without any, nothing else would show the refusals.
    */
   public void refused(
       long now, UUID agent, String name, Command command, String why, Registry registry) {
@@ -150,7 +150,8 @@ public final class AgentContacts {
 
   private static boolean updates(Command command, NodeEntry node) {
     return command instanceof Command.Register c
-        ? c.services().stream().anyMatch(each -> node.services().containsKey(each.id()))
+        ? (node.services().isEmpty() && !c.services().isEmpty())
+            || c.services().stream().anyMatch(each -> node.services().containsKey(each.id()))
             || c.checks().stream().anyMatch(each -> node.checks().containsKey(each.id()))
         : command instanceof Command.DeregisterCheck gone
             && node.checks().containsKey(gone.checkId());

@@ -39,8 +39,8 @@ public record RefusedFailure(String node, String serviceId) {
         "Refused update",
         CheckStatus.CRITICAL,
         "",
-        "The agent reports that this instance has failed or was removed, but the servers refuse"
-            + " its updates; check the agent's token",
+        "The agent reports that this instance has failed, is in maintenance or was removed, but the"
+            + " servers refuse its updates; check the agent's token",
         serviceId,
         "",
         List.of(),

@@ -355,6 +355,13 @@ class HealthTrustTest {
   }
 
   @Test
+  void aMachineOfWhichEveryServiceIsRefusedIsInDoubt() {
+    refused.put("a", instance("a", "new", CheckStatus.PASSING));
+    assertEquals(Set.of(), failingWithin(40));
+    assertEquals(Map.of("a", Doubt.REFUSED), trust.doubts());
+  }
+
+  @Test
   void serversAndFailedMachinesAreNotSilent() {
     apply(instance("a", "consul", CheckStatus.PASSING));
     failed.add("b");
