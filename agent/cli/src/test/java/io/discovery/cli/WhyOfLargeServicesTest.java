@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -27,8 +28,11 @@ class WhyOfLargeServicesTest extends FakeAgent {
         number == 1_999
             ? new Step("node", "stops", node + " has failed", "start it", "")
             : new Step("check", number < 40 ? "stops" : "fine", number + "s on " + node, "", "");
-    return new Instance(
-        "", node, "", "web", "", step.finding().equals("fine"), false, List.of(step));
+    List<Step> steps =
+        number == 50
+            ? List.of(step, new Step("node", "note", "no updates", "", ""))
+            : List.of(step);
+    return new Instance("", node, "", "web", "", step.finding().equals("fine"), false, steps);
   }
 
   @Override
@@ -68,13 +72,17 @@ class WhyOfLargeServicesTest extends FakeAgent {
           remedy   start it
             STOP  node          the cause above
 
-        Other instances: 1959 answered. -node shows those of one machine, -all shows all.
+        web on n50: answered, with unknown health
+            note  node          no updates
+
+        Other instances: 1958 answered. -node shows those of one machine, -all shows all.
         """,
         why("-format=pretty"));
   }
 
   @Test
   void allShowsEveryInstance() {
+    assertContains(why("-all"), "with unknown health\n    old   check");
     assertEquals(2_000, why("-all").lines().filter(line -> line.startsWith("web on ")).count());
   }
 }

@@ -147,7 +147,8 @@ public final class WhyCommand extends ApiVerb {
     show(
         (explanation.query().isEmpty() ? explanation.service() : "query " + explanation.query())
             + " is ",
-        verdict(answered > 0),
+        verdict(
+            answered > 0, instances.stream().anyMatch(each -> each.answered() && !isUnknown(each))),
         answered == 0 ? "." : ": " + answered + " of " + instances.size() + " instances.");
     if (explanation.service().equals(Risk.SERVICE)) {
       println(
@@ -230,8 +231,19 @@ public final class WhyCommand extends ApiVerb {
     }
   }
 
-  private static StatusText verdict(boolean answered) {
-    return answered ? StatusText.good("answered") : StatusText.bad("NOT answered");
+  private static StatusText verdict(boolean answered, boolean known) {
+    if (!answered) {
+      return StatusText.bad("NOT answered");
+    }
+    return known
+        ? StatusText.good("answered")
+        : StatusText.warning("answered, with unknown health");
+  }
+
+  /** A note on the node says that its agent is down, or that its updates do not arrive. */
+  private static boolean isUnknown(Instance instance) {
+    return instance.steps().stream()
+        .anyMatch(each -> each.link().equals("node") && each.finding().equals("note"));
   }
 
   private static @Nullable Step cause(List<Step> steps) {
@@ -257,7 +269,7 @@ public final class WhyCommand extends ApiVerb {
             + (instance.datacenter().isEmpty() ? "" : " in " + instance.datacenter())
             + (instance.address().isEmpty() ? "" : " (" + instance.address() + ")")
             + ": ",
-        verdict(cause == null));
+        verdict(cause == null, !isUnknown(instance)));
     if (cause != null) {
       printCause(cause);
     }
@@ -269,6 +281,9 @@ public final class WhyCommand extends ApiVerb {
       String finding = step.finding();
       if (whole || cause != null || finding.equals("note")) {
         String mark = finding.equals(STOPS) ? "STOP" : finding.equals("fine") ? "ok" : finding;
+        if (mark.equals("ok") && step.link().equals("check") && isUnknown(instance)) {
+          mark = "old";
+        }
         String text = step == cause ? "the cause above" : step.text();
         StatusText status = finding.equals(STOPS) ? StatusText.bad(mark) : StatusText.of(mark);
         show("    ", status.padded(4), "  %-12s  %s".formatted(step.link(), text));
