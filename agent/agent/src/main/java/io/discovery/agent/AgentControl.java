@@ -125,6 +125,8 @@ final class AgentControl implements Lifecycle {
    */
   void leaveBySignal(boolean force) {
     if (features.needNode()) {
+      // The node stays, so its instances leave DNS only when the servers notice the end.
+      backend.connections().closeUnannounced();
       var _ = features.stopping().thenRun(exit::stoppedInTurn);
       return;
     }

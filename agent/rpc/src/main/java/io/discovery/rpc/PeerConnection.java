@@ -396,7 +396,7 @@ final class PeerConnection {
   void close() {
     dialer.close();
     OutgoingConnection last = connection;
-    if (last != null) {
+    if (last != null && connections.announcesClose()) {
       last.announceClose();
     }
     lost("it is no longer a member");

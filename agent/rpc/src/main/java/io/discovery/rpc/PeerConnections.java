@@ -74,6 +74,7 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
 
   private volatile BiPredicate<String, InetAddress> plainServers = (_, _) -> false;
   private volatile long patienceMillis;
+  private volatile boolean announcesClose = true;
 
   /**
    * Creates an instance that uses no resources until something is sent.
@@ -143,7 +144,7 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
     gone.removeAll(now.values());
     receivedAt.keySet().retainAll(now.keySet());
     if (!gone.isEmpty()) {
-      tasks.add(() -> gone.forEach(this::close));
+      tasks.add(() -> gone.forEach(this::closeRemoved));
     }
   }
 
@@ -286,6 +287,20 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
         .computeIfAbsent(purpose, _ -> new PeerConnection(address, purpose, this, connector));
   }
 
+  /** A leader that has removed itself still answers the calls that it has received. */
+  private void closeRemoved(String address) {
+    PeerConnection forCalls = byAddress.getOrDefault(address, Map.of()).get(ConnectionPurpose.CALLS);
+    if (forCalls == null || forCalls.isIdle()) {
+      close(address);
+      return;
+    }
+    connector.loop().owner().setTimer(PeerConnection.SILENCE_MILLIS, _ -> {
+      if (!addresses.containsValue(address)) {
+        close(address);
+      }
+    });
+  }
+
   private void close(String address) {
     Map<ConnectionPurpose, PeerConnection> connections = byAddress.remove(address);
     if (connections != null) {
@@ -335,6 +350,15 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
     loggedRefusals
         .computeIfAbsent(address, _ -> new WarnOnChange(LOG))
         .warn("this agent does not use the server at " + address + ": " + why);
+  }
+
+  /** From now on, the servers take a closed connection for a failure, and probe this agent. */
+  public void closeUnannounced() {
+    announcesClose = false;
+  }
+
+  boolean announcesClose() {
+    return announcesClose;
   }
 
   /** Closes all connections. */
