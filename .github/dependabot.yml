@@ -11,6 +11,13 @@ updates:
     groups:
       compatible:
         update-types: [minor, patch]
+  - package-ecosystem: npm
+    directory: /.ci/lint
+    schedule:
+      interval: monthly
+    groups:
+      linters:
+        patterns: ['*']
   - package-ecosystem: github-actions
     directory: /
     schedule:
