@@ -3,7 +3,7 @@
 # shellcheck shell=bash disable=SC2016 # the variables of the scripts
 set -euo pipefail
 host=$1
-mkdir -p "$host"/{bin,user,project,packages,lists,installed,jdk/bin}
+mkdir -p "$host"/{bin,user,project,packages,lists,installed,jdk/bin,maven/bin}
 cp -r --parents run test pom.xml LICENSE packaging agent/dist/src/main/{sh,deb} acceptance/src/main/sh "$host/project"
 for each in awk basename bash cat chmod cp curl cut date dirname env find flock grep gzip head ln ls mkdir mktemp mv \
     nproc readlink rm script sed sh sha256sum sort tail tar tee touch tr wc; do
@@ -21,13 +21,15 @@ script bin/id 'echo 1000'
 script bin/uname 'echo Linux x86_64'
 script bin/sudo 'AS_ROOT=yes exec "$@"'
 script packages/binutils 'ln -s "$host/bin/cat" "$host/bin/objcopy"'
-script packages/maven 'ln -s "$host/mvn" "$host/bin/mvn"'
 script packages/openjdk-99-jdk-headless 'ln -s "$host/jdk/bin/javac" "$host/bin/javac"'
-script mvn '
+script bin/mvn 'echo Apache Maven 3.9.12'
+script maven/bin/mvn '
+    [ "$2" != --version ] || exec echo Apache Maven 3.10.0
     echo "$JAVA_HOME" >"$host/java-home"
     echo "[INFO] Downloading from central: a.jar"
     echo "[WARNING] a warning"
     [ ! -e "$host/broken" ] || { echo "[ERROR] a compiler error"; exit 1; }'
+acceptance/src/test/resources/setup/pin-maven "$host/maven" "$host/project"
 
 installer='
     [ -n "$AS_ROOT" ] || exit 100
@@ -35,7 +37,6 @@ installer='
     [ "$1" != update ] || exec cp -r "$host/packages/." "$host/lists"
     [ ! -e "$host/broken" ] || exit 100
     for each; do
-        [ "$each" != @maven:3.8 ] || each=maven
         [ ! -e "$host/packages/$each" ] || "$host/packages/$each"
     done'
 case $2 in
@@ -46,9 +47,9 @@ case $2 in
         touch "$host"/installed/{apt,ca-certificates}
         [ "$2" = DEBIAN_13 ] || rm "$host/packages/openjdk-99-jdk-headless"
         ;;
-    FEDORA | RHEL_9)
+    FEDORA)
         script bin/dnf "$installer"
-        script bin/rpm "if [ \"\$1\" = --eval ]; then echo ${2//[^0-9]/}; else [ -e \"\$host/installed/\$3\" ]; fi"
+        script bin/rpm '[ -e "$host/installed/$3" ]'
         touch "$host/installed/ca-certificates"
         ;;
 esac

@@ -45,22 +45,13 @@ missing_packages() { # [command:]package...
     done
 }
 
-dnf_name() { # package
-    # The default Maven of these releases is older than the 3.8 that the build needs.
-    if [[ $1 = maven && $(rpm --eval '%{?rhel}') = [89] ]]; then
-        printf '@maven:3.8\n'
-    else
-        printf '%s\n' "${DNF_NAMES[$1]-$1}"
-    fi
-}
-
 # Prints the names that this host has for packages, each once.
 host_packages() { # package...
     local package name seen=' '
     for package in "$@"; do
         name=$package
         if uses_dnf; then
-            name=$(dnf_name "$package")
+            name=${DNF_NAMES[$package]-$package}
             [ -n "$name" ] || { say "No package of dnf is known for $package; what needs it will fail." && continue; }
             ! rpm --quiet -q "$name" || continue
         fi

@@ -4,6 +4,8 @@
 
 # shellcheck source=agent/dist/src/main/sh/packages.bash
 . agent/dist/src/main/sh/packages.bash
+# shellcheck source=agent/dist/src/main/sh/download.bash
+. agent/dist/src/main/sh/download.bash
 # shellcheck source=agent/dist/src/main/sh/jdk.bash
 . agent/dist/src/main/sh/jdk.bash
 # shellcheck source=agent/dist/src/main/sh/maven.bash
@@ -13,7 +15,7 @@ readonly DISTRIBUTION=agent/dist/target/discovery
 # The time of this file shows when the distribution was last found to be up to date.
 readonly BUILT=agent/dist/target/discovery.fingerprint
 # Commands, each with the package that contains it. objcopy strips the runtime image.
-readonly BUILD_TOOLS='mvn:maven objcopy:binutils awk:gawk find:findutils flock:util-linux'
+readonly BUILD_TOOLS='objcopy:binutils awk:gawk find:findutils flock:util-linux'
 readonly DOWNLOAD_TOOLS='curl:curl ca-certificates tar:tar gzip:gzip'
 readonly JDK_PACKAGE=openjdk-$JDK-jdk-headless
 
@@ -52,7 +54,7 @@ jdk_source() {
         echo download
     elif packaged "$JDK_PACKAGE"; then
         echo package
-    elif packaged maven; then
+    elif packaged binutils; then
         echo download
     else
         echo either
@@ -64,27 +66,26 @@ require_temurin() {
         fail "No JDK $JDK can be installed for $(uname -sm). Install one, and set JAVA_HOME to its directory."
 }
 
-print_plan() { # why source-of-the-jdk name...
+print_plan() { # why source-of-the-jdk source-of-maven name...
     say "Missing for $1:"
-    [ $# = 2 ] || say "  packages: run $(install_command "${@:3}")"
-    [ "$2" != either ] || say "  JDK $JDK:   install the package $JDK_PACKAGE if apt has it, as on Debian 13; or else"
+    [ $# = 3 ] || say "  packages: run $(install_command "${@:4}")"
+    [ "$2" != either ] || say "  JDK $JDK: install the package $JDK_PACKAGE if apt has it, as on Debian 13; or else"
     if [[ $2 = download || $2 = either ]] && temurin_build >/dev/null; then
-        say "  JDK $JDK:   download Eclipse Temurin and verify its SHA-256"
-        say "            from $(shown_temurin_url)"
-        say "            into $TEMURIN_HOME"
+        print_download "JDK $JDK (Eclipse Temurin)" "$(temurin_url)" "$TEMURIN_HOME"
     fi
+    [ "$3" = none ] || print_download "Maven $MAVEN_VERSION" "$MAVEN_URL" "$CACHED_MAVEN"
 }
 
 # Lists all that is missing, asks once, and installs it.
-provide() { # why source-of-the-jdk|none package...
-    local why=$1 jdk=$2 names needs_root=
-    shift 2
+provide() { # why source-of-the-jdk|none source-of-maven|none package...
+    local why=$1 jdk=$2 maven=$3 names needs_root=
+    shift 3
     [ "$jdk" != package ] || set -- "$@" "$JDK_PACKAGE"
     [ "$jdk" != download ] || require_temurin
     mapfile -t names < <(host_packages "$@")
     [[ ${#names[@]} = 0 && $jdk != either ]] || needs_root=yes
-    [[ -n $needs_root || $jdk = download ]] || return 0
-    print_plan "$why" "$jdk" "${names[@]}"
+    [[ -n $needs_root || $jdk = download || $maven = download ]] || return 0
+    print_plan "$why" "$jdk" "$maven" "${names[@]}"
     [ -z "$needs_root" ] || require_installer
     agreed "Do this now?" || fail "Nothing was installed. Do it yourself, or run this again with --yes."
     [ -z "$needs_root" ] || update_package_lists
@@ -93,24 +94,28 @@ provide() { # why source-of-the-jdk|none package...
     fi
     [ ${#names[@]} = 0 ] || run_installer "${names[@]}"
     [ "$jdk" != download ] || download_temurin
+    [ "$maven" != download ] || download_maven
 }
 
 # Installs packages after asking.
 install_packages() { # why package...
-    provide "$1" none "${@:2}"
+    provide "$1" none none "${@:2}"
 }
 
 # Finds a JDK, Maven and further tools, or installs them after one question.
 # shellcheck disable=SC2120 # the arguments are optional
 need_build_tools() { # [why [command:]package...]
-    local tools="$BUILD_TOOLS ${*:2}" jdk=none missing home
+    local tools="$BUILD_TOOLS ${*:2}" jdk=none maven=none cached='' missing home
     [ -n "$(jdk_home)" ] || jdk=$(jdk_source)
-    [[ $jdk = none || $jdk = package ]] || tools+=" $DOWNLOAD_TOOLS"
+    maven_on_path || cached=yes
+    [ -z "$cached" ] || is_maven "$CACHED_MAVEN" || maven=download
+    [[ ($jdk = none || $jdk = package) && $maven = none ]] || tools+=" $DOWNLOAD_TOOLS"
     mapfile -t missing < <(missing_packages "$tools")
-    provide "${1:-the build}" "$jdk" "${missing[@]}"
+    provide "${1:-the build}" "$jdk" "$maven" "${missing[@]}"
     home=$(jdk_home)
     [ -n "$home" ] || fail "No JDK $JDK was found after the installation; set JAVA_HOME to its directory."
     export JAVA25_HOME=$home
+    [ -z "$cached" ] || PATH=$CACHED_MAVEN/bin:$PATH
 }
 
 # Returns whether the distribution is newer than all of its sources. Source directories are compared

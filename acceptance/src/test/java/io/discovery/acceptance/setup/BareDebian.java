@@ -20,6 +20,7 @@ final class BareDebian implements AutoCloseable {
       """
       mkdir "$0"
       git ls-files -zco --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -xC "$0"
+      acceptance/src/test/resources/setup/pin-maven "$(mvn -B -v | sed -n 's/^Maven home: //p')" "$0"
       """;
 
   private static final String START =

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The README's two commands, each as the first one on a new host. Packages and Maven's files come
- * from their real sources. The JDK of this test stands in for Temurin's archive, so it must run on
- * Debian 12.
+ * from their real sources. The JDK and the Maven of this test stand in for their archives, so it
+ * must run on Debian 12.
  */
 @Tag("release")
 @Tag("container")

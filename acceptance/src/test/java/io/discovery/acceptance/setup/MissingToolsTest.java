@@ -31,11 +31,12 @@ class MissingToolsTest {
       String out = host.answering("y", "./run --build").requireSuccess().out();
       assertEquals(1, questions(out), out);
       String plan = out.substring(0, out.indexOf(QUESTION));
-      assertContains(plan, "maven binutils", host.mirror().url());
-      assertEquals(List.of(UPDATE, APT + "maven binutils"), host.calls());
-      assertEquals(List.of(host.javaHome()), host.cached());
+      assertContains(plan, "binutils", "Maven 3.10", host.mirror().url());
+      assertEquals(List.of(UPDATE, APT + "binutils"), host.calls());
+      assertEquals(host.javaHome(), host.cached().getLast());
+      assertContains(host.cached().getFirst().toString(), "/maven-3.10");
 
-      host.run("./run --build").requireSuccess();
+      assertLacks(host.run("./run --build").requireSuccess().err(), "Missing");
       assertEquals(2, host.calls().size());
       assertEquals(1, host.mirror().requests().size());
     }
@@ -45,19 +46,18 @@ class MissingToolsTest {
   void debian13GetsItsOwnPackageOfTheJdk() throws IOException {
     try (var host = new ScriptedHost(Kind.DEBIAN_13)) {
       host.run("./run --yes --build").requireSuccess();
-      assertEquals(List.of(UPDATE, APT + "maven binutils openjdk-99-jdk-headless"), host.calls());
+      assertEquals(List.of(UPDATE, APT + "binutils openjdk-99-jdk-headless"), host.calls());
       assertEquals(List.of(), host.mirror().requests());
       assertEquals(host.path("jdk").toRealPath(), host.javaHome());
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"FEDORA, maven", "RHEL_9, @maven:3.8"})
-  void aHostWithDnfGetsANewEnoughMavenAndTheJdk(Kind kind, String maven) throws IOException {
-    try (var host = new ScriptedHost(kind)) {
+  @Test
+  void aHostWithDnfGetsPackagesAndTheJdk() throws IOException {
+    try (var host = new ScriptedHost(Kind.FEDORA)) {
       host.run("./run --build --yes").requireSuccess();
-      assertEquals(List.of(DNF + maven + " binutils"), host.calls());
-      assertEquals(List.of(host.javaHome()), host.cached());
+      assertEquals(List.of(DNF + "binutils"), host.calls());
+      assertEquals(host.javaHome(), host.cached().getLast());
     }
   }
 
@@ -69,7 +69,7 @@ class MissingToolsTest {
       assertFailure(test, "dnf could not install");
       assertContains(test.err(), "No package of dnf is known for serf");
       List<String> words = List.of(host.calls().getFirst().split(" ", -1));
-      assertTrue(words.containsAll(List.of("maven", "bind-utils", "puppet")), words.toString());
+      assertTrue(words.containsAll(List.of("bind-utils", "puppet")), words.toString());
       assertFalse(words.contains("bind9-dnsutils") || words.contains("serf"), words.toString());
     }
   }
@@ -81,7 +81,7 @@ class MissingToolsTest {
       Finished refused = host.answering("n", line);
       assertFailure(refused, "Nothing was installed");
       assertEquals(1, questions(refused.out()), refused.out());
-      for (String each : List.of(" maven", " " + tool, "JDK 99")) {
+      for (String each : List.of("Maven 3.10", " " + tool, "JDK 99")) {
         assertContains(refused.out(), each);
       }
       assertEquals(List.of(), host.calls());
@@ -104,7 +104,7 @@ class MissingToolsTest {
       Files.delete(host.path("bin/sudo"));
       Finished run = host.run("./run --build --yes");
       assertFailure(run, "sudo is not installed");
-      assertContains(run.err(), "dnf install maven binutils");
+      assertContains(run.err(), "dnf install binutils");
       host.installBuildTools();
       host.run("./run --build --yes").requireSuccess();
     }
@@ -115,7 +115,7 @@ class MissingToolsTest {
     try (var host = new ScriptedHost(Kind.OTHER)) {
       Finished run = host.run("./run --build --yes");
       assertFailure(run, "neither apt nor dnf");
-      assertContains(run.err(), "maven binutils");
+      assertContains(run.err(), "binutils");
       assertLacks(run.err(), "apt-get");
     }
   }

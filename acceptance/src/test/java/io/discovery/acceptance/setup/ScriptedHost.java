@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A copy of the project's scripts on a host without Maven, objcopy and a JDK. Scripts stand in for
- * sudo, the package manager and Maven. The copy requires Java 99, so that it finds no JDK of this
- * machine.
+ * A copy of the project's scripts on a host with an old Maven, and without objcopy and a JDK.
+ * Scripts stand in for sudo, the package manager and Maven. The copy requires Java 99, so that it
+ * finds no JDK of this machine.
  */
 final class ScriptedHost implements AutoCloseable {
   static final Path PROJECT = Distribution.BUILT.home().resolve("../../../..").normalize();
@@ -23,7 +23,6 @@ final class ScriptedHost implements AutoCloseable {
     DEBIAN_12,
     DEBIAN_13,
     FEDORA,
-    RHEL_9,
     OTHER
   }
 
@@ -83,7 +82,7 @@ final class ScriptedHost implements AutoCloseable {
       return List.of();
     }
     try (Stream<Path> entries = Files.list(cache)) {
-      return entries.toList();
+      return entries.sorted().toList();
     }
   }
 
@@ -92,9 +91,9 @@ final class ScriptedHost implements AutoCloseable {
     return Path.of(Files.readString(path("java-home")).strip());
   }
 
-  /** Gives the host Maven and objcopy. */
+  /** Gives the host a new Maven and objcopy. */
   void installBuildTools() {
-    run("%s && %s".formatted(path("packages/maven"), path("packages/binutils"))).requireSuccess();
+    run("cp ../maven/bin/mvn ../bin && ../packages/binutils").requireSuccess();
   }
 
   @Override
