@@ -28,8 +28,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>
-    <!-- runs the tools of the build; the java on the PATH may be an older one -->
-    <java.command>${java.home}/bin/java</java.command>
 
     <!-- libraries -->
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -37,21 +35,21 @@
     <commons-codec.version>1.23.0</commons-codec.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <htm.version>3.1.1</htm.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jackson-annotations.version>2.23</jackson-annotations.version>
     <jakarta-activation.version>2.1.4</jakarta-activation.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <msgpack.version>0.9.12</msgpack.version>
-    <jmustache.version>1.16</jmustache.version>
+    <msgpack.version>0.9.15</msgpack.version>
+    <jmustache.version>1.17</jmustache.version>
     <netty.version>4.2.22.Final</netty.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- 10.26.5 to 10.28.1 have CVE-2026-22028, and no later one is a WebJar yet. -->
     <preact.version>10.26.4</preact.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <re2j.version>1.8</re2j.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <re2j.version>1.9</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <sshd.version>2.20.1</sshd.version>
@@ -60,32 +58,32 @@
 
     <!-- tests -->
     <archunit.version>1.5.1</archunit.version>
-    <axe.version>4.10.1</axe.version>
+    <axe.version>4.14.1</axe.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <cyclonedx.version>12.2.0</cyclonedx.version>
-    <error-prone.version>2.52.0</error-prone.version>
-    <grpc.version>1.85.1</grpc.version>
+    <cyclonedx.version>13.5.0</cyclonedx.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <grpc.version>1.86.0</grpc.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jruby.version>10.1.2.0</jruby.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.5</junit.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <selenium.version>4.53.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <testcontainers.version>2.0.5</testcontainers.version>
 
     <!-- build -->
-    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
+    <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
     <jacoco.version>0.8.16</jacoco.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
-    <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
+    <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
-    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
-    <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
-    <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
+    <protobuf-maven-plugin.version>5.1.14</protobuf-maven-plugin.version>
 
     <!-- Plain Maven runs the tests that need only a JDK; the profile "tools" adds others. -->
     <test.excluded.tags>tools,extended,lint,release,long</test.excluded.tags>
@@ -377,7 +375,7 @@
         <version>${jackson-annotations.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -475,14 +473,14 @@
         <artifactId>commons-codec</artifactId>
         <version>${commons-codec.version}</version>
       </dependency>
-      <!-- From Java 21 on it brings Jackson 3, which it uses only if Jackson 2 is missing. -->
+      <!-- It brings Jackson 2 and 3, and uses 3 if 2 is missing. -->
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-core</artifactId>
         <version>${vertx.version}</version>
         <exclusions>
           <exclusion>
-            <groupId>tools.jackson.core</groupId>
+            <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
@@ -661,7 +659,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobuf-maven-plugin.version}</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protobuf.version}</protoc>
             <liteOnly>true</liteOnly>
           </configuration>
           <executions>
@@ -675,6 +673,32 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${maven-enforcer-plugin.version}</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <!-- No later one: the distribution's runtime is made from the JDK of the build. -->
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>Set JAVA_HOME to a JDK 25, or build with ./run, which installs one.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Use Maven 3.10 or newer, or build with ./run, which installs it.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -703,38 +727,6 @@
   </build>
 
   <profiles>
-    <!-- Maven may run on any Java from 17 on. If it runs on the JDK of the code, it compiles all modules in
-         one process, which is faster. On another Java, this profile finds the JDK of the code and starts a
-         compiler for each module. -->
-    <profile>
-      <id>another-java</id>
-      <activation>
-        <jdk>!25</jdk>
-      </activation>
-      <properties>
-        <!-- looked up in the toolchain -->
-        <java.command>java</java.command>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>${maven-toolchains-plugin.version}</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,26)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Maven starts the tests of a module only after those of its dependencies have ended. So ./test
          starts the JVMs itself, with the class path and the arguments that this profile writes. -->
     <profile>

@@ -143,7 +143,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${java.command}</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <!-- jlink ends before the optimising compiler pays off. -->
                 <argument>-XX:TieredStopAtLevel=1</argument>

@@ -1,17 +1,19 @@
 package io.discovery.spec;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Converts JSON to and from maps, lists, strings, numbers, booleans and null. */
 final class Json {
@@ -21,20 +23,18 @@ final class Json {
 
   static String write(Object value) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator out = FACTORY.createGenerator(text)) {
+    try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
       write(out, value);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     return text.toString();
   }
 
-  private static void write(JsonGenerator out, Object value) throws IOException {
+  private static void write(JsonGenerator out, Object value) {
     switch (value) {
       case Map<?, ?> object -> {
         out.writeStartObject();
         for (Map.Entry<?, ?> each : object.entrySet()) {
-          out.writeFieldName(String.valueOf(each.getKey()));
+          out.writeName(String.valueOf(each.getKey()));
           write(out, each.getValue());
         }
         out.writeEndObject();
@@ -52,15 +52,15 @@ final class Json {
   }
 
   static @Nullable Object read(String text) {
-    try (JsonParser in = FACTORY.createParser(text)) {
+    try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {
       in.nextToken();
       return read(in);
-    } catch (IOException e) {
-      throw new UncheckedIOException("not JSON: " + text, e);
+    } catch (JacksonException e) {
+      throw new AssertionError("not JSON: " + text, e);
     }
   }
 
-  private static @Nullable Object read(JsonParser in) throws IOException {
+  private static @Nullable Object read(JsonParser in) {
     return switch (in.currentToken()) {
       case START_OBJECT -> {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
@@ -78,13 +78,13 @@ final class Json {
         }
         yield array;
       }
-      case VALUE_STRING -> in.getText();
+      case VALUE_STRING -> in.getString();
       case VALUE_NUMBER_INT -> in.getLongValue();
       case VALUE_NUMBER_FLOAT -> in.getDoubleValue();
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       case VALUE_NULL -> null;
-      case null, default -> throw new IOException("no value at " + in.currentLocation());
+      case null, default -> throw new StreamReadException(in, "no value");
     };
   }
 }

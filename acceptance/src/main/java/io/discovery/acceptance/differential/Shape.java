@@ -1,12 +1,12 @@
 package io.discovery.acceptance.differential;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.function.BiFunction;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Generates JSON for one of Consul's Go types. Now and then a member has its zero value, is null,
@@ -105,7 +105,7 @@ public final class Shape {
 
   /** Returns the text as a JSON string. */
   public static String quoted(String text) {
-    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+    return '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
   }
 
   private static String object(Case current, String path, List<Member> members) {

@@ -1,12 +1,12 @@
 package io.discovery.acceptance.secrets;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.discovery.acceptance.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * The ways in which a value with the marker, or an object or list around it, is written wrongly.
@@ -98,7 +98,7 @@ final class Mistakes {
       case List<?> list ->
           list.stream().map(Mistakes::json).collect(Collectors.joining(", ", "[", "]"));
       case String text ->
-          '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+          '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
       default -> value.toString();
     };
   }

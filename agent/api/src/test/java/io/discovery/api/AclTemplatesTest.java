@@ -5,7 +5,6 @@ import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.AclJson.PolicyJson;
 import io.discovery.api.model.AclJson.RoleJson;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.core.type.TypeReference;
 
 /** What Consul has added to ACLs after version 1.8. */
 class AclTemplatesTest {

@@ -6,14 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.FakeAgent;
 import io.discovery.command.FormatOption;
 import io.discovery.command.Verb;
 import io.discovery.command.VerbGroup;
 import io.discovery.command.VerbRun;
+import io.discovery.document.JsonStreams;
 import io.discovery.fixtures.Exchanges;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.core.JsonParser;
 
 /** Every verb that reads prints JSON with {@code -format=json}. */
 class JsonFormatTest extends FakeAgent {
@@ -134,7 +134,7 @@ class JsonFormatTest extends FakeAgent {
     VerbRun json = run(verb, "json");
     assertEquals(status, json.status(), json::toString);
     assertTrue(json.out().contains(part), json::toString);
-    try (JsonParser parser = new JsonFactory().createParser(json.out())) {
+    try (JsonParser parser = JsonStreams.parser(json.out().toCharArray())) {
       assertNotNull(parser.nextToken());
       assertNull(parser.skipChildren().nextToken(), json::toString);
     }

@@ -1,10 +1,10 @@
 package io.discovery.command;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.http.PercentEncoding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.type.TypeReference;
 
 /** Lets the verbs that act on instances take the name of the service, as all other verbs do. */
 public final class InstanceIds {

@@ -1,16 +1,14 @@
 package io.discovery.command;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
+import io.discovery.document.JsonStreams;
 import io.discovery.document.Value;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
 
 /** JSON that a verb passes on with all its members, and that therefore has no record. */
 public final class JsonValues {
@@ -36,23 +34,20 @@ public final class JsonValues {
     DefaultIndenter lines = new DefaultIndenter("    ", "\n");
     Separators separators =
         Separators.createDefaultInstance()
-            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+            .withObjectNameValueSpacing(Separators.Spacing.AFTER)
             .withArrayEmptySeparator("");
-    JsonFactory factory = new JsonFactory();
+    var printer =
+        new DefaultPrettyPrinter(separators).withArrayIndenter(lines).withObjectIndenter(lines);
     StringWriter text = new StringWriter();
-    try (JsonParser in = factory.createParser(json);
-        JsonGenerator out = factory.createGenerator(text)) {
-      out.setPrettyPrinter(
-          new DefaultPrettyPrinter(separators).withArrayIndenter(lines).withObjectIndenter(lines));
+    try (JsonParser in = JsonStreams.parser(json.toCharArray());
+        JsonGenerator out = JsonStreams.generator(text, printer)) {
       while (in.nextToken() != null) {
         if (in.currentToken().isNumeric()) {
-          out.writeNumber(in.getText());
+          out.writeNumber(in.getString());
         } else {
           out.copyCurrentEvent(in);
         }
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     return text.toString();
   }

@@ -1,12 +1,12 @@
 package io.discovery.command;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.refusal.RefusalCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * A response of an agent.

@@ -1,12 +1,11 @@
 package io.discovery.config;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
+import io.discovery.document.JsonStreams;
 import io.discovery.document.Problems;
 import io.discovery.os.FileFailure;
 import io.discovery.os.FileTrust;
@@ -27,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * The configuration files with which the agent last worked. If a restart finds broken files, the
@@ -131,15 +131,15 @@ public final class LastGoodConfiguration {
     return all == null || all.isEmpty() ? null : Path.of(all.split(":", 2)[0]);
   }
 
-  static byte[] text(List<ConfigFile> files, Predicate<ConfigFile> trusted) throws IOException {
+  static byte[] text(List<ConfigFile> files, Predicate<ConfigFile> trusted) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     for (ConfigFile file : files) {
-      try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
+      try (JsonGenerator json = JsonStreams.generator(text, null)) {
         json.writeStartObject();
-        json.writeStringField("file", file.path().toString());
-        json.writeBooleanField("named", file.named());
-        json.writeBooleanField("trusted", trusted.test(file));
-        json.writeStringField("content", new String(file.content(), StandardCharsets.UTF_8));
+        json.writeStringProperty("file", file.path().toString());
+        json.writeBooleanProperty("named", file.named());
+        json.writeBooleanProperty("trusted", trusted.test(file));
+        json.writeStringProperty("content", new String(file.content(), StandardCharsets.UTF_8));
         json.writeEndObject();
       }
       text.write('\n');

@@ -2,11 +2,10 @@ package io.discovery.dist;
 
 import static java.util.Map.entry;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * A part of the distribution that others have written.
@@ -29,7 +28,7 @@ record Component(
    */
   private static final Map<String, String> LICENCES =
       Map.ofEntries(
-          entry("com.fasterxml.jackson.core", "Apache-2.0"),
+          entry("tools.jackson.core", "Apache-2.0"),
           entry("com.google.protobuf", "BSD-3-Clause"),
           entry("com.google.re2j", "BSD-3-Clause"),
           entry("com.googlecode.javaewah", "Apache-2.0"),
@@ -72,24 +71,24 @@ record Component(
     return "pkg:%s/%s%s@%s".formatted(ecosystem, group == null ? "" : group + "/", name, version);
   }
 
-  void write(JsonGenerator json) throws IOException {
+  void write(JsonGenerator json) {
     boolean runtime = name.equals(JAVA);
     json.writeStartObject();
-    json.writeStringField("type", runtime ? "platform" : "library");
-    json.writeStringField("bom-ref", purl());
+    json.writeStringProperty("type", runtime ? "platform" : "library");
+    json.writeStringProperty("bom-ref", purl());
     if (group != null) {
-      json.writeStringField("group", group);
+      json.writeStringProperty("group", group);
     }
-    json.writeStringField("name", name);
-    json.writeStringField("version", version);
-    json.writeStringField("purl", purl());
+    json.writeStringProperty("name", name);
+    json.writeStringProperty("version", version);
+    json.writeStringProperty("purl", purl());
     if (runtime) {
       // Vulnerabilities of all builds of OpenJDK are filed under this name.
-      json.writeStringField("cpe", "cpe:2.3:a:oracle:openjdk:" + version + ":*:*:*:*:*:*:*");
+      json.writeStringProperty("cpe", "cpe:2.3:a:oracle:openjdk:" + version + ":*:*:*:*:*:*:*");
     }
     if (supplier != null) {
-      json.writeObjectFieldStart("supplier");
-      json.writeStringField("name", supplier);
+      json.writeObjectPropertyStart("supplier");
+      json.writeStringProperty("name", supplier);
       json.writeEndObject();
     }
     if (sha256 != null) {
@@ -100,19 +99,18 @@ record Component(
     if (licence != null) {
       writeOneObject(json, "licenses", "expression", licence);
     }
-    json.writeObjectFieldStart("evidence");
+    json.writeObjectPropertyStart("evidence");
     writeOneObject(json, "occurrences", "location", location);
     json.writeEndObject();
     json.writeEndObject();
   }
 
   /** Writes an array with one object, whose names and values alternate in the arguments. */
-  private static void writeOneObject(JsonGenerator json, String field, String... members)
-      throws IOException {
-    json.writeArrayFieldStart(field);
+  private static void writeOneObject(JsonGenerator json, String field, String... members) {
+    json.writeArrayPropertyStart(field);
     json.writeStartObject();
     for (int i = 0; i < members.length; i += 2) {
-      json.writeStringField(members[i], members[i + 1]);
+      json.writeStringProperty(members[i], members[i + 1]);
     }
     json.writeEndObject();
     json.writeEndArray();

@@ -1,7 +1,6 @@
 package io.discovery.dist;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.document.JsonStreams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -14,6 +13,8 @@ import java.util.Properties;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /**
  * Writes the software bill of materials of a distribution, as JSON of CycloneDX 1.6. The libraries
@@ -77,34 +78,34 @@ public final class Sbom {
             Objects.requireNonNull(java, "jlink writes the version"), release(jdk, "IMPLEMENTOR")));
     components.sort(Comparator.comparing(Component::purl));
     try (JsonGenerator json =
-        new JsonFactory().createGenerator(Files.newBufferedWriter(distribution.resolve(FILE)))) {
-      write(json.useDefaultPrettyPrinter(), version, components);
+        JsonStreams.generator(
+            Files.newBufferedWriter(distribution.resolve(FILE)), new DefaultPrettyPrinter())) {
+      write(json, version, components);
     }
   }
 
-  private static void write(JsonGenerator json, String version, List<Component> components)
-      throws IOException {
+  private static void write(JsonGenerator json, String version, List<Component> components) {
     json.writeStartObject();
-    json.writeStringField("bomFormat", "CycloneDX");
-    json.writeStringField("specVersion", "1.6");
-    json.writeNumberField("version", 1);
-    json.writeObjectFieldStart("metadata");
-    json.writeObjectFieldStart("component");
-    json.writeStringField("type", "application");
-    json.writeStringField("bom-ref", "discovery");
-    json.writeStringField("name", "discovery");
-    json.writeStringField("version", version);
+    json.writeStringProperty("bomFormat", "CycloneDX");
+    json.writeStringProperty("specVersion", "1.6");
+    json.writeNumberProperty("version", 1);
+    json.writeObjectPropertyStart("metadata");
+    json.writeObjectPropertyStart("component");
+    json.writeStringProperty("type", "application");
+    json.writeStringProperty("bom-ref", "discovery");
+    json.writeStringProperty("name", "discovery");
+    json.writeStringProperty("version", version);
     json.writeEndObject();
     json.writeEndObject();
-    json.writeArrayFieldStart("components");
+    json.writeArrayPropertyStart("components");
     for (Component each : components) {
       each.write(json);
     }
     json.writeEndArray();
-    json.writeArrayFieldStart("dependencies");
+    json.writeArrayPropertyStart("dependencies");
     json.writeStartObject();
-    json.writeStringField("ref", "discovery");
-    json.writeArrayFieldStart("dependsOn");
+    json.writeStringProperty("ref", "discovery");
+    json.writeArrayPropertyStart("dependsOn");
     for (Component each : components) {
       json.writeString(each.purl());
     }

@@ -1,33 +1,30 @@
 package io.discovery.local;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceAddress;
+import io.discovery.document.JsonStreams;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.ResultHandling;
 import io.discovery.localstate.definition.ServiceDefinition;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Writes definitions in the format of definition files (Consul's JSON), so that reading them back
  * gives equal definitions. Pure.
  */
 public final class DefinitionWriter {
-  private static final JsonFactory JSON = new JsonFactory();
 
   private DefinitionWriter() {}
 
   /** Writes the members of an object. */
   interface Members {
-    void to(JsonGenerator json) throws IOException;
+    void to(JsonGenerator json);
   }
 
   /** Declares a service with its checks. */
@@ -43,47 +40,45 @@ public final class DefinitionWriter {
   /** An object with one key, whose value is an object as well; without a newline. */
   static byte[] line(String key, Members value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonGenerator json = JSON.createGenerator(bytes)) {
+    try (JsonGenerator json = JsonStreams.generator(bytes, null)) {
       json.writeStartObject();
-      json.writeObjectFieldStart(key);
+      json.writeObjectPropertyStart(key);
       value.to(json);
       json.writeEndObject();
       json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
     }
     return bytes.toByteArray();
   }
 
-  private static void service(JsonGenerator json, ServiceDefinition definition) throws IOException {
+  private static void service(JsonGenerator json, ServiceDefinition definition) {
     Service service = definition.service();
-    json.writeStringField("id", service.id());
-    json.writeStringField("name", service.name());
+    json.writeStringProperty("id", service.id());
+    json.writeStringProperty("name", service.name());
     strings(json, "tags", service.tags());
-    json.writeStringField("address", service.address());
-    json.writeNumberField("port", service.port());
-    json.writeObjectFieldStart("tagged_addresses");
+    json.writeStringProperty("address", service.address());
+    json.writeNumberProperty("port", service.port());
+    json.writeObjectPropertyStart("tagged_addresses");
     for (Map.Entry<String, ServiceAddress> role : service.taggedAddresses().entrySet()) {
-      json.writeObjectFieldStart(role.getKey());
-      json.writeStringField("address", role.getValue().address());
-      json.writeNumberField("port", role.getValue().port());
+      json.writeObjectPropertyStart(role.getKey());
+      json.writeStringProperty("address", role.getValue().address());
+      json.writeNumberProperty("port", role.getValue().port());
       json.writeEndObject();
     }
     json.writeEndObject();
-    json.writeObjectFieldStart("meta");
+    json.writeObjectPropertyStart("meta");
     for (Map.Entry<String, String> pair : service.meta().entrySet()) {
-      json.writeStringField(pair.getKey(), pair.getValue());
+      json.writeStringProperty(pair.getKey(), pair.getValue());
     }
     json.writeEndObject();
-    json.writeObjectFieldStart("weights");
-    json.writeNumberField("passing", service.weights().passing());
-    json.writeNumberField("warning", service.weights().warning());
+    json.writeObjectPropertyStart("weights");
+    json.writeNumberProperty("passing", service.weights().passing());
+    json.writeNumberProperty("warning", service.weights().warning());
     json.writeEndObject();
-    json.writeBooleanField("enable_tag_override", service.enableTagOverride());
+    json.writeBooleanProperty("enable_tag_override", service.enableTagOverride());
     if (definition.announce() != AnnouncePolicy.AT_ONCE) {
-      json.writeStringField("announce", definition.announce().word());
+      json.writeStringProperty("announce", definition.announce().word());
     }
-    json.writeArrayFieldStart("checks");
+    json.writeArrayPropertyStart("checks");
     for (CheckDefinition check : definition.checks()) {
       json.writeStartObject();
       check(json, check);
@@ -92,36 +87,37 @@ public final class DefinitionWriter {
     json.writeEndArray();
   }
 
-  private static void check(JsonGenerator json, CheckDefinition check) throws IOException {
-    json.writeStringField("id", check.id());
-    json.writeStringField("name", check.name());
-    json.writeStringField("notes", check.notes());
-    json.writeStringField("service_id", check.serviceId());
-    json.writeStringField("status", check.initialStatus().wireName());
+  private static void check(JsonGenerator json, CheckDefinition check) {
+    json.writeStringProperty("id", check.id());
+    json.writeStringProperty("name", check.name());
+    json.writeStringProperty("notes", check.notes());
+    json.writeStringProperty("service_id", check.serviceId());
+    json.writeStringProperty("status", check.initialStatus().wireName());
     CheckKindWriter.write(json, check.kind());
     if (check.kind().runs()) {
-      json.writeStringField("interval", seconds(check.interval()));
-      json.writeStringField("timeout", seconds(check.timeout()));
+      json.writeStringProperty("interval", seconds(check.interval()));
+      json.writeStringProperty("timeout", seconds(check.timeout()));
     }
     if (!check.handling().equals(ResultHandling.DEFAULT)) {
       handling(json, check.handling());
     }
   }
 
-  private static void handling(JsonGenerator json, ResultHandling handling) throws IOException {
-    json.writeNumberField("success_before_passing", handling.successBeforePassing());
-    json.writeNumberField("failures_before_warning", handling.failuresBeforeWarning());
-    json.writeNumberField("failures_before_critical", handling.failuresBeforeCritical());
-    json.writeStringField("retry_interval", seconds(handling.retryInterval()));
-    json.writeStringField("deregister_critical_service_after", seconds(handling.deregisterAfter()));
-    json.writeNumberField("output_max_size", handling.outputMaxSize());
-    json.writeNumberField("low_flap_threshold", handling.flaps().low());
-    json.writeNumberField("high_flap_threshold", handling.flaps().high());
-    json.writeBooleanField("hold_while_flapping", handling.flaps().hold());
+  private static void handling(JsonGenerator json, ResultHandling handling) {
+    json.writeNumberProperty("success_before_passing", handling.successBeforePassing());
+    json.writeNumberProperty("failures_before_warning", handling.failuresBeforeWarning());
+    json.writeNumberProperty("failures_before_critical", handling.failuresBeforeCritical());
+    json.writeStringProperty("retry_interval", seconds(handling.retryInterval()));
+    json.writeStringProperty(
+        "deregister_critical_service_after", seconds(handling.deregisterAfter()));
+    json.writeNumberProperty("output_max_size", handling.outputMaxSize());
+    json.writeNumberProperty("low_flap_threshold", handling.flaps().low());
+    json.writeNumberProperty("high_flap_threshold", handling.flaps().high());
+    json.writeBooleanProperty("hold_while_flapping", handling.flaps().hold());
   }
 
-  static void strings(JsonGenerator json, String key, List<String> values) throws IOException {
-    json.writeArrayFieldStart(key);
+  static void strings(JsonGenerator json, String key, List<String> values) {
+    json.writeArrayPropertyStart(key);
     for (String value : values) {
       json.writeString(value);
     }

@@ -1,12 +1,11 @@
 package io.discovery.local;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.discovery.document.Fields;
 import io.discovery.localstate.intervention.Intervention;
-import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Locale;
+import tools.jackson.core.JsonGenerator;
 
 /** The stored form of an operator's intervention: JSON with readable times. Pure. */
 final class InterventionJson {
@@ -18,15 +17,15 @@ final class InterventionJson {
     return DefinitionWriter.line("intervention", json -> write(json, one));
   }
 
-  private static void write(JsonGenerator json, Intervention one) throws IOException {
-    json.writeStringField("kind", word(one.key().kind()));
-    json.writeStringField("service_id", one.key().serviceId());
-    json.writeNumberField("weight", one.weight());
-    json.writeStringField("reason", one.reason());
-    json.writeStringField("author", one.author());
-    json.writeStringField("since", Instant.ofEpochMilli(one.since()).toString());
+  private static void write(JsonGenerator json, Intervention one) {
+    json.writeStringProperty("kind", word(one.key().kind()));
+    json.writeStringProperty("service_id", one.key().serviceId());
+    json.writeNumberProperty("weight", one.weight());
+    json.writeStringProperty("reason", one.reason());
+    json.writeStringProperty("author", one.author());
+    json.writeStringProperty("since", Instant.ofEpochMilli(one.since()).toString());
     if (one.until() != Intervention.NO_EXPIRY) {
-      json.writeStringField("until", Instant.ofEpochMilli(one.until()).toString());
+      json.writeStringProperty("until", Instant.ofEpochMilli(one.until()).toString());
     }
   }
 

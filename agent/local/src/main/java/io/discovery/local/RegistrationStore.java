@@ -237,6 +237,6 @@ public final class RegistrationStore {
   }
 
   private static byte[] gone(String kind, String id) {
-    return DefinitionWriter.line(GONE, json -> json.writeStringField(kind, id));
+    return DefinitionWriter.line(GONE, json -> json.writeStringProperty(kind, id));
   }
 }

@@ -1,17 +1,11 @@
 package io.discovery.api.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
+import io.discovery.document.JsonStreams;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -29,6 +23,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
 
 /**
  * The JSON of records, lists, maps, texts, numbers and flags.
@@ -55,9 +55,6 @@ public final class Json {
   /** A value that is JSON already. */
   public record Raw(String text) {}
 
-  static final JsonFactory FACTORY =
-      JsonFactory.builder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
-
   private Json() {}
 
   /** Returns the value as JSON without white space. */
@@ -69,35 +66,28 @@ public final class Json {
   public static byte[] write(@Nullable Object value, boolean pretty, ByteArrayOutputStream to) {
     try (JsonGenerator out = generator(to, pretty)) {
       write(value, out);
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
     }
     return to.toByteArray();
   }
 
   /** Writes the value with indentation, without keeping its text. The writer stays open. */
-  public static void print(Object value, Writer to) throws IOException {
-    try (JsonGenerator out = configured(FACTORY.createGenerator(to), /* pretty= */ true)) {
-      write(value, out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET));
+  public static void print(Object value, Writer to) {
+    try (JsonGenerator out = JsonStreams.generator(to, printer())) {
+      out.configure(StreamWriteFeature.AUTO_CLOSE_TARGET, false);
+      write(value, out.setCharacterEscapes(HtmlSafe.ESCAPES));
     }
   }
 
-  static JsonGenerator generator(OutputStream to, boolean pretty) throws IOException {
-    return configured(FACTORY.createGenerator(to), pretty);
-  }
-
-  private static JsonGenerator configured(JsonGenerator out, boolean pretty) {
-    out.setCharacterEscapes(HtmlSafe.ESCAPES);
-    return pretty ? out.setPrettyPrinter(printer()) : out;
+  static JsonGenerator generator(OutputStream to, boolean pretty) {
+    return JsonStreams.generator(to, pretty ? printer() : null)
+        .setCharacterEscapes(HtmlSafe.ESCAPES);
   }
 
   /** Returns the value as JSON for another service: without Consul's escapes for HTML. */
   public static String text(Object value) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator out = FACTORY.createGenerator(text)) {
+    try (JsonGenerator out = JsonStreams.generator(text, null)) {
       write(value, out);
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
     }
     return text.toString();
   }
@@ -154,7 +144,7 @@ public final class Json {
         : text.substring(0, text.offsetByCodePoints(0, characters)) + "…";
   }
 
-  static void write(@Nullable Object value, JsonGenerator out) throws IOException {
+  static void write(@Nullable Object value, JsonGenerator out) {
     switch (value) {
       case null -> out.writeNull();
       case String text -> out.writeString(text);
@@ -175,28 +165,28 @@ public final class Json {
     }
   }
 
-  private static void record(Record record, JsonGenerator out) throws IOException {
+  private static void record(Record record, JsonGenerator out) {
     out.writeStartObject();
     for (Property property : Property.of(record.getClass())) {
       Object value = property.get(record);
       if (!(value instanceof Optional)) {
-        out.writeFieldName(property.encodedName());
+        out.writeName(property.encodedName());
         write(value, out);
       }
     }
     out.writeEndObject();
   }
 
-  private static void object(Map<?, ?> members, JsonGenerator out) throws IOException {
+  private static void object(Map<?, ?> members, JsonGenerator out) {
     out.writeStartObject();
     for (Map.Entry<?, ?> member : members.entrySet()) {
-      out.writeFieldName((String) member.getKey());
+      out.writeName((String) member.getKey());
       write(member.getValue(), out);
     }
     out.writeEndObject();
   }
 
-  private static void list(Iterator<?> items, JsonGenerator out) throws IOException {
+  private static void list(Iterator<?> items, JsonGenerator out) {
     out.writeStartArray();
     while (items.hasNext()) {
       write(items.next(), out);
@@ -208,7 +198,7 @@ public final class Json {
     DefaultIndenter lines = new DefaultIndenter("    ", "\n");
     Separators separators =
         Separators.createDefaultInstance()
-            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+            .withObjectNameValueSpacing(Separators.Spacing.AFTER)
             .withObjectEmptySeparator("")
             .withArrayEmptySeparator("");
     return new DefaultPrettyPrinter(separators).withArrayIndenter(lines).withObjectIndenter(lines);

@@ -1,9 +1,6 @@
 package io.discovery.api.json;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Writes a value as {@link Json} does, in pieces, so that a long text is never in memory at once. A
@@ -35,13 +33,8 @@ public final class JsonPieces {
    */
   public JsonPieces(@Nullable Object value, boolean pretty) {
     this.pretty = pretty;
-    try {
-      out = Json.generator(piece, pretty);
-      begin(
-          value instanceof Record record && !(value instanceof Json.Raw) ? members(record) : value);
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
-    }
+    out = Json.generator(piece, pretty);
+    begin(value instanceof Record record && !(value instanceof Json.Raw) ? members(record) : value);
   }
 
   /** Whether the last piece was taken. */
@@ -51,24 +44,20 @@ public final class JsonPieces {
 
   /** Returns the next piece. Unless it is the last one, it has at least that many bytes. */
   public byte[] next(int bytes) {
-    try {
-      while (!open.isEmpty() && piece.size < bytes) {
-        advance(open.getFirst());
+    while (!open.isEmpty() && piece.size < bytes) {
+      advance(open.getFirst());
+    }
+    if (open.isEmpty()) {
+      out.close();
+      if (pretty) {
+        piece.write('\n');
       }
-      if (open.isEmpty()) {
-        out.close();
-        if (pretty) {
-          piece.write('\n');
-        }
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
     }
     return piece.take();
   }
 
-  private void advance(Iterator<?> rest) throws IOException {
-    boolean inList = out.getOutputContext().inArray();
+  private void advance(Iterator<?> rest) {
+    boolean inList = out.streamWriteContext().inArray();
     if (!rest.hasNext()) {
       open.removeFirst();
       if (inList) {
@@ -80,12 +69,12 @@ public final class JsonPieces {
       Json.write(rest.next(), out);
     } else {
       Map.Entry<?, ?> member = (Map.Entry<?, ?>) rest.next();
-      out.writeFieldName((String) member.getKey());
+      out.writeName((String) member.getKey());
       begin(member.getValue());
     }
   }
 
-  private void begin(@Nullable Object value) throws IOException {
+  private void begin(@Nullable Object value) {
     switch (value) {
       case Collection<?> items -> beginList(items.iterator());
       case Stream<?> items -> beginList(items.iterator());
@@ -97,7 +86,7 @@ public final class JsonPieces {
     }
   }
 
-  private void beginList(Iterator<?> items) throws IOException {
+  private void beginList(Iterator<?> items) {
     out.writeStartArray();
     open.addFirst(items);
   }

@@ -1,10 +1,6 @@
 package io.discovery.api.json;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
+import io.discovery.document.JsonStreams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
@@ -21,6 +17,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
 
 /** Reads JSON into the types that {@link Json} writes. Its messages quote no value. Used once. */
 final class JsonReader {
@@ -52,7 +54,7 @@ final class JsonReader {
 
   /** Reads the value at the parser's current token. */
   interface Root<T> {
-    T read(JsonReader reader) throws IOException;
+    T read(JsonReader reader);
   }
 
   private JsonReader(JsonParser parser) {
@@ -61,19 +63,19 @@ final class JsonReader {
   }
 
   static <T> T read(byte[] json, Root<T> root) {
-    try (JsonParser parser = Json.FACTORY.createParser(json)) {
+    try (JsonParser parser = JsonStreams.parser(json)) {
       JsonReader reader = new JsonReader(parser);
       reader.expect(parser.nextToken() != null, "JSON");
       T value = root.read(reader);
       reader.expect(parser.nextToken() == null, "the end");
       return value;
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw invalid(e);
     }
   }
 
   static <T> void readEach(InputStream json, Class<T> type, Consumer<T> each) throws IOException {
-    try (JsonParser parser = Json.FACTORY.createParser(json)) {
+    try (JsonParser parser = JsonStreams.parser(json)) {
       JsonReader reader = new JsonReader(parser);
       if (parser.nextToken() != JsonToken.VALUE_NULL) {
         reader.expect(parser.hasToken(JsonToken.START_ARRAY), "a list");
@@ -82,25 +84,27 @@ final class JsonReader {
         }
       }
       reader.expect(parser.nextToken() == null, "the end");
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (JacksonException e) {
       throw invalid(e);
     }
   }
 
   /** Without Jackson's message, which may quote a secret. */
-  private static IllegalArgumentException invalid(IOException e) {
-    JsonLocation at = e instanceof JsonProcessingException known ? known.getLocation() : null;
+  private static IllegalArgumentException invalid(JacksonException e) {
+    TokenStreamLocation at = e.getLocation();
     return new IllegalArgumentException(
         "invalid JSON" + (at == null ? "" : " at " + at.offsetDescription()));
   }
 
-  Object required(Type type) throws IOException {
+  Object required(Type type) {
     Object value = value(type);
     expect(value != null, "a value");
     return Objects.requireNonNull(value);
   }
 
-  private @Nullable Object value(Type type) throws IOException {
+  private @Nullable Object value(Type type) {
     Class<?> raw =
         (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
     JsonToken token = parser.currentToken();
@@ -120,14 +124,14 @@ final class JsonReader {
     return raw.isRecord() ? record(raw) : scalar(raw, token);
   }
 
-  private Object scalar(Class<?> type, JsonToken token) throws IOException {
+  private Object scalar(Class<?> type, JsonToken token) {
     if (type == String.class || type == byte[].class) {
       expect(token.isScalarValue(), "a text");
-      return type == String.class ? parser.getText() : parser.getBinaryValue();
+      return type == String.class ? parser.getString() : parser.getBinaryValue();
     }
     if (type.isEnum()) {
       for (Object each : type.getEnumConstants()) {
-        if (((Enum<?>) each).name().equalsIgnoreCase(parser.getText())) {
+        if (((Enum<?>) each).name().equalsIgnoreCase(parser.getString())) {
           return each;
         }
       }
@@ -147,7 +151,7 @@ final class JsonReader {
     return type == BigInteger.class ? parser.getBigIntegerValue() : parser.getDoubleValue();
   }
 
-  List<Object> list(Type element) throws IOException {
+  List<Object> list(Type element) {
     List<Object> items = new ArrayList<>();
     if (!parser.hasToken(JsonToken.VALUE_NULL)) {
       expect(parser.hasToken(JsonToken.START_ARRAY), "a list");
@@ -158,10 +162,10 @@ final class JsonReader {
     return items;
   }
 
-  private Map<String, Object> map(Type element) throws IOException {
+  private Map<String, Object> map(Type element) {
     expect(parser.hasToken(JsonToken.START_OBJECT), "an object");
     Map<String, Object> members = new LinkedHashMap<>();
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       parser.nextToken();
       Object value = value(element);
       if (value != null) {
@@ -171,13 +175,13 @@ final class JsonReader {
     return members;
   }
 
-  private Object record(Class<?> type) throws IOException {
+  private Object record(Class<?> type) {
     expect(parser.hasToken(JsonToken.START_OBJECT), "an object");
     List<Property> properties = Property.of(type);
     List<String> names = properties.stream().map(Property::name).toList();
     Class<?>[] types = properties.stream().map(Property::rawType).toArray(Class<?>[]::new);
     @Nullable Object[] values = Arrays.stream(types).map(EMPTY::get).toArray();
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       parser.nextToken();
       int at = names.indexOf(name);
       if (at < 0) {
@@ -195,9 +199,9 @@ final class JsonReader {
     }
   }
 
-  private Json.Raw raw() throws IOException {
+  private Json.Raw raw() {
     StringWriter text = new StringWriter();
-    try (JsonGenerator out = Json.FACTORY.createGenerator(text)) {
+    try (JsonGenerator out = JsonStreams.generator(text, null)) {
       out.setCharacterEscapes(HtmlSafe.ESCAPES).copyCurrentStructureExact(parser);
     }
     return new Json.Raw(text.toString());
@@ -209,7 +213,7 @@ final class JsonReader {
           "expected "
               + what
               + " at /"
-              + parser.getParsingContext().pathAsPointer().toString().replaceFirst("^/", ""));
+              + parser.streamReadContext().pathAsPointer().toString().replaceFirst("^/", ""));
     }
   }
 }

@@ -1,17 +1,18 @@
 package io.discovery.backend.access;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.io.SerializedString;
+import io.discovery.document.JsonStreams;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.io.SerializedString;
 
 /** Encodes events of the audit log as JSON lines. */
 final class AuditLines {
-  private static final JsonFactory JSON = new JsonFactory();
   private static final SerializableString TIME = new SerializedString("time");
   private static final SerializableString CLIENT = new SerializedString("client");
   private static final SerializableString VIA = new SerializedString("via");
@@ -26,8 +27,8 @@ final class AuditLines {
 
   /** Writes one line for each event, and leaves the stream open. */
   static void write(List<AuditEvent> events, OutputStream to) throws IOException {
-    try (JsonGenerator out = JSON.createGenerator(to)) {
-      out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET).setRootValueSeparator(null);
+    try (JsonGenerator out = JsonStreams.generator(to, null)) {
+      out.configure(StreamWriteFeature.AUTO_CLOSE_TARGET, false);
       long millis = 0;
       String time = "";
       for (AuditEvent each : events) {
@@ -38,10 +39,12 @@ final class AuditLines {
         }
         write(each, time, out);
       }
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     }
   }
 
-  private static void write(AuditEvent event, String time, JsonGenerator out) throws IOException {
+  private static void write(AuditEvent event, String time, JsonGenerator out) {
     out.writeStartObject();
     text(out, TIME, time);
     text(out, CLIENT, event.client());
@@ -51,25 +54,23 @@ final class AuditLines {
     optional(out, OBJECT, event.change().object());
     text(out, RESULT, event.result());
     if (event.newIndex() > 0) {
-      out.writeFieldName(OLD_INDEX);
+      out.writeName(OLD_INDEX);
       out.writeNumber(event.change().oldIndex());
-      out.writeFieldName(NEW_INDEX);
+      out.writeName(NEW_INDEX);
       out.writeNumber(event.newIndex());
     }
     out.writeEndObject();
     out.writeRaw('\n');
   }
 
-  private static void optional(JsonGenerator out, SerializableString name, String value)
-      throws IOException {
+  private static void optional(JsonGenerator out, SerializableString name, String value) {
     if (!value.isEmpty()) {
       text(out, name, value);
     }
   }
 
-  private static void text(JsonGenerator out, SerializableString name, String value)
-      throws IOException {
-    out.writeFieldName(name);
+  private static void text(JsonGenerator out, SerializableString name, String value) {
+    out.writeName(name);
     out.writeString(value);
   }
 }

@@ -1,9 +1,7 @@
 package io.discovery.backend.access;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.discovery.acl.AuditedChange;
+import io.discovery.document.JsonStreams;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,6 +14,8 @@ import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 
 /** Finds a write of a key in the files of the audit log. Blocks. */
 final class AuditSearch {
@@ -53,14 +53,13 @@ final class AuditSearch {
     return last;
   }
 
-  private static Optional<AuditEvent> parse(String line, String key, long index)
-      throws IOException {
+  private static Optional<AuditEvent> parse(String line, String key, long index) {
     Map<String, String> fields = new HashMap<>();
-    try (JsonParser in = new JsonFactory().createParser(line)) {
+    try (JsonParser in = JsonStreams.parser(line.toCharArray())) {
       in.nextToken();
-      for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+      for (String name = in.nextName(); name != null; name = in.nextName()) {
         in.nextToken();
-        fields.put(name, in.getText());
+        fields.put(name, in.getString());
       }
       String action = fields.getOrDefault("action", "");
       if (!action.startsWith("key.") || !key.equals(fields.get("object"))) {
@@ -75,7 +74,7 @@ final class AuditSearch {
               new AuditedChange(action, key, Long.parseLong(fields.getOrDefault("old_index", ""))),
               fields.getOrDefault("result", ""),
               index));
-    } catch (JsonProcessingException | DateTimeParseException | NumberFormatException e) {
+    } catch (JacksonException | DateTimeParseException | NumberFormatException e) {
       return Optional.empty(); // a line that a crash has cut, or that another program has written
     }
   }

@@ -1,18 +1,15 @@
 package io.discovery.document;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import io.discovery.document.SyntaxProblems.Remedies;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamLocation;
 
 /** Parses strict JSON (RFC 8259) in UTF-8 into {@link Value}s. Thread-safe. */
 public final class JsonDocument {
@@ -21,9 +18,6 @@ public final class JsonDocument {
 
   /** Maximum nesting depth; definitions need at most six levels. */
   public static final int MAX_DEPTH = 32;
-
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
 
   private final String source;
   private final char[] text;
@@ -76,10 +70,8 @@ public final class JsonDocument {
 
   private static Value parse(String source, char[] text, Remedies remedies)
       throws DocumentException {
-    try (JsonParser parser = FACTORY.createParser(text)) {
+    try (JsonParser parser = JsonStreams.parser(text)) {
       return new JsonDocument(source, text, parser, remedies).document();
-    } catch (IOException e) {
-      throw new UncheckedIOException("reading from memory failed", e);
     }
   }
 
@@ -105,13 +97,13 @@ public final class JsonDocument {
     return new DocumentException(new Problem(source, at, "", value, reason, remedy));
   }
 
-  private Value document() throws IOException, DocumentException {
+  private Value document() throws DocumentException {
     Value value = value(next(), 0);
     Position end = position(parser.currentLocation());
     JsonToken after;
     try {
       after = parser.nextToken();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       after = JsonToken.NOT_AVAILABLE;
     }
     if (after != null) {
@@ -125,7 +117,7 @@ public final class JsonDocument {
     return value;
   }
 
-  private Value value(JsonToken token, int depth) throws IOException, DocumentException {
+  private Value value(JsonToken token, int depth) throws DocumentException {
     Position at = position(parser.currentTokenLocation());
     return switch (token) {
       case START_OBJECT -> object(at, nextDepth(at, depth));
@@ -135,12 +127,12 @@ public final class JsonDocument {
       case VALUE_TRUE -> new Value.Bool(at, true);
       case VALUE_FALSE -> new Value.Bool(at, false);
       case VALUE_NULL -> new Value.Null(at);
-      case END_OBJECT, END_ARRAY, FIELD_NAME, NOT_AVAILABLE, VALUE_EMBEDDED_OBJECT ->
+      case END_OBJECT, END_ARRAY, PROPERTY_NAME, NOT_AVAILABLE, VALUE_EMBEDDED_OBJECT ->
           throw new IllegalStateException("unexpected token " + token);
     };
   }
 
-  private Value.Obj object(Position at, int depth) throws IOException, DocumentException {
+  private Value.Obj object(Position at, int depth) throws DocumentException {
     LinkedHashMap<String, Value.Member> members = new LinkedHashMap<>();
     while (next() != JsonToken.END_OBJECT) {
       String name = parser.currentName();
@@ -164,7 +156,7 @@ public final class JsonDocument {
         "keep one of the two");
   }
 
-  private Value.Arr array(Position at, int depth) throws IOException, DocumentException {
+  private Value.Arr array(Position at, int depth) throws DocumentException {
     List<Value> items = new ArrayList<>();
     JsonToken token = next();
     while (token != JsonToken.END_ARRAY) {
@@ -186,27 +178,27 @@ public final class JsonDocument {
     return depth + 1;
   }
 
-  private JsonToken next() throws IOException, DocumentException {
+  private JsonToken next() throws DocumentException {
     try {
       JsonToken token = parser.nextToken();
       if (token == null) {
         throw SyntaxProblems.nothing(source, remedies);
       }
       return token;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw SyntaxProblems.explain(source, text, parser, e, remedies);
     }
   }
 
-  private String text() throws IOException, DocumentException {
+  private String text() throws DocumentException {
     try {
-      return Utf8.asStored(parser.getText());
-    } catch (JsonProcessingException e) {
+      return Utf8.asStored(parser.getString());
+    } catch (JacksonException e) {
       throw SyntaxProblems.explain(source, text, parser, e, remedies);
     }
   }
 
-  static Position position(@Nullable JsonLocation location) {
+  static Position position(@Nullable TokenStreamLocation location) {
     if (location == null) {
       return Position.START;
     }

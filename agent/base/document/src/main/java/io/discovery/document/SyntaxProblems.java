@@ -1,14 +1,14 @@
 package io.discovery.document;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 
 /**
  * Explains syntax errors in JSON to users, based on the character at which the parser stopped. The
@@ -47,12 +47,8 @@ final class SyntaxProblems {
   }
 
   static DocumentException explain(
-      String source,
-      char[] text,
-      JsonParser parser,
-      JsonProcessingException failure,
-      Remedies remedies) {
-    JsonLocation stopped = failure.getLocation();
+      String source, char[] text, JsonParser parser, JacksonException failure, Remedies remedies) {
+    TokenStreamLocation stopped = failure.getLocation();
     Position at = JsonDocument.position(stopped == null ? parser.currentLocation() : stopped);
     int offset = offset(text, at);
     char found = offset < text.length ? text[offset] : ' ';
@@ -60,7 +56,7 @@ final class SyntaxProblems {
     Mistake mistake = inToken(parser, failure, message, remedies);
     if (mistake == null) {
       mistake =
-          atCharacter(previous(text, offset), found, parser.getParsingContext(), message, remedies);
+          atCharacter(previous(text, offset), found, parser.streamReadContext(), message, remedies);
     }
     // A letter or digit may begin a password without quotes; the position shows it well enough.
     boolean shown =
@@ -73,13 +69,14 @@ final class SyntaxProblems {
 
   /** Null if the parser has stopped between two tokens. */
   private static @Nullable Mistake inToken(
-      JsonParser parser, JsonProcessingException failure, String message, Remedies remedies) {
-    JsonStreamContext context = parser.getParsingContext();
+      JsonParser parser, JacksonException failure, String message, Remedies remedies) {
+    TokenStreamContext context = parser.streamReadContext();
     if (failure instanceof StreamConstraintsException) {
       return new Mistake("a number or key is too long", "shorten it");
     }
     // After a comma, Jackson reports the end of the text with its general exception.
-    if (failure instanceof JsonEOFException || message.startsWith("Unexpected end-of-input")) {
+    if (failure instanceof UnexpectedEndOfInputException
+        || message.startsWith("Unexpected end-of-input")) {
       String unfinished =
           parser.currentToken() == JsonToken.VALUE_STRING ? "a string" : open(context, "a value");
       return new Mistake("the text ends in the middle of " + unfinished, remedies.cutOff());
@@ -102,7 +99,7 @@ final class SyntaxProblems {
   }
 
   private static Mistake atCharacter(
-      char previous, char found, JsonStreamContext context, String message, Remedies remedies) {
+      char previous, char found, TokenStreamContext context, String message, Remedies remedies) {
     if (found == '/' || found == '#') {
       return new Mistake("JSON has no comments", remedies.comment(), true);
     }
@@ -133,7 +130,7 @@ final class SyntaxProblems {
     return context.inRoot() ? new Mistake("this is not JSON", remedies.otherFormat()) : NO_VALUE;
   }
 
-  private static String open(JsonStreamContext context, String otherwise) {
+  private static String open(TokenStreamContext context, String otherwise) {
     return context.inArray() ? "a list" : context.inObject() ? "an object" : otherwise;
   }
 

@@ -1,7 +1,7 @@
 package io.discovery.document;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.util.TreeMap;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** Writes {@link Value}s as one line of JSON. Thread-safe. */
 public final class ValueJson {

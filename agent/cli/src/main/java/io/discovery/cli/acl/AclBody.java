@@ -1,6 +1,5 @@
 package io.discovery.cli.acl;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Property;
 import io.discovery.command.ApiClient;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 
 /** The JSON object of an ACL request. */
 final class AclBody {

@@ -1,6 +1,5 @@
 package io.discovery.cli.acl;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.model.AclJson.Certificates;
 import io.discovery.api.model.AclJson.Link;
 import io.discovery.api.model.AclJson.NodeIdentity;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
+import tools.jackson.core.type.TypeReference;
 
 /** Prints tokens, policies and roles in Consul's layout, which scripts parse. */
 final class AclOutput extends FormatOption {

@@ -1,6 +1,5 @@
 package io.discovery.cli.kv;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.command.ApiVerb;
@@ -12,6 +11,7 @@ import java.util.Base64;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** {@code kv export}, in Consul's format. */
 @Command(
@@ -44,7 +44,7 @@ final class KvExportCommand extends ApiVerb {
   }
 
   private static String entry(KeyJson of) {
-    String key = new String(JsonStringEncoder.getInstance().quoteAsString(of.key()));
+    String key = new String(JsonStringEncoder.getInstance().quoteAsCharArray(of.key()));
     return "\t{\n\t\t\"key\": \"%s\",\n\t\t\"flags\": %s,\n\t\t\"value\": \"%s\"\n\t}"
         .formatted(key, of.flags(), Base64.getEncoder().encodeToString(of.value()));
   }

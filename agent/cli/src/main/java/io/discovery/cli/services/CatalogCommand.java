@@ -1,6 +1,5 @@
 package io.discovery.cli.services;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.CatalogJson.InstanceJson;
 import io.discovery.api.model.CatalogJson.NodeJson;
@@ -24,6 +23,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.core.type.TypeReference;
 
 /** {@code catalog}: datacenters, nodes and services. */
 @Command(

@@ -1,6 +1,5 @@
 package io.discovery.cli.services;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.model.AgentJson.SelfJson;
 import io.discovery.api.model.CatalogJson.CheckJson;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * What clients see of a maintenance or drain that an agent has just begun or ended. The agent

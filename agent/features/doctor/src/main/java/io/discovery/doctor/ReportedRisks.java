@@ -1,6 +1,5 @@
 package io.discovery.doctor;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
@@ -9,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.core.type.TypeReference;
 
 /** Turns each {@link Risk} that an agent of the datacenter reports into a warning. */
 final class ReportedRisks {

@@ -1,6 +1,5 @@
 package io.discovery.doctor;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.CheckResult;
@@ -10,6 +9,7 @@ import io.discovery.localstate.definition.CheckKind;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.core.type.TypeReference;
 
 /** Whether programs of this host resolve the agent's names. */
 final class ResolverProbe {

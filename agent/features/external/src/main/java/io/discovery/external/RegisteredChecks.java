@@ -1,6 +1,5 @@
 package io.discovery.external;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Mirrored;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * Finds the checks that clients have registered with a definition for consul-esm, and that this

@@ -3,7 +3,6 @@ package io.discovery.inventory;
 import static io.discovery.fixtures.Texts.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.json.Json;
 import io.discovery.command.VerbRun;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * The inventory as docs/integrate/inventory.md describes it. The acceptance tests give it to

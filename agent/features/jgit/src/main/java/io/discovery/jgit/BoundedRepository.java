@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
+import java.time.Duration;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.internal.storage.file.FileRepository;
 import org.eclipse.jgit.internal.storage.file.GC;
@@ -44,7 +45,7 @@ final class BoundedRepository extends FileRepository {
     GC collection = new GC(this);
     collection.setAuto(true);
     // Packs that are kept for an hour would start a collection at each fetch of that hour.
-    collection.setPackExpireAgeMillis(0);
+    collection.setPackExpireAge(Duration.ZERO);
     try {
       var _ = collection.gc();
     } catch (IOException | ParseException | GitAPIException e) {

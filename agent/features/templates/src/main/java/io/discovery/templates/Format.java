@@ -3,9 +3,7 @@ package io.discovery.templates;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.values.Addresses;
 import io.discovery.templates.Source.Member;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -135,11 +133,7 @@ enum Format {
   private static String json(Object value) {
     // To a stream of bytes, an emoji would be written as two escapes, which YAML refuses.
     StringWriter text = new StringWriter();
-    try {
-      Json.print(value, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
-    }
+    Json.print(value, text);
     return NOT_IN_YAML
             .matcher(text.toString().strip())
             .replaceAll(it -> "\\\\u%04x".formatted((int) it.group().charAt(0)))

@@ -14,6 +14,7 @@ final class MustacheFailure {
   private static final Map<String, String> REASONS =
       Map.of(
           "Invalid tag name", "a tag is not closed on its line",
+          "Invalid tag: empty", "a tag is empty",
           "Invalid triple-mustache", "a tag begins with three braces, but ends with two",
           "Invalid delimiter", "a {{=…=}} tag does not set two delimiters of one or two characters",
           "Section missing close", "a section is not closed",
@@ -35,8 +36,6 @@ final class MustacheFailure {
               .formatted(
                   PLAIN_NAME.matcher(it.key).matches() ? "the tag '" + it.key + "'" : "a tag",
                   it.lineNo);
-      // JMustache takes the first character of a tag without looking at its length.
-      case IndexOutOfBoundsException _ -> "a tag is empty";
       case UnsupportedOperationException _ ->
           "a tag includes another template, which is not supported";
       default -> ofSyntax(String.valueOf(failure.getMessage()));

@@ -54,7 +54,7 @@ final class OwnContent {
       var _ =
           Mustache.compiler().withCollector(new ContentFields(SAMPLE, Set.of())).compile(content);
       return "";
-    } catch (MustacheException | IndexOutOfBoundsException e) {
+    } catch (MustacheException e) {
       return MustacheFailure.why(e);
     }
   }
@@ -213,7 +213,7 @@ final class OwnContent {
     try {
       compiler.compile(content).execute(context, out);
       return out.toString();
-    } catch (MustacheException | UnsupportedOperationException | IndexOutOfBoundsException e) {
+    } catch (MustacheException | UnsupportedOperationException e) {
       throw e.getCause() instanceof Rendering.Stuck cause
           ? cause
           : new Rendering.Stuck("the template is broken: " + MustacheFailure.why(e));

@@ -1,13 +1,10 @@
 package io.discovery.localstate.parser;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.discovery.catalog.registry.MaxUnavailable;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
-import java.io.IOException;
+import io.discovery.document.JsonStreams;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,6 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /**
  * Writes the JSON Schema (draft 2020-12) of definition files from the key tables that the parser
@@ -61,20 +60,18 @@ public final class DefinitionSchema {
   /** The schema as indented JSON. */
   public static String json() {
     StringWriter text = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-      write(json.useDefaultPrettyPrinter(), file());
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
+    try (JsonGenerator json = JsonStreams.generator(text, new DefaultPrettyPrinter())) {
+      write(json, file());
     }
     return text.append('\n').toString();
   }
 
-  private static void write(JsonGenerator json, Object value) throws IOException {
+  private static void write(JsonGenerator json, Object value) {
     switch (value) {
       case Node node -> {
         json.writeStartObject();
         for (Map.Entry<String, Object> member : node.members.entrySet()) {
-          json.writeFieldName(member.getKey());
+          json.writeName(member.getKey());
           write(json, member.getValue());
         }
         json.writeEndObject();
@@ -86,7 +83,10 @@ public final class DefinitionSchema {
         }
         json.writeEndArray();
       }
-      default -> json.writeObject(value);
+      case String text -> json.writeString(text);
+      case Boolean flag -> json.writeBoolean(flag);
+      case Number number -> json.writeNumber(number.toString());
+      default -> throw new IllegalArgumentException("no JSON for " + value.getClass());
     }
   }
 

@@ -1,6 +1,5 @@
 package io.discovery.migration.consul;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.OmitEmpty;
 import io.discovery.catalog.registry.Check;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * What is copied of Consul's nodes, services and checks. Unlike the records of our API, these have

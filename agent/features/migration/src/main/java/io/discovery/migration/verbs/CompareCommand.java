@@ -1,6 +1,5 @@
 package io.discovery.migration.verbs;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
@@ -19,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.core.type.TypeReference;
 
 /** {@code compare}: whether clients get the same answers from Consul and from discovery. */
 @Command(
