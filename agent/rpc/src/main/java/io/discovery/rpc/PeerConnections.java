@@ -289,16 +289,22 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
 
   /** A leader that has removed itself still answers the calls that it has received. */
   private void closeRemoved(String address) {
-    PeerConnection forCalls = byAddress.getOrDefault(address, Map.of()).get(ConnectionPurpose.CALLS);
+    PeerConnection forCalls =
+        byAddress.getOrDefault(address, Map.of()).get(ConnectionPurpose.CALLS);
     if (forCalls == null || forCalls.isIdle()) {
       close(address);
       return;
     }
-    connector.loop().owner().setTimer(PeerConnection.SILENCE_MILLIS, _ -> {
-      if (!addresses.containsValue(address)) {
-        close(address);
-      }
-    });
+    connector
+        .loop()
+        .owner()
+        .setTimer(
+            PeerConnection.SILENCE_MILLIS,
+            _ -> {
+              if (!addresses.containsValue(address)) {
+                close(address);
+              }
+            });
   }
 
   private void close(String address) {

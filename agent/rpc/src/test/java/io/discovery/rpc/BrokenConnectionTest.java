@@ -126,16 +126,28 @@ class BrokenConnectionTest extends PortFixture {
     connections.close();
   }
 
-  @Test
-  void callsToASilentLeaderFailWhenAnotherLeads() throws Exception {
+  private CompletableFuture<Reply> openCallToTheLeader() throws InterruptedException {
     answer = new CompletableFuture<>();
     connections.members(
         List.of(new Member(SERVER.server(), "127.0.0.1:" + port, Member.Suffrage.VOTER)));
     connections.leads(SERVER.server(), 0);
     Call call = new Call(Call.Method.SUBMIT, "", 60_000, new byte[0]);
-    CompletableFuture<Reply> waits =
-        connections.call("127.0.0.1:" + port, call).toCompletableFuture();
+    CompletableFuture<Reply> waits = connections.call("127.0.0.1:" + port, call, null);
     assertEquals("SUBMIT for calls", reached.poll(30, TimeUnit.SECONDS));
+    return waits;
+  }
+
+  @Test
+  void aLeaderThatHasRemovedItselfStillAnswers() throws Exception {
+    CompletableFuture<Reply> waits = openCallToTheLeader();
+    connections.members(List.of());
+    answer.complete(Reply.of(Reply.Status.DONE, ""));
+    assertEquals(Reply.Status.DONE, Await.result(waits).status());
+  }
+
+  @Test
+  void callsToASilentLeaderFailWhenAnotherLeads() throws Exception {
+    CompletableFuture<Reply> waits = openCallToTheLeader();
     // The leader sent a message a moment ago, so it may still answer.
     connections.leads(new UUID(3, 3), 60_000);
     connections.leads(SERVER.server(), 0);
@@ -147,13 +159,16 @@ class BrokenConnectionTest extends PortFixture {
   }
 
   @Test
-  void onlyAKilledAgentIsReportedAsDisconnected() throws Exception {
+  void onlyAnUnannouncedCloseIsReportedAsDisconnected() throws Exception {
     Call call = new Call(Call.Method.SUBMIT, "", 30_000, new byte[0]);
     Await.result(connections.call("127.0.0.1:" + port, call));
     connections.close();
     killed("first");
     assertEquals("first", disconnectedAgents.poll(30, TimeUnit.SECONDS));
-    killed("second");
+    var inTurn = new PeerConnections(() -> vertx, "", () -> agent("second"), null);
+    Await.result(inTurn.call("127.0.0.1:" + port, call));
+    inTurn.closeUnannounced();
+    inTurn.close();
     assertEquals("second", disconnectedAgents.poll(30, TimeUnit.SECONDS));
   }
 }
