@@ -44,21 +44,24 @@ class TopicViewTest {
       for (Topic topic : TOPICS) {
         Snapshot part = received(TopicView.of(whole, topic));
         assertEquals(whole.indexOf(topic), part.indexOf(topic), () -> "index of " + topic);
-        if (topic instanceof Topic.OfService service) {
-          assertEquals(
-              whole.registry().instances(service.name()),
-              part.registry().instances(service.name()));
-        } else if (topic instanceof Topic.OfNode node) {
-          assertEquals(whole.registry().node(node.name()), part.registry().node(node.name()));
-        } else if (topic instanceof Topic.OfAddress at) {
-          Versioned<Node> node = whole.registry().nodeAt(at.address());
-          assertEquals(node, part.registry().nodeAt(at.address()));
-          if (node == null) {
-            assertEquals(
-                whole.registry().serviceAt(at.address()), part.registry().serviceAt(at.address()));
+        switch (topic) {
+          case Topic.OfService service ->
+              assertEquals(
+                  whole.registry().instances(service.name()),
+                  part.registry().instances(service.name()));
+          case Topic.OfNode node ->
+              assertEquals(whole.registry().node(node.name()), part.registry().node(node.name()));
+          case Topic.OfAddress at -> {
+            Versioned<Node> node = whole.registry().nodeAt(at.address());
+            assertEquals(node, part.registry().nodeAt(at.address()));
+            if (node == null) {
+              assertEquals(
+                  whole.registry().serviceAt(at.address()),
+                  part.registry().serviceAt(at.address()));
+            }
           }
-        } else {
-          assertEquals(whole.registry().nodes().keySet(), part.registry().nodes().keySet());
+          default ->
+              assertEquals(whole.registry().nodes().keySet(), part.registry().nodes().keySet());
         }
       }
     }

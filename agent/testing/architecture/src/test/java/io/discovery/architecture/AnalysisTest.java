@@ -39,6 +39,8 @@ class AnalysisTest {
           "-Xplugin:ErrorProne",
           "-Xep:ArrayRecordComponent:OFF",
           "-Xep:ByteBufferBackingArray:OFF",
+          // No caller changes a returned collection, so List.of() may stand for an empty ArrayList.
+          "-Xep:MixedMutabilityReturnType:OFF",
           "-Xep:NullAway:ERROR",
           "-XepOpt:NullAway:OnlyNullMarked=true",
           "-XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,"
