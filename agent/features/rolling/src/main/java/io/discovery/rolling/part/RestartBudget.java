@@ -7,6 +7,7 @@ import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.InstanceState;
 import io.discovery.catalog.registry.MaxUnavailable;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.values.FoldedNames;
 import java.util.HashSet;
@@ -52,6 +53,7 @@ public final class RestartBudget {
   private final Set<InstanceKey> failed = new HashSet<>();
   private final Set<InstanceKey> inService = new HashSet<>();
   private final Set<InstanceKey> holders = new HashSet<>();
+  private final Registry registry;
 
   /** Each with a clause that says why; those that hold slots come first. */
   private final Map<InstanceKey, String> unavailable = new LinkedHashMap<>();
@@ -66,6 +68,7 @@ public final class RestartBudget {
   /** The same at a later time, ms since the epoch. The cluster time advances only with writes. */
   public RestartBudget(Snapshot state, String service, long nowMillis) {
     this.service = service;
+    registry = state.registry();
     long now = Math.max(nowMillis, state.clusterTime());
     ordered = state.featureLevel() >= FeatureLevel.ROLLOUTS;
     onlyFailedAreRepaired = state.featureLevel() >= FeatureLevel.REPAIRS;
@@ -192,6 +195,9 @@ public final class RestartBudget {
 
   /** Whether the turn may begin. */
   boolean admits(String node, Turn turn) {
+    if (isRebootOfFailedMachine(node, turn)) {
+      return false;
+    }
     List<InstanceKey> own = keys(node, turn.instances());
     if (!guarded) {
       long taken = own.stream().filter(available::contains).count();
@@ -204,6 +210,13 @@ public final class RestartBudget {
             && !isOutdated(node, turn)
             && hasRoomFor(node, turn)
             && orderObstacle(node, turn).isEmpty());
+  }
+
+  /** The machine may have lost power while it waited. Its outage must not pass for a reboot. */
+  private boolean isRebootOfFailedMachine(String node, Turn turn) {
+    return onlyFailedAreRepaired
+        && turn.request().reboot()
+        && Departures.hasFailed(registry.findNode(node));
   }
 
   private String orderObstacle(String node, Turn turn) {
@@ -301,6 +314,9 @@ public final class RestartBudget {
   public String obstacle(String node, Turn turn) {
     if (admits(node, turn)) {
       return "";
+    }
+    if (isRebootOfFailedMachine(node, turn)) {
+      return node + " counts as down, because the other agents do not reach it";
     }
     if (pause != null) {
       return "restarts are paused for " + pause.decision();

@@ -16,6 +16,7 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.MaxUnavailable;
 import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.rolling.part.RollingCommands.Decision;
 import io.discovery.rolling.part.Turn.State;
@@ -219,6 +220,15 @@ class RestartBudgetTest {
     assertEquals(List.of("a"), holders());
     assertTrue(RollingState.in(state).isRebooting("a", 60_999));
     assertFalse(RollingState.in(state).isRebooting("a", 61_000));
+  }
+
+  @Test
+  void aMachineThatIsDownGetsNoTurnToReboot() {
+    pool("web", "1", "a", "b");
+    List<Check> down = List.of(SerfHealth.FAILED.check());
+    apply(new Command.Register(Node.ofAgent("a", "", "192.0.2.1"), false, List.of(), down));
+    declare("a", State.WAITING);
+    assertEquals(List.of(), holders());
   }
 
   @Test
