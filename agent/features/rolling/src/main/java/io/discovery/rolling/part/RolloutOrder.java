@@ -2,9 +2,11 @@ package io.discovery.rolling.part;
 
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.values.FeatureLevel;
+import io.discovery.catalog.values.FoldedNames;
 import io.discovery.rolling.part.TurnGrants.OnNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -138,9 +140,17 @@ final class RolloutOrder {
     return proofs;
   }
 
-  /** Nobody could connect to an instance that was down, so a closed port does not fail its turn. */
+  /**
+   * Nobody could connect to an instance that was down, so a closed port does not fail its turn. And
+   * a catalog from before a repair may be the one that has made the repair necessary.
+   */
   private boolean widens(Turn proof) {
-    return state.featureLevel() < FeatureLevel.REPAIRS || proof.admission().exempt().isEmpty();
+    Map<String, Long> repairs = RollingState.in(state).budgets().repairs();
+    return state.featureLevel() < FeatureLevel.REPAIRS
+        || (proof.admission().exempt().isEmpty()
+            && !proof.request().run().served().isEmpty()
+            && proof.admission().compiledMillis()
+                >= repairs.getOrDefault(FoldedNames.fold(service), 0L));
   }
 
   private boolean isProof(Turn turn) {

@@ -258,6 +258,21 @@ class RolloutRulesTest {
   }
 
   @Test
+  void theProofOfACatalogFromBeforeARepairWidensNothing() {
+    a.change();
+    a.set(CRITICAL);
+    a.report("0");
+    settle();
+    a.set(PASSING);
+    a.change();
+    pool.pass(1);
+    b.ask(0);
+    c.ask(0);
+    prove(a);
+    assertEquals(List.of("b"), holders());
+  }
+
+  @Test
   void anInstanceThatWasBrokenBeforeStopsNoRollout() {
     a.set(CRITICAL);
     a.change();
