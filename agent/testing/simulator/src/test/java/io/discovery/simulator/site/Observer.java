@@ -49,6 +49,7 @@ final class Observer {
   private long lastLeft;
   private long lastDisturbance;
   private long lastToggle;
+  private boolean mayReturn;
 
   Observer(Site site) {
     this.site = site;
@@ -143,9 +144,16 @@ final class Observer {
         promises.unjudgedAlarm();
       }
     }
-    if (incidents.isEmpty()) {
+    mayReturn &= !message.services().contains("web");
+    if (incidents.isEmpty() && !mayReturn) {
       promises.recovery();
     }
+  }
+
+  /** The open incidents may never end, or return with a backup and go on without a message. */
+  void historyLost() {
+    mayReturn |= !incidents.isEmpty();
+    incidents.clear();
   }
 
   private boolean isJudged(AlertMessage message) {
@@ -197,6 +205,7 @@ final class Observer {
   }
 
   private void look() {
+    recordFacts();
     promises.deadlines();
     AgentProcess leader = site.leader();
     Host host = site.random.of(site.hosts);

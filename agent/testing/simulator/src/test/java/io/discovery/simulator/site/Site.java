@@ -309,6 +309,6 @@ final class Site implements AutoCloseable {
     world.log(() -> "FAULT servers " + how);
     inject(servers, Host.Fault.POWERED_OFF, seconds);
     truth.historyLost();
-    observer.incidents.clear();
+    observer.historyLost();
   }
 }

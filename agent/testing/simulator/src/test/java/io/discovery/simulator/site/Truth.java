@@ -18,6 +18,8 @@ final class Truth {
   private enum Verdict {
     LISTED,
     UNLISTED,
+    /** When it runs again, gossip may be faster than the new results of its checks. */
+    UNLISTED_WHILE_PAUSED,
     /** It has died, but its agent cannot tell. */
     UNLISTED_OR_REPORTED,
     ANY
@@ -142,7 +144,7 @@ final class Truth {
       return Verdict.ANY;
     }
     if (!host.runs() || (host.isSound() && site.mayWrite(host) && !instance.works())) {
-      return Verdict.UNLISTED;
+      return host.has(Host.Fault.PAUSED) ? Verdict.UNLISTED_WHILE_PAUSED : Verdict.UNLISTED;
     }
     if (instance.works()) {
       return host.isSound() && member && !instance.mayBeDrained() ? Verdict.LISTED : Verdict.ANY;
@@ -159,7 +161,7 @@ final class Truth {
               !line.listed
                   ? "a healthy instance stays unlisted"
                   : reported ? "a sound machine stays reported" : "";
-          case UNLISTED -> line.listed ? "a dead instance stays listed" : "";
+          case UNLISTED, UNLISTED_WHILE_PAUSED -> line.listed ? "a dead instance stays listed" : "";
           case UNLISTED_OR_REPORTED ->
               line.listed && !reported ? "outdated health is not reported" : "";
           case ANY -> "";
