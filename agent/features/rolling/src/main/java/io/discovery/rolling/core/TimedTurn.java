@@ -7,9 +7,11 @@ import io.discovery.rolling.part.Doubt;
 import io.discovery.rolling.part.Turn;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,9 @@ final class TimedTurn {
   /** Whether the lost instances were seen to be gone, so that they can return. */
   private boolean wasRemoved;
 
+  /** The instances whose checks decide about their traffic again, although the turn waits. */
+  private final Set<String> undrained = new HashSet<>();
+
   /** Null until the instances have proved healthy. */
   private @Nullable Comparison comparison;
 
@@ -90,6 +95,7 @@ final class TimedTurn {
       healthySince = next.phase() == Phase.FAILED ? healthySince : NEVER;
       wasHealthy = false;
       wasDeclared = false;
+      undrained.clear();
       checkedFrom = next.phase() == Phase.CHECKING ? now : checkedFrom;
     }
     turn = next;
@@ -105,6 +111,12 @@ final class TimedTurn {
 
   boolean isForgotten(long now) {
     return turn.phase().isOver() && now - since >= KEPT;
+  }
+
+  /** The instances to keep out of the answers. */
+  Stream<String> drained() {
+    return turn.order().serviceIds().stream()
+        .filter(id -> turn.drains() && !turn.alone().contains(id) && !undrained.contains(id));
   }
 
   /** The instances whose checks should run more often than their interval says. */
@@ -259,14 +271,10 @@ final class TimedTurn {
     if (seen != null && seen.allowed()) {
       return turn.accepted();
     }
-    Verdict verdict =
-        Verdict.of(
-            turn.order(),
-            checkedFrom,
-            machine,
-            turn.alone().stream()
-                .filter(id -> seen != null && !seen.alone().contains(id))
-                .toList());
+    List<String> replaced =
+        turn.alone().stream().filter(id -> seen != null && !seen.alone().contains(id)).toList();
+    Order order = turn.order();
+    Verdict verdict = Verdict.of(order, order.awaited(), checkedFrom, machine, replaced);
     long proof = proofMillis(seen) * MILLI;
     boolean late = now - since >= turn.order().timeoutMillis() * MILLI + (wasHealthy ? proof : 0);
     if (turn.isUnfinished()) {
@@ -277,6 +285,13 @@ final class TimedTurn {
     }
     if (!verdict.isHealthy()) {
       healthySince = NEVER;
+      for (String id : order.awaited()) {
+        Verdict own = Verdict.of(order, List.of(id), checkedFrom, machine, replaced);
+        // An instance that does not start is reported as after any other reboot.
+        if (own.isHealthy() || (order.reboot() && own.critical())) {
+          undrained.add(id);
+        }
+      }
       boolean hopeless =
           (wasHealthy && verdict.worse())
               || (verdict.critical() && turn.outcome() == Outcome.FAILED);

@@ -301,12 +301,8 @@ public final class Turns {
   /** The instances to keep out of the answers, each with its turn. */
   public SortedMap<String, Order> drains() {
     SortedMap<String, Order> drains = new TreeMap<>();
-    for (LocalTurn turn : all()) {
-      if (turn.drains()) {
-        turn.order().serviceIds().stream()
-            .filter(id -> !turn.alone().contains(id))
-            .forEach(id -> drains.put(id, turn.order()));
-      }
+    for (TimedTurn entry : entries.values()) {
+      entry.drained().forEach(id -> drains.put(id, entry.turn().order()));
     }
     return drains;
   }

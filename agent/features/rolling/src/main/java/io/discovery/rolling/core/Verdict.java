@@ -13,18 +13,19 @@ import java.util.List;
  */
 record Verdict(String problem, boolean worse, boolean critical, long probedAt) {
   /**
-   * Judges the instances that the order awaits.
+   * Judges instances of an order.
    *
    * @param from results up to this time do not count
    * @param replaced ids of the instances that served alone, and from which another has taken over
    */
-  static Verdict of(Order order, long from, Observations machine, List<String> replaced) {
+  static Verdict of(
+      Order order, List<String> ids, long from, Observations machine, List<String> replaced) {
     Verdict verdict = new Verdict("", false, false, Long.MAX_VALUE);
-    InstanceHealth node = order.awaited().isEmpty() ? null : machine.health(InstanceHealth.NODE);
+    InstanceHealth node = ids.isEmpty() ? null : machine.health(InstanceHealth.NODE);
     if (node != null) {
       verdict = verdict.and(node, order.proof().tolerated(InstanceHealth.NODE));
     }
-    for (String id : order.awaited()) {
+    for (String id : ids) {
       InstanceHealth found = machine.health(id);
       if (found == null) {
         verdict = verdict.lacking(id + " is not registered");

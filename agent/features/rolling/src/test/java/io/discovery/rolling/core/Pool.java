@@ -202,7 +202,7 @@ final class Pool {
       return begin(List.of("web"), reboot, null);
     }
 
-    private String begin(List<String> ids, boolean reboot, Order.@Nullable PuppetRun run) {
+    String begin(List<String> ids, boolean reboot, Order.@Nullable PuppetRun run) {
       Map<String, CheckStatus> before = new TreeMap<>(instances);
       before.put(InstanceHealth.NODE, node);
       Order order =

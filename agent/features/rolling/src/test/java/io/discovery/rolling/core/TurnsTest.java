@@ -206,6 +206,18 @@ class TurnsTest {
   }
 
   @Test
+  void afterARebootTheChecksDecideAboutEachInstance() {
+    a.instances.put("db", PASSING);
+    a.begin(List.of("db", "web"), true, null);
+    pool.pass(GRACE);
+    a.start();
+    a.instances.put("db", CRITICAL);
+    a.restartAgent(true);
+    assertEquals(Phase.CHECKING, a.phase());
+    assertFalse(a.isDrained());
+  }
+
+  @Test
   void anInstanceThatFailsDuringItsRunIsNotExempt() {
     failOn(a);
     b.set(CRITICAL);
