@@ -259,16 +259,15 @@ class RolloutRulesTest {
 
   @Test
   void theProofOfACatalogFromBeforeARepairWidensNothing() {
-    a.change();
-    a.set(CRITICAL);
-    a.report("0");
-    settle();
-    a.set(PASSING);
-    a.change();
+    aChangeBeginsOnOneMachineAndThenWidens();
+    List.of(b, c).forEach(Pool.Machine::start);
+    b.report(
+        Outcome.FAILED, new RunResult(WEB, List.of(), List.of("File[a]"), "1", "error", false));
+    b.change();
     pool.pass(1);
-    b.ask(0);
-    c.ask(0);
-    prove(a);
+    a.ask(0);
+    c.report("1");
+    pool.pass(FIRST_PROOF);
     assertEquals(List.of("b"), holders());
   }
 
