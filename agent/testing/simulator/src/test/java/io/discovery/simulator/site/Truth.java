@@ -108,6 +108,10 @@ final class Truth {
     boolean blocked =
         site.hosts.stream().allMatch(each -> each.has(Host.Fault.GOSSIP_BLOCKED))
             && site.clients.stream().filter(Host::isSound).count() > 1;
+    if (!blocked && now - blockedSince > Site.SECOND && now - blockedSince < Site.SECOND * 60) {
+      // A block that ends while the leader probes for it looks like the failure of one machine.
+      timelines.values().forEach(line -> line.since = now);
+    }
     blockedSince = blocked ? blockedSince : now;
     if (current != null && now - Math.max(blockedSince, stableSince) >= SETTLE_NANOS) {
       Registry registry = current.catalog().published().snapshot().registry();
