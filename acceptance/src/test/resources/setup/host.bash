@@ -24,7 +24,7 @@ script packages/binutils 'ln -s "$host/bin/cat" "$host/bin/objcopy"'
 script packages/openjdk-99-jdk-headless 'ln -s "$host/jdk/bin/javac" "$host/bin/javac"'
 script bin/mvn 'echo Apache Maven 3.9.12'
 script maven/bin/mvn '
-    [ "$2" != --version ] || exec echo Apache Maven 3.10.0
+    [ "$2" != --version ] || { echo Apache Maven 3.10.0; exit; }
     echo "$JAVA_HOME" >"$host/java-home"
     echo "[INFO] Downloading from central: a.jar"
     echo "[WARNING] a warning"
