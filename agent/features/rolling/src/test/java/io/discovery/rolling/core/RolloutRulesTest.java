@@ -259,7 +259,9 @@ class RolloutRulesTest {
 
   @Test
   void theProofOfACatalogFromBeforeARepairWidensNothing() {
-    aChangeBeginsOnOneMachineAndThenWidens();
+    a.change();
+    List.of(b, c).forEach(it -> it.ask(0));
+    prove(a);
     List.of(b, c).forEach(Pool.Machine::start);
     b.report(
         Outcome.FAILED, new RunResult(WEB, List.of(), List.of("File[a]"), "1", "error", false));
