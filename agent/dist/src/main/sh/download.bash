@@ -10,7 +10,9 @@ readonly STALLED_SECONDS=60
 shown_url() { sed -E 's#://[^/]*@#://#' <<<"$1"; }
 
 print_download() { # name url home
-    say "  $1: download it and verify its SHA-256" "      from $(shown_url "$2")" "      into $3"
+    say "  $1: download it and verify its SHA-256"
+    say "      from $(shown_url "$2")"
+    say "      into $3"
 }
 
 # Unpacks an archive beside its place in the cache and then renames it, so that the cache never has a part of it.
