@@ -56,6 +56,8 @@ final class Puppet {
   /** The scripts that wait for a turn, or are in one. */
   private int scripts;
 
+  private long scriptEndedAt;
+
   /** Whether the service restarts in a turn. */
   boolean restarts;
 
@@ -94,7 +96,10 @@ final class Puppet {
 
   /** Also a run that waited for its turn while its commit was replaced. */
   boolean restartsWithoutCommit() {
-    return scripts > 0 || (run != null && (refreshDue || !compiled.equals(site.head)));
+    // The end of a drain takes a moment to reach all agents.
+    return scripts > 0
+        || site.world.now() - scriptEndedAt < Site.SECOND
+        || (run != null && (refreshDue || !compiled.equals(site.head)));
   }
 
   /** Returns whether a run has begun. */
@@ -253,7 +258,11 @@ final class Puppet {
   void script(@Nullable Runnable reboot) {
     HostProcess process = new HostProcess(site, host);
     scripts++;
-    var _ = process.ended.thenRun(() -> scripts--);
+    var _ =
+        process.ended.thenRun(() -> {
+          scripts--;
+          scriptEndedAt = site.world.now();
+        });
     process.step(() -> {
       int status =
           command(
