@@ -243,6 +243,9 @@ public record LocalTurn(
           case ABORTED -> null;
         };
     Order.PuppetRun run = order.run();
+    // Without a grant, nobody has tested before the change whether other machines could connect.
+    boolean unproved =
+        forced && phase == Phase.DONE && order.isChange() && !progress.result().unchanged();
     return state == null
         ? null
         : new Turn.Request(
@@ -257,7 +260,7 @@ public record LocalTurn(
             new Turn.Run(
                 run == null ? List.of() : run.served(),
                 run == null ? 0 : Math.max(1, run.catalogAgeMillis() + ageMillis),
-                progress.result().digest(),
+                unproved ? Turn.Run.UNPROVED : progress.result().digest(),
                 phase == Phase.DONE ? List.of() : progress.result().resources(),
                 isUnfinished(),
                 assessment()));

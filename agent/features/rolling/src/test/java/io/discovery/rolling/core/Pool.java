@@ -70,7 +70,7 @@ final class Pool {
     pass(1);
   }
 
-  private long now() {
+  long now() {
     return seconds * SECOND;
   }
 

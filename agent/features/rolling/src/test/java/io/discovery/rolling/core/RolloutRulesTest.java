@@ -258,6 +258,19 @@ class RolloutRulesTest {
   }
 
   @Test
+  void aTurnWithoutALeaderWidensNothing() {
+    a.answered = false;
+    a.ask(0);
+    a.turns.force(a.turn().order().id(), pool.now());
+    pool.pass(1);
+    a.start();
+    a.answered = true;
+    List.of(b, c).forEach(it -> it.ask(0));
+    prove(a);
+    assertEquals(List.of("b"), holders());
+  }
+
+  @Test
   void theProofOfACatalogFromBeforeARepairWidensNothing() {
     a.change();
     List.of(b, c).forEach(it -> it.ask(0));
