@@ -37,68 +37,52 @@ class InstalledSnapshotTest {
 
   /** The log of the follower before it installs a snapshot of entry 60 and term 5. */
   private enum Before {
-    NOTHING {
-      @Override
-      void make(LogStore store) {}
-    },
-    A_SHORTER_LOG {
-      @Override
-      void make(LogStore store) throws IOException {
-        write(store, 1, 20, 2);
-        write(store, 21, 47, 3);
-      }
-    },
-    A_SHORTER_LOG_AFTER_A_SNAPSHOT {
-      @Override
-      void make(LogStore store) throws IOException {
-        write(store, 1, 30, 2);
-        Logs.snapshot(store, 10, 2, "an old state");
-        Logs.snapshot(store, 30, 2, "its own state");
-        write(store, 31, 47, 3);
-      }
-    },
-    A_LOG_WHOSE_SEGMENT_ENDS_THERE {
-      @Override
-      void make(LogStore store) throws IOException {
-        Logs.write(store, Logs.entries(1, 40, 2, 10));
-        // Larger than a segment, so the next entry begins another one.
-        Logs.write(store, Logs.entries(41, 60, 3, 150));
-        write(store, 61, 90, 4);
-      }
-    },
-    A_LONGER_LOG_OF_ANOTHER_LEADER {
-      @Override
-      void make(LogStore store) throws IOException {
-        write(store, 1, 50, 2);
-        write(store, 51, 130, 3);
-      }
-    },
-    THE_SAME_ENTRIES_AND_MORE {
-      @Override
-      void make(LogStore store) throws IOException {
-        write(store, 1, 40, 2);
-        Logs.snapshot(store, 25, 2, "its own state");
-        write(store, 41, 100, TERM);
-      }
-
-      @Override
-      List<Entry> kept() {
-        return Logs.entries(INDEX + 1, 100, TERM, 100);
-      }
-    },
-    THE_SAME_ENTRIES {
-      @Override
-      void make(LogStore store) throws IOException {
-        write(store, 1, 60, TERM);
-      }
-    };
+    NOTHING,
+    A_SHORTER_LOG,
+    A_SHORTER_LOG_AFTER_A_SNAPSHOT,
+    A_LOG_WHOSE_SEGMENT_ENDS_THERE,
+    A_LONGER_LOG_OF_ANOTHER_LEADER,
+    THE_SAME_ENTRIES_AND_MORE,
+    THE_SAME_ENTRIES;
 
     private static final int GROUP = 8;
 
-    abstract void make(LogStore store) throws IOException;
+    void make(LogStore store) throws IOException {
+      switch (this) {
+        case NOTHING -> {}
+        case A_SHORTER_LOG -> {
+          write(store, 1, 20, 2);
+          write(store, 21, 47, 3);
+        }
+        case A_SHORTER_LOG_AFTER_A_SNAPSHOT -> {
+          write(store, 1, 30, 2);
+          Logs.snapshot(store, 10, 2, "an old state");
+          Logs.snapshot(store, 30, 2, "its own state");
+          write(store, 31, 47, 3);
+        }
+        case A_LOG_WHOSE_SEGMENT_ENDS_THERE -> {
+          Logs.write(store, Logs.entries(1, 40, 2, 10));
+          // Larger than a segment, so the next entry begins another one.
+          Logs.write(store, Logs.entries(41, 60, 3, 150));
+          write(store, 61, 90, 4);
+        }
+        case A_LONGER_LOG_OF_ANOTHER_LEADER -> {
+          write(store, 1, 50, 2);
+          write(store, 51, 130, 3);
+        }
+        case THE_SAME_ENTRIES_AND_MORE -> {
+          write(store, 1, 40, 2);
+          Logs.snapshot(store, 25, 2, "its own state");
+          write(store, 41, 100, TERM);
+        }
+        case THE_SAME_ENTRIES -> write(store, 1, 60, TERM);
+      }
+    }
 
     List<Entry> kept() {
-      return List.of();
+      return this == THE_SAME_ENTRIES_AND_MORE
+          ? Logs.entries(INDEX + 1, 100, TERM, 100)
+          : List.of();
     }
 
     /** Writes groups of entries, so that there are several segments. */
