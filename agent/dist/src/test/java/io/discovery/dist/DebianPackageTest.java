@@ -77,24 +77,26 @@ class DebianPackageTest {
 
   private static Map<String, String> expectedModes() {
     Map<String, String> expected = new TreeMap<>();
-    String directory = "drwxr-xr-x";
     String closed = "drwxr-x---";
     String plain = "-rw-r--r--";
     String program = "-rwxr-xr-x";
-    expected.put("/etc/default/", directory);
+    String directories =
+        """
+        /etc/default/ /usr/lib/discovery/ /usr/lib/discovery/bin/ /usr/lib/discovery/lib/
+        /usr/lib/discovery/libexec/ /usr/libexec/discovery/templates/ /usr/libexec/discovery/
+        /usr/lib/discovery/runtime/ /usr/lib/discovery/runtime/bin/ /usr/lib/systemd/
+        /usr/lib/systemd/system/ /usr/share/discovery/ /usr/share/doc/ /usr/share/doc/discovery/
+        """;
+    Stream.of(directories.split("\\s+")).forEach(each -> expected.put(each, "drwxr-xr-x"));
     expected.put("/etc/default/discovery", plain);
     expected.put("/etc/discovery/", closed);
     expected.put("/etc/discovery/conf.d/", closed);
     expected.put("/etc/discovery/puppet.d/", closed);
     expected.put("/usr/bin/discovery", "lrwxrwxrwx");
-    expected.put("/usr/lib/discovery/", directory);
     expected.put("/usr/lib/discovery/LICENSE", plain);
-    expected.put("/usr/lib/discovery/bin/", directory);
     expected.put("/usr/lib/discovery/bin/discovery", program);
-    expected.put("/usr/lib/discovery/lib/", directory);
     expected.put("/usr/lib/discovery/lib/agent.aot", "lrwxrwxrwx");
     expected.put("/usr/lib/discovery/lib/agent.aot.gz", plain);
-    expected.put("/usr/lib/discovery/libexec/", directory);
     expected.put("/usr/lib/discovery/libexec/puppet-certificates", "lrwxrwxrwx");
     expected.put("/usr/lib/discovery/libexec/puppet-state", "lrwxrwxrwx");
     expected.put("/usr/lib/firewalld/services/discovery.xml", plain);
@@ -103,27 +105,18 @@ class DebianPackageTest {
     expected.put("/usr/libexec/discovery/announce-restart", program);
     expected.put("/usr/libexec/discovery/apply-templates", program);
     expected.put("/usr/libexec/discovery/install-template", program);
-    expected.put("/usr/libexec/discovery/templates/", directory);
     Stream.of("command", "installation", "plans", "reloads", "target", "validations")
         .forEach(part -> expected.put("/usr/libexec/discovery/templates/" + part + ".rb", plain));
-    expected.put("/usr/libexec/discovery/", directory);
     expected.put("/usr/libexec/discovery/run-puppet", program);
     expected.put("/usr/libexec/discovery/puppet-state", program);
     expected.put("/usr/libexec/discovery/puppet_run.rb", plain);
     expected.put("/usr/libexec/discovery/puppet_state.rb", plain);
     expected.put("/usr/libexec/discovery/puppet-certificates", program);
-    expected.put("/usr/lib/discovery/runtime/", directory);
-    expected.put("/usr/lib/discovery/runtime/bin/", directory);
     expected.put("/usr/lib/discovery/runtime/bin/java", program);
-    expected.put("/usr/lib/systemd/", directory);
-    expected.put("/usr/lib/systemd/system/", directory);
     UNITS.forEach(unit -> expected.put("/usr/lib/systemd/system/discovery" + unit, plain));
-    expected.put("/usr/share/discovery/", directory);
     expected.put("/usr/share/discovery/features", plain);
     expected.put("/usr/share/discovery/hardened.conf", plain);
     expected.put("/usr/share/discovery/protected-key.conf", plain);
-    expected.put("/usr/share/doc/", directory);
-    expected.put("/usr/share/doc/discovery/", directory);
     expected.put("/usr/share/doc/discovery/changelog.gz", plain);
     expected.put("/usr/share/doc/discovery/copyright", plain);
     expected.put("/usr/share/bash-completion/completions/discovery", plain);
