@@ -54,6 +54,7 @@
  *       other servers. New events wait, and become a gap when their queue is full.
  *   <li>{@code rolling} writes the file of turns; this machine's turns and drains wait. {@code
  *       extra-runs} asks for a permit and calls the helper; only that Puppet run waits.
+ *   <li>{@code notify-file} stores the incidents that are not in the log. Nothing waits for it.
  *   <li>{@code gossip-join} and {@code gossip-names} resolve the host names to join. That join
  *       waits, with all its addresses.
  *   <li>{@code address} stores the agent's address; a change of it waits. {@code address-names}

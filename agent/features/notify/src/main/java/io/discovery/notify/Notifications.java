@@ -46,6 +46,7 @@ public final class Notifications implements Feature.Running {
   private final AgentParts agent;
   private final Feature.Server server;
   private final CheckRunners runners;
+  private final OwnIncidentsFile file;
   private final AtomicBoolean testing = new AtomicBoolean();
   private @Nullable OwnApi api;
   private volatile @Nullable NotifySettings settings;
@@ -54,6 +55,7 @@ public final class Notifications implements Feature.Running {
   Notifications(Feature.Host host, Feature.Server server) {
     agent = host.parts();
     runners = host.runners();
+    file = new OwnIncidentsFile(host.data());
     this.server = server;
   }
 
@@ -85,7 +87,7 @@ public final class Notifications implements Feature.Running {
       before.loop().use(changed);
     } else if (changed != null && api != null) {
       Channels channels = new Channels(runners, agent.node(), agent.datacenter());
-      NotifyLoop loop = new NotifyLoop(agent, server, channels, new Findings(api), changed);
+      NotifyLoop loop = new NotifyLoop(agent, server, channels, new Findings(api), file, changed);
       running = new Active(loop, channels);
       loop.start();
       LOG.log(

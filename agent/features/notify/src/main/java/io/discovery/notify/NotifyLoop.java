@@ -70,6 +70,7 @@ final class NotifyLoop {
   private final LeaderWatch leaderWatch;
   private final LeaderWatch commitWatch;
   private final UnreportedWatch unreportedWatch;
+  private final OwnIncidentsFile file;
   private final LatestMessages latest = new LatestMessages();
 
   /** Messages that this server sends without the log. */
@@ -99,6 +100,7 @@ final class NotifyLoop {
       Feature.Server server,
       Channels channels,
       Findings findings,
+      OwnIncidentsFile file,
       NotifySettings settings) {
     this.agent = agent;
     this.server = server;
@@ -111,6 +113,12 @@ final class NotifyLoop {
     leaderWatch = new LeaderWatch(agent.node());
     commitWatch = LeaderWatch.ofCommits(agent.node());
     unreportedWatch = new UnreportedWatch(agent.node());
+    this.file = file;
+    List<Incident> earlier = file.read();
+    long now = System.currentTimeMillis();
+    leaderWatch.resume(now, earlier);
+    commitWatch.resume(now, earlier);
+    unreportedWatch.resume(now, earlier);
   }
 
   void start() {
@@ -230,6 +238,10 @@ final class NotifyLoop {
         Stream.of(leaderWatch.open(), commitWatch.open(), unreportedWatch.open())
             .filter(Objects::nonNull)
             .toList();
+    if (own.isEmpty()) {
+      // Only what the contacts know: a restart must repeat a message that has not reached them.
+      file.update(ownOpen);
+    }
     List<Incident> open = new ArrayList<>(ownOpen);
     open.addAll(alerts.incidents().values());
     waiting.forEach(latest::add);

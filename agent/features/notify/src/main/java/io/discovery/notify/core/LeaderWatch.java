@@ -7,8 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports that a server has no working leader, which the log cannot carry. Its incident is only in
- * memory. Belongs to one thread.
+ * Reports that a server has no working leader, which the log cannot carry. Belongs to one thread.
  */
 public final class LeaderWatch {
   private record Texts(String kind, String problem, List<String> notes, String recovery) {}
@@ -86,6 +85,16 @@ public final class LeaderWatch {
     return null;
   }
 
+  /** Continues its incident, if that is among those of an earlier process. */
+  public void resume(long now, List<Incident> earlier) {
+    since = now;
+    reported = find(texts.kind(), earlier);
+  }
+
+  static @Nullable Incident find(String kind, List<Incident> all) {
+    return all.stream().filter(it -> it.id().contains("." + kind + ".")).findFirst().orElse(null);
+  }
+
   /** Begins the present wait again, after the clock was set. */
   public void restart(long now) {
     since = now;
@@ -96,7 +105,8 @@ public final class LeaderWatch {
     return reported;
   }
 
-  static Incident incident(
+  /** An incident of this server, which is not in the log. */
+  public static Incident incident(
       String id, long since, String summary, long now, int count, List<String> contacts) {
     return new Incident(
         id,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports failures for which the leader opens no incident: it lacks the settings, or cannot write
- * to the log. Its own incident is only in memory. Belongs to one thread.
+ * to the log. Belongs to one thread.
  */
 public final class UnreportedWatch {
   private final String server;
@@ -59,6 +59,12 @@ public final class UnreportedWatch {
           List.of());
     }
     return null;
+  }
+
+  /** See {@link LeaderWatch#resume}. */
+  public void resume(long now, List<Incident> earlier) {
+    since = now;
+    reported = LeaderWatch.find("unreported", earlier);
   }
 
   /** Called instead of {@link #step} while the leader's decisions cannot be judged. */

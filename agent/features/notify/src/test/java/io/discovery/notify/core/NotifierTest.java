@@ -323,6 +323,8 @@ class NotifierTest {
     assertNotNull(problem);
     assertNull(second.step(60_000, false, false, Site.TIMING, Site.CONTACTS));
     assertNull(first.step(600_000, false, true, Site.TIMING, Site.CONTACTS));
+    first = new LeaderWatch("a");
+    first.resume(601_000, List.of(problem.incident()));
     assertNull(first.step(601_000, true, true, Site.TIMING, Site.CONTACTS));
     Notification recovery = first.step(631_000, true, true, Site.TIMING, Site.CONTACTS);
     assertNotNull(recovery);

@@ -133,8 +133,7 @@ final class Observer {
     if (message.severity().equals("ok") || message.isNotice()) {
       incidents.remove(message.incident());
     } else {
-      // An incident about the leader has no service. It is in one server's memory, and ends with
-      // it.
+      // An incident about the leader has no service. It is on one server's disk, and ends with it.
       if (!message.services().isEmpty()) {
         incidents.put(message.incident(), message.subject());
       }
