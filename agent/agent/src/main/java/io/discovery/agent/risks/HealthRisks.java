@@ -53,7 +53,8 @@ public final class HealthRisks {
                   + " DNS may show outdated health. Check the agent's token and state_max_mb.")
               .formatted(nodes);
       case REFUSED ->
-          ("The servers refuse the updates from %s, so DNS may show outdated services. Check the"
+          ("The servers refuse the updates from %s, so DNS may lack their services or show"
+                  + " outdated ones. Check the"
                   + " agent's token and state_max_mb.")
               .formatted(nodes);
       case STALLING ->
