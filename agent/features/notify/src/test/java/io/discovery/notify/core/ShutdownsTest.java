@@ -208,6 +208,15 @@ class ShutdownsTest {
   }
 
   @Test
+  void aCrashOfTheLastServerSoonAfterItsRebootIsNoShutdown() {
+    site.apply(new RollingCommands.Stop("b"));
+    site.service("b", "web", false);
+    site.service("b", "web", true);
+    site.machine("b", false);
+    site.expect(35, "[WARNING] b is down; web (2 still answer)");
+  }
+
+  @Test
   void aMachineThatHasGoneWithTheServersGetsTheTimeOfABoot() {
     Node node = Node.ofAgent("b", "", "192.0.2.1");
     site.apply(new Command.Register(node, true, List.of(), List.of(SerfHealth.UNSEEN.check())));

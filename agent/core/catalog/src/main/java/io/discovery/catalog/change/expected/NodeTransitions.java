@@ -9,6 +9,7 @@ import io.discovery.catalog.expected.Absence.Cause;
 import io.discovery.catalog.expected.MachinePlan;
 import io.discovery.catalog.expected.Removal;
 import io.discovery.catalog.expected.Removal.Reason;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
@@ -52,10 +53,23 @@ final class NodeTransitions {
     }
     NodeEntry old = before.registry().findNode(name);
     NodeEntry node = after.registry().findNode(name);
-    return old != null
-        && node != null
-        && hasFailed(old) != hasFailed(node)
-        && (hasFailed(old) || after.clusterTime() >= until);
+    if (old == null || node == null) {
+      return false;
+    }
+    return hasFailed(old) == hasFailed(node)
+        ? !hasFailed(node) && hasRecovery(old, node)
+        : hasFailed(old) || after.clusterTime() >= until;
+  }
+
+  /**
+   * Whether a check passes again, as after a boot. The last server to stop is never seen to fail,
+   * and the cluster time stands still until its return.
+   */
+  private static boolean hasRecovery(NodeEntry old, NodeEntry node) {
+    return old.checks().values().stream()
+        .filter(it -> it.value().status() == CheckStatus.CRITICAL)
+        .map(it -> node.checks().get(it.value().id()))
+        .anyMatch(it -> it != null && it.value().status() == CheckStatus.PASSING);
   }
 
   void followNode(String name, Snapshot before) {
