@@ -79,11 +79,14 @@ final class Operator {
     return condition.getAsBoolean();
   }
 
-  /** Repeats a request until an agent has accepted or refused it. */
+  /**
+   * Repeats a request until an agent has accepted or refused it. A machine that was installed
+   * without a Puppet server gets its agent only with the next run.
+   */
   private void ask(Host host, String method, String target) {
     Violation.unless(
         await(
-            900,
+            2_400,
             () -> List.of(200, 400, 404).contains(host.request(method, target).join().status())),
         () -> host + " does not answer " + target);
   }
