@@ -2,7 +2,6 @@ package io.discovery.simulator.site;
 
 import io.discovery.backend.access.AgentTokens;
 import io.discovery.command.Response;
-import io.discovery.history.promises.Facts;
 import io.discovery.os.TemporaryDirectory;
 import io.discovery.simulator.disk.SimulatedDisk;
 import java.io.Closeable;
@@ -169,8 +168,6 @@ final class Host {
     puppet = new Puppet(this);
     cached.clear();
     site.promises.files(name, "");
-    // An outage of the old installation ends here, and the new one gets its time to start.
-    site.facts.instance(name, Facts.Instance.STOPPED);
   }
 
   static void delete(Path directory) {

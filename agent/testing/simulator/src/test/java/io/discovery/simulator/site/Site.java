@@ -249,6 +249,10 @@ final class Site implements AutoCloseable {
       host.disk.removeSpaceLimit();
     }
     if (fault == Host.Fault.POWERED_OFF && !host.has(fault)) {
+      if (host.reboots) {
+        // A failure just before a shutdown looks like a part of it, so its time counts from here.
+        facts.instance(host.name, Facts.Instance.STOPPED);
+      }
       host.boot();
     } else {
       world.after(random.between(0, 2 * SECOND), host::startAgent);
