@@ -25,7 +25,30 @@ final class NodeDepartures {
     followDeparture(node);
     if (entry == null) {
       dropTurns(node);
+    } else if (draft.at.featureLevel() >= FeatureLevel.REPAIRS) {
+      addInstances(entry);
     }
+  }
+
+  /** An agent that returns may declare a turn before it registers the instances of that turn. */
+  private void addInstances(NodeEntry node) {
+    RollingState.NodeTurns own = draft.next.of(node.node().value().name());
+    List<Turn> turns = own.turns().stream().map(turn -> withInstances(node, turn)).toList();
+    if (!turns.equals(own.turns())) {
+      draft.store(own.node(), own.version(), turns);
+    }
+  }
+
+  private Turn withInstances(NodeEntry node, Turn turn) {
+    return !turn.state().holds()
+            || turn.instances().keySet().containsAll(turn.request().serviceIds())
+        ? turn
+        : new Turn(
+            turn.request(),
+            TurnGrants.instances(draft.at, node, turn.request(), turn.instances()),
+            turn.queued(),
+            turn.sinceMillis(),
+            turn.admission());
   }
 
   /** The new agent does not know the turns of the old one, so it would never end them. */
