@@ -32,6 +32,7 @@ final class Truth {
     boolean listed;
     long lastPresent = Long.MIN_VALUE;
     long lastAbsent;
+    long lastWritable;
 
     /** The last time at which the instance or its own machine had a fault. */
     long lastFault;
@@ -127,7 +128,10 @@ final class Truth {
       line.lastPresent = line.listed || instance.works() ? now : line.lastPresent;
       line.lastAbsent = line.listed && instance.works() ? line.lastAbsent : now;
       boolean gossips = open && !instance.host.has(Host.Fault.GOSSIP_BLOCKED);
-      line.lastFault = gossips && !site.restores ? lastFault(instance) : now;
+      line.lastWritable = site.mayWrite(instance.host) ? now : line.lastWritable;
+      // Old data is kept for so long while rebuilt servers lack the tokens of the agents.
+      boolean refused = now - line.lastWritable > 45 * Site.SECOND;
+      line.lastFault = gossips && !refused && !site.restores ? lastFault(instance) : now;
       Verdict verdict = verdict(instance, gossips || blocked);
       if (verdict != line.verdict) {
         line.verdict = verdict;
