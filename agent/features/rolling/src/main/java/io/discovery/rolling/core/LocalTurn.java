@@ -127,6 +127,10 @@ public record LocalTurn(
     return phase == Phase.FAILED && evidence.doubts().equals(List.of(Doubt.REMOVED));
   }
 
+  LocalTurn withOrder(Order next) {
+    return new LocalTurn(next, phase, outcome, alone, forced, problem, progress, evidence);
+  }
+
   LocalTurn judgedBy(Baseline baseline, boolean wasDown) {
     return withEvidence(new Evidence(baseline, wasDown, evidence.doubts()));
   }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,6 +147,16 @@ public record Order(
     PuppetRun exempt =
         run == null ? null : new PuppetRun(List.of(), run.catalogAgeMillis(), run.keeps());
     return with(serviceIds, awaited, requestedAt, proof, exempt);
+  }
+
+  /** The order of a run during which these instances have recovered. */
+  Order serving(Stream<String> ids) {
+    if (run == null) {
+      return this;
+    }
+    List<String> served = Stream.concat(run.served().stream(), ids).distinct().toList();
+    PuppetRun next = new PuppetRun(served, run.catalogAgeMillis(), run.keeps());
+    return with(serviceIds, awaited, requestedAt, proof, next);
   }
 
   Order awaiting(List<String> ids) {

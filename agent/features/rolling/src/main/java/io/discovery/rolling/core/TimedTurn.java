@@ -181,7 +181,7 @@ final class TimedTurn {
           : turn.in(Phase.PENDING);
     }
     return switch (turn.phase()) {
-      case WAITING -> waited(seen);
+      case WAITING -> seen == null ? undeclared(machine) : waited(seen);
       case DRAINING, READY -> withBaseline(prepared(view != null, seen, now), machine, now);
       case CHECKING, FAILED -> checked(seen, now, machine);
       case PENDING, RUNNING, DONE, ABORTED -> turn;
@@ -195,10 +195,17 @@ final class TimedTurn {
         : now - heardAt >= Turns.LEASE;
   }
 
-  private LocalTurn waited(CatalogTurns.@Nullable Seen seen) {
-    if (seen == null) {
-      return turn;
-    }
+  /** After an outage, the servers may get the turn before they learn of a recovery. */
+  private LocalTurn undeclared(Observations machine) {
+    Stream<String> working =
+        turn.order().serviceIds().stream()
+            .filter(id ->
+                machine.health(id) instanceof InstanceHealth it
+                    && it.status() != CheckStatus.CRITICAL);
+    return turn.progress().repair() ? turn : turn.withOrder(turn.order().serving(working));
+  }
+
+  private LocalTurn waited(CatalogTurns.Seen seen) {
     if (seen.state() == Turn.State.HELD) {
       return turn.granted(seen.alone(), false);
     }

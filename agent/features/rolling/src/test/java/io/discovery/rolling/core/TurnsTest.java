@@ -218,6 +218,18 @@ class TurnsTest {
   }
 
   @Test
+  void anInstanceThatRecoversBeforeTheServersHaveItsTurnIsNotExempt() {
+    a.answered = false;
+    a.set(CRITICAL);
+    a.ask(0);
+    a.set(PASSING);
+    a.answered = true;
+    pool.pass(1);
+    assertEquals(
+        WEB, RollingState.in(pool.state).of("a").turns().getFirst().request().run().served());
+  }
+
+  @Test
   void anInstanceThatFailsDuringItsRunIsNotExempt() {
     failOn(a);
     b.set(CRITICAL);
