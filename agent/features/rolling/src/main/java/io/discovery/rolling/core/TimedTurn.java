@@ -199,9 +199,10 @@ final class TimedTurn {
   private LocalTurn undeclared(Observations machine) {
     Stream<String> working =
         turn.order().serviceIds().stream()
-            .filter(id ->
-                machine.health(id) instanceof InstanceHealth it
-                    && it.status() != CheckStatus.CRITICAL);
+            .filter(id -> {
+              InstanceHealth health = machine.health(id);
+              return health != null && health.status() != CheckStatus.CRITICAL;
+            });
     return turn.progress().repair() ? turn : turn.withOrder(turn.order().serving(working));
   }
 

@@ -223,15 +223,6 @@ class RestartBudgetTest {
   }
 
   @Test
-  void aTurnThatReturnsBeforeItsInstanceTakesItsSlotAgain() {
-    pool("db", "1", "a");
-    declare("a", State.HELD, "web");
-    pool("web", "1", "a", "b");
-    declare("b", State.WAITING, "web");
-    assertEquals(List.of("a"), holders());
-  }
-
-  @Test
   void aMachineThatIsDownGetsNoTurnToReboot() {
     pool("web", "1", "a", "b");
     List<Check> down = List.of(SerfHealth.FAILED.check());

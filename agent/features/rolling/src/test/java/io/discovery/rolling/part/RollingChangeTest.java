@@ -355,4 +355,11 @@ class RollingChangeTest {
     assertEquals(refused, declare("a", requests).result() instanceof Command.Result.Refused);
     assertEquals(refused ? 0 : turns, states("a").size());
   }
+
+  @Test
+  void aTurnGetsAnInstanceThatIsRegisteredAfterIt() {
+    declare("a", request("1", State.HELD, "api", 0));
+    apply(History.register("a", Service.of("api", "api", 82)));
+    assertEquals(Map.of("api", "api"), turn("a").instances());
+  }
 }
