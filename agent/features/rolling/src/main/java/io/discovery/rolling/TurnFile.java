@@ -24,14 +24,17 @@ final class TurnFile {
    *
    * @param boot the kernel's id of the boot in which it was written
    * @param replaced weights that operators had set before a turn drained their instances
-   * @param checkingSince when each turn began to wait for its checks, ms since the epoch
+   * @param createdAt when each turn was asked for, ms since the epoch
+   * @param checkingSince when it began to wait for its checks, likewise
    */
   record Content(
       String boot,
       List<LocalTurn> turns,
       List<Intervention> replaced,
+      Map<String, Long> createdAt,
       Map<String, Long> checkingSince) {
     Content {
+      createdAt = Map.copyOf(createdAt);
       checkingSince = Map.copyOf(checkingSince);
     }
   }
@@ -58,7 +61,7 @@ final class TurnFile {
                   + " this node")
               .formatted(file, e.getMessage()));
     }
-    return new Content(Boot.id(), List.of(), List.of(), Map.of());
+    return new Content(Boot.id(), List.of(), List.of(), Map.of(), Map.of());
   }
 
   void write(Content content) throws IOException {

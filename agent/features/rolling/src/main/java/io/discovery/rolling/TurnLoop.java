@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,7 @@ final class TurnLoop {
 
   private @Nullable Parts parts;
   private TurnFile.@Nullable Content stored;
+  private final Map<String, Long> createdAt = new HashMap<>();
   private final Map<String, Long> checkingSince = new HashMap<>();
   private long recheckAt;
 
@@ -219,16 +221,23 @@ final class TurnLoop {
     String boot = Boot.id();
     boolean rebooted = !boot.equals(content.boot());
     Turns turns = new Turns(agent.node(), content.turns(), rebooted, scheduler.nanos());
+    createdAt.putAll(content.createdAt());
     // After a boot the programs start anew, and get their whole time.
     checkingSince.putAll(rebooted ? Map.of() : content.checkingSince());
-    checkingSince.forEach(
-        (id, at) -> turns.hasChecked(id, TimeUnit.MILLISECONDS.toNanos(scheduler.millis() - at)));
+    for (LocalTurn turn : content.turns()) {
+      String id = turn.order().id();
+      turns.resume(id, nanosSince(createdAt.get(id)), nanosSince(checkingSince.get(id)));
+    }
     return new Parts(
         turns,
         new Drains(agent.local(), content.replaced()),
         new CatalogSync(agent, own, scheduler, loop),
         new MachineObserver(agent, own, health, scheduler, loop::wake),
         boot);
+  }
+
+  private long nanosSince(@Nullable Long millis) {
+    return millis == null ? 0 : TimeUnit.MILLISECONDS.toNanos(scheduler.millis() - millis);
   }
 
   private List<Call> take(Turns turns) {
@@ -246,19 +255,12 @@ final class TurnLoop {
 
   /** Returns the failure, if any. Its command then restarts nothing, and the turn is postponed. */
   private @Nullable RuntimeException store(Parts of) {
-    List<String> checking =
-        of.turns().all().stream()
-            .filter(turn -> turn.phase() == LocalTurn.Phase.CHECKING)
-            .map(turn -> turn.order().id())
-            .toList();
-    checkingSince.keySet().retainAll(checking);
-    checking.forEach(id -> checkingSince.putIfAbsent(id, scheduler.millis()));
+    List<LocalTurn> all = of.turns().all();
+    noteTimes(createdAt, all.stream());
+    noteTimes(checkingSince, all.stream().filter(it -> it.phase() == LocalTurn.Phase.CHECKING));
     TurnFile.Content content =
         new TurnFile.Content(
-            of.boot(),
-            of.turns().all(),
-            of.drains().replacedBy(of.turns().drains()),
-            checkingSince);
+            of.boot(), all, of.drains().replacedBy(of.turns().drains()), createdAt, checkingSince);
     try {
       if (!content.equals(stored)) {
         file.write(content);
@@ -268,6 +270,13 @@ final class TurnLoop {
     } catch (IOException e) {
       return file.failure(e);
     }
+  }
+
+  /** Keeps the time at which each of these turns was first among them. */
+  private void noteTimes(Map<String, Long> times, Stream<LocalTurn> turns) {
+    List<String> ids = turns.map(turn -> turn.order().id()).toList();
+    times.keySet().retainAll(ids);
+    ids.forEach(id -> times.putIfAbsent(id, scheduler.millis()));
   }
 
   private void recheck(Turns turns) {

@@ -210,13 +210,13 @@ class TurnEndpointsTest {
   }
 
   @Test
-  void aRestartOfTheAgentKeepsTheTimeFromWhichTheChecksAreAwaited() {
+  void aRestartOfTheAgentKeepsTheTimesOfATurn() {
     assertEquals(Phase.CHECKING, step(running("service=web" + TIMES), "succeed").phase());
-    var since = new TurnFile(data).read().checkingSince();
+    TurnFile.Content stored = new TurnFile(data).read();
     agent.close();
     agent = start(data);
-    var _ = step(since.keySet().iterator().next(), "drain");
-    assertEquals(since, new TurnFile(data).read().checkingSince());
+    var _ = step(stored.checkingSince().keySet().iterator().next(), "drain");
+    assertEquals(stored, new TurnFile(data).read());
   }
 
   @ParameterizedTest

@@ -36,7 +36,7 @@ final class TimedTurn {
   /** The time that the checks get after a start of the agent, even if their own has ended. */
   private static final long FIRST_RESULTS = 15 * SECOND;
 
-  private final long createdAt;
+  private long createdAt;
   private LocalTurn turn;
   private long since;
   private long heardAt;
@@ -78,10 +78,11 @@ final class TimedTurn {
     checkedFrom = now;
   }
 
-  /** Counts the time for which an earlier process has waited for the checks. */
-  void hasChecked(long nanos) {
+  /** Counts the time in an earlier process. The servers judge Puppet's catalog by its age. */
+  void resume(long age, long checked) {
+    createdAt -= Math.max(0, age);
     long left = Math.max(0, turn.order().timeoutMillis() * MILLI - FIRST_RESULTS);
-    since -= turn.phase() == Phase.CHECKING ? Math.clamp(nanos, 0, left) : 0;
+    since -= turn.phase() == Phase.CHECKING ? Math.clamp(checked, 0, left) : 0;
   }
 
   LocalTurn turn() {

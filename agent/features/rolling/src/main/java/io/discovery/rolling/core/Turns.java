@@ -57,11 +57,15 @@ public final class Turns {
     }
   }
 
-  /** Tells a stored turn for how long it has waited for its checks. Call it before any step. */
-  public void hasChecked(String id, long nanos) {
+  /**
+   * Gives a stored turn the times of the earlier process. Call it before any step.
+   *
+   * @param checked for how long it has waited for its checks
+   */
+  public void resume(String id, long age, long checked) {
     TimedTurn entry = entries.get(id);
     if (entry != null) {
-      entry.hasChecked(nanos);
+      entry.resume(age, checked);
     }
   }
 

@@ -244,10 +244,17 @@ class TurnsTest {
   void aCatalogFromBeforeTheRepairGetsNoSlot() {
     failOn(a);
     b.ask(0);
+    c.answered = false;
+    c.ask(0);
+    long asked = pool.now();
     a.change();
+    c.restartAgent(false);
+    c.turns.resume(c.turn().order().id(), pool.now() - asked, 0);
+    c.answered = true;
     a.set(PASSING);
     assertEquals(Phase.PENDING, b.phase());
     assertEquals(RestartBudget.OUTDATED, b.turn().problem());
+    assertEquals(RestartBudget.OUTDATED, c.turn().problem());
     a.report("2");
     pool.pass(FIRST_PROOF);
     c.ask(DAY);
@@ -392,7 +399,7 @@ class TurnsTest {
     a.set(CRITICAL);
     a.end(true);
     a.restartAgent(false);
-    a.turns.hasChecked(a.turn().order().id(), Long.MAX_VALUE);
+    a.turns.resume(a.turn().order().id(), 0, Long.MAX_VALUE);
     pool.pass(10);
     assertEquals(Phase.CHECKING, a.phase());
     pool.pass(6);
