@@ -122,6 +122,9 @@ module PuppetX
 
       # Returns whether the agent has agreed after a wait.
       def ask(question)
+        # The agent keeps the request of a run that is killed while it waits.
+        @file.state.mark(@file.state.asked, question.unit, true)
+        @file.save
         refusal = @turns[question.unit].ask(question)
         @run.answer(question, refusal)
         @file.save

@@ -41,8 +41,8 @@ module PuppetX
           if unit.grant
             turn.report(@conclusion.report(unit, failure ? nil : turn.configuration_fault, @registered))
           elsif @conclusion.withdraw?(unit)
-            # Otherwise the next run tells the agent.
-            @run.state.held[@instances.resource_of(unit).ref] = unit.ids unless turn.withdraw
+            # If that fails, the next run tells the agent.
+            @run.state.mark(@run.state.asked, unit, !turn.withdraw)
           elsif failure && !unit.reason && unit.among?(@run.state.changed)
             Puppet.warning("The turn of #{unit.name} keeps its slot: #{failure}")
           end

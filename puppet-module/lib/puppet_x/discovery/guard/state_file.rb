@@ -54,6 +54,7 @@ module PuppetX
 
             @markers << marker
             state.refreshes[ref] = state.held[ref] = [instance.id]
+            state.asked.replace(state.asked | [instance.id])
           end
         end
 

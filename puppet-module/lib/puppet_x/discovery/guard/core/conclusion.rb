@@ -9,14 +9,12 @@ module PuppetX
       #
       # @api private
       class Conclusion
-        # @param waited the units that had held changes when the run began
         # @param settled has as keys the resources that are as the catalog wants them
-        def initialize(run, waited, settled)
+        def initialize(run, settled)
           @catalog = run.catalog
           @state = run.state
           @scope = run.scope
           @units = run.units
-          @waited = waited
           @settled = settled
           forget_removed
           remember(run.commit, pending(run.plan))
@@ -27,9 +25,9 @@ module PuppetX
           unit.among?(@state.open) && !unit.grant && !unit.refusal && unit.needs_turn? && !failure(unit)
         end
 
-        # Whether the changes that were held are no longer wanted.
+        # Whether the changes for which an earlier run has asked are no longer wanted.
         def withdraw?(unit)
-          @waited.include?(unit) && !unit.grant && !held?(unit) && !unit.among?(@state.open) && unit.needs_turn?
+          unit.among?(@state.asked) && !unit.grant && !unit.refusal && !held?(unit) && !unit.among?(@state.open) && unit.needs_turn?
         end
 
         # Why the turn cannot count as complete, if it cannot.
@@ -100,6 +98,7 @@ module PuppetX
 
         def complete(unit)
           [@state.open, @state.changed].each { |list| @state.mark(list, unit, false) }
+          @state.mark(@state.asked, unit, held?(unit))
           @state.valid.replace(@state.valid - unit.manages)
         end
 
@@ -117,7 +116,7 @@ module PuppetX
           @state.refreshes.select! { |ref, _| @catalog[ref] || @units.any? { |unit| unit.lost.any? && unit.manages.include?(ref) } }
           [@state.held, @state.failed].each { |table| table.select! { |ref, _| @catalog[ref] } }
           @state.created.reject! { |_, concerned| (concerned & ids).empty? }
-          [@state.open, @state.changed, @state.unproved].each { |list| list.replace(list & ids) }
+          [@state.asked, @state.open, @state.changed, @state.unproved].each { |list| list.replace(list & ids) }
           @state.valid.replace(@state.valid & @units.flat_map(&:manages))
         end
 

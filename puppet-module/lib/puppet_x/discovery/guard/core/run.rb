@@ -128,7 +128,7 @@ module PuppetX
             ids = owners(resource).flat_map(&:ids) & @state.open
             @state.failed[resource.ref] = ids if ids.any?
           end
-          Conclusion.new(self, @units.select(&:waited?), @settled)
+          Conclusion.new(self, @settled)
         end
 
         private

@@ -8,7 +8,7 @@ module PuppetX
       # @api private
       class State
         TABLES = %w[instances refreshes held failed created].freeze
-        LISTS = %w[open changed unproved valid].freeze
+        LISTS = %w[asked open changed unproved valid].freeze
 
         # @return [Hash] {Instance#to_stored} of each instance, by its id
         attr_reader :instances
@@ -26,6 +26,9 @@ module PuppetX
         # @return [Hash] the ids of the instances whose unproved turn has created a file, by its path
         attr_reader :created
 
+        # @return [Array] the ids of the instances for which the agent may still have a request
+        attr_reader :asked
+
         # @return [Array] the ids of the instances whose turn no run has completed; those of them whose turn has changed
         #   something; those whose last turn has failed
         attr_reader :open, :changed, :unproved
@@ -34,11 +37,12 @@ module PuppetX
         attr_reader :valid
 
         def initialize(stored = {})
-          # Version 0.4.0 has stored less.
-          stored = { 'guarded' => stored['purgeable'], 'changed' => stored['open'].dup }.merge(stored)
+          # Versions up to 0.5.0 have stored less.
+          stored = { 'guarded' => stored['purgeable'], 'changed' => stored['open'].dup,
+                     'asked' => stored['held']&.values&.flatten&.uniq }.merge(stored)
           @instances, @refreshes, @held, @failed, @created = TABLES.map { |key| stored[key] || {} }
           @guarded, @applied = %w[guarded applied].map { |key| stored[key] || {} }
-          @open, @changed, @unproved, @valid = LISTS.map { |key| stored[key] || [] }
+          @asked, @open, @changed, @unproved, @valid = LISTS.map { |key| stored[key] || [] }
         end
 
         # Without `guarded` and `applied`, which grow with the catalog.

@@ -45,7 +45,7 @@ module PuppetX
           @ids = instances.map(&:id).uniq.sort
           @new = instances.none?(&:registered) && !among?(state.open)
           @repair = among?(state.changed | state.unproved)
-          @waited = state.of(state.held, self).any?
+          @waited = among?(state.asked) || state.of(state.held, self).any?
         end
 
         # Why its changes are held.
@@ -67,7 +67,7 @@ module PuppetX
           @repair
         end
 
-        # Whether an earlier run has held a change.
+        # Whether an earlier run has held a change, or has ended while it waited for its turn.
         def waited?
           @waited
         end

@@ -151,7 +151,9 @@ public final class Turns {
       if (!order.reboot()
           && order.author().equals(author)
           && !Collections.disjoint(order.serviceIds(), serviceIds)) {
-        change(order.id(), now, Phase.PENDING::equals, it -> it.in(Phase.ABORTED));
+        // The lease of a Puppet run that was killed while it waited may still last.
+        boolean waits = order.isChange() && turn.phase().isBeforeStart() && !turn.hasChanged();
+        change(order.id(), now, it -> waits || it == Phase.PENDING, it -> it.in(Phase.ABORTED));
       }
     }
   }

@@ -93,6 +93,7 @@ final class Pool {
     private final String name;
     private final Set<String> registered = new HashSet<>();
     private long measuredAt;
+    private long orderedAt;
     private int orders;
 
     private Machine(String name) {
@@ -219,7 +220,10 @@ final class Pool {
               new Order.Proof(before, FIRST_PROOF * MILLIS, LATER_PROOF * MILLIS),
               run);
       String refusal = turns.begin(order, now());
-      orders += refusal.isEmpty() ? 1 : 0;
+      if (refusal.isEmpty()) {
+        orders++;
+        orderedAt = now();
+      }
       pass(1);
       return refusal;
     }
@@ -271,6 +275,7 @@ final class Pool {
 
     void restartAgent(boolean rebooted) {
       turns = new Turns(name, turns.all(), rebooted, now());
+      turns.resume(id(), now() - orderedAt, 0);
       pass(1);
     }
 

@@ -246,10 +246,8 @@ class TurnsTest {
     b.ask(0);
     c.answered = false;
     c.ask(0);
-    long asked = pool.now();
     a.change();
     c.restartAgent(false);
-    c.turns.resume(c.turn().order().id(), pool.now() - asked, 0);
     c.answered = true;
     a.set(PASSING);
     assertEquals(Phase.PENDING, b.phase());
@@ -310,6 +308,9 @@ class TurnsTest {
     assertEquals(first, a.turn().order().requestedAt());
     a.withdraw();
     assertEquals(List.of(), RollingState.in(pool.state).of("a").turns());
+    a.ask(0);
+    a.withdraw();
+    assertEquals(Phase.ABORTED, a.phase(), "its run was killed a moment ago");
   }
 
   @Test

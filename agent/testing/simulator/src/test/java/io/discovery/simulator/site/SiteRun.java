@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -131,9 +130,12 @@ final class SiteRun implements AutoCloseable {
         return each + " remains behind or down";
       }
     }
-    Set<String> holders = RollingState.in(leader.catalog().published().snapshot()).holding();
-    if (!holders.isEmpty()) {
-      return "slots remain held by " + holders;
+    for (var each : RollingState.in(leader.catalog().published().snapshot()).nodes().values()) {
+      // Nothing repeats the restart of a script, so that one stays due.
+      if (each.turns().stream()
+          .anyMatch(it -> it.state().holds() || (it.isChange() && it.state().isOpen()))) {
+        return "a turn remains open on " + each.node();
+      }
     }
     return site.observer.incidents.isEmpty() ? "" : "no end of " + site.observer.incidents.values();
   }
