@@ -6,6 +6,7 @@ require_relative 'fallback/files'
 require_relative 'fallback/forwarding'
 require_relative 'fallback/lookups'
 require_relative 'fallback/revert'
+require_relative 'run_metrics'
 
 module PuppetX
   module Discovery
@@ -193,7 +194,7 @@ module PuppetX
           return super if resource.nil? || resource.noop?
 
           @discovery_fallback = resource.fallback
-          cause = @discovery_fallback.around { super(&block) }
+          cause = RunMetrics.complete_after(report) { @discovery_fallback.around { super(&block) } }
           return unless cause
 
           message = "the last good configuration is in effect: #{cause}"

@@ -15,6 +15,14 @@ module PuppetX
         end
       end
 
+      # Puppet calls a run complete before the module has concluded it. An interruption of the block fails the run.
+      def self.complete_after(report)
+        returned = false
+        yield.tap { returned = true }
+      ensure
+        report.transaction_completed = false unless returned
+      end
+
       # Tags in puppet.conf do not count: they are part of every run of this machine.
       def self.note_tags
         note('partial') if %i[tags skip_tags].any? { |name| Puppet.settings.set_by_cli?(name) && !Puppet[name].to_s.empty? }

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'puppet/transaction'
+require_relative 'run_metrics'
 
 module PuppetX
   module Discovery
@@ -14,7 +15,7 @@ module PuppetX
         @discovery_undone = []
         super
       ensure
-        @discovery_consumers.each_key { |template| discovery_conclude(template) }
+        RunMetrics.complete_after(report) { @discovery_consumers.each_key { |template| discovery_conclude(template) } }
       end
 
       # A service keeps running as it is, because its new configuration may need the content that was undone.

@@ -44,7 +44,7 @@ module PuppetX
             file = StateFile.new(Puppet[:statedir])
             guard = Guard.new(self, file)
             Hooks.install(self, guard)
-            super.tap { guard.finish }
+            RunMetrics.complete_after(report) { super(&block).tap { guard.finish } }
           ensure
             guard&.close
             file&.close

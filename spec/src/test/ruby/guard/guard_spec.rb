@@ -80,6 +80,18 @@ RSpec.describe 'the guard of rolling changes' do
     expect(sizes.last).to be < 2 * sizes.first
   end
 
+  it 'withdraws the request of a run that was interrupted while it waited, once' do
+    run(1, no_turn, instance)
+    run(2, %w[interrupt], instance)
+    expect(Array.new(2) { run(1, no_turn, instance) }).to eq [%w[started withdraw], []]
+  end
+
+  it 'does not call a run complete that was interrupted while its turn was proved' do
+    run(1, no_turn, instance)
+    expect { run(2, turn + %w[interrupt], instance) }.to change { machine.read('completed') }.from('true').to('false')
+    expect(versions).to eq %w[2 2]
+  end
+
   context 'while the agent is down' do
     def agent(version)
       <<~PUPPET

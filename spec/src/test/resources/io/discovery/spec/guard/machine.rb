@@ -28,6 +28,7 @@ class Machine
     echo started >>"$home/journal"
     [ "$2" = change ] || exit 2
     while read -r step; do
+      case $(cat "$home/grants"):$step in 'interrupt:'* | *interrupt:{*) kill "$PPID"; step= ;; esac
       case $step in change | drain) ;; *) echo "$step" >>"$home/journal"; exit ;; esac
       if ! grep -q "$step" "$home/grants"; then
         echo refused >>"$home/journal"
@@ -189,7 +190,7 @@ class Machine
   # Applies a catalog in a process of its own, and returns the lines of the journal. If `signal` is STOP, the block runs
   # while that process is stopped.
   #
-  # @param grants the steps that get a turn
+  # @param grants the steps that get a turn; `interrupt` as the last one ends Puppet at the step after them
   def apply(catalog, grants, tags: '', signal: nil, after: nil, &meanwhile)
     write('grants', grants.join(' '))
     write('journal', '')
@@ -218,18 +219,20 @@ class Machine
 
   def run(catalog, tags, signal, after, open)
     Machine.current = self
+    report = Puppet::Transaction::Report.new
     @signal = signal
     @countdown = after
     open&.close_on_exec = false
     Puppet::Util::Log.newdestination(Puppet::Test::LogCollector.new(logs = []))
     { statedir: path('state'), statefile: path('state/state.yaml'), transactionstorefile: path('state/store.yaml'), tags: tags }
       .each { |name, value| Puppet[name] = value }
-    catalog.to_ral.tap(&:finalize).apply
+    catalog.to_ral.tap(&:finalize).apply(report: report)
     write('warnings', logs.select { |log| log.level == :warning }.map(&:message).join("\n"))
     logs.select { |log| log.level == :err }.each { |log| note("error #{log.source}: #{log.message.tr("\n", ' ')}") }
   rescue StandardError => e
     note("error #{e.message} #{e.backtrace.first(3)}")
   ensure
+    write('completed', report.transaction_completed)
     exit!
   end
 end
