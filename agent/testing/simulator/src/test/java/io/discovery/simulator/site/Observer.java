@@ -46,6 +46,10 @@ final class Observer {
   private final Promises promises;
   private final Map<Host, Long> lastSound = new HashMap<>();
   private final Map<Host, Long> lastOut = new HashMap<>();
+
+  /** The machines that were shut down, and that no server has seen since. */
+  private final Set<Host> unseen = new HashSet<>();
+
   private long lastLeft;
   private long lastDisturbance;
   private long lastToggle;
@@ -65,6 +69,7 @@ final class Observer {
           host.name,
           failed ? Facts.Agent.FAILED : host.serves() ? Facts.Agent.RUNS : Facts.Agent.STOPPED);
       site.facts.instance(host.name, state(host.web(), failed));
+      excuseUnseen(host, failed);
       if (!host.web().hasFailed() || !host.isSound()) {
         lastSound.put(host, now);
       }
@@ -77,7 +82,7 @@ final class Observer {
         host.countsAsNew = false;
         promises.files(host.name, applied.id());
       }
-      if (!host.web().works()) {
+      if (!host.web().works() || !host.puppet.announced) {
         lastOut.put(host, now);
       }
       if (host.server && !host.serves() && (site.serversLeave || host.hasLeft || applied == null)) {
@@ -100,6 +105,19 @@ final class Observer {
     }
   }
 
+  /** A machine that boots and fails while no other server runs seems to have stayed off. */
+  private void excuseUnseen(Host host, boolean failed) {
+    if (host.reboots) {
+      unseen.add(host);
+    } else if (host.serves()
+        && (site.leader() != null
+            || site.servers.stream().anyMatch(it -> !it.equals(host) && it.serves()))) {
+      unseen.remove(host);
+    } else if (failed && unseen.contains(host)) {
+      promises.unjudgedAlarm();
+    }
+  }
+
   private static Facts.Instance state(ServiceInstance web, boolean hostHasFailed) {
     if (web.host.hasLeft && web.hasFailed()) {
       return Facts.Instance.STOPPED;
@@ -115,9 +133,12 @@ final class Observer {
 
   void answered(Host resolver, BitSet hosts) {
     Set<String> names = new HashSet<>();
-    site.hosts.stream().filter(it -> hosts.get(it.number)).forEach(it -> names.add(it.name));
-    // The facts know only the turns of commits.
     for (Host each : site.hosts) {
+      if (hosts.get(each.number)) {
+        names.add(each.name);
+        each.puppet.announced |= each.web().works();
+      }
+      // The facts know only the turns of commits.
       if (each.puppet.restartsWithoutCommit() && each.web().works()) {
         recordFacts();
         names.add(each.name);
@@ -130,6 +151,9 @@ final class Observer {
     site.world.log(() -> "MAIL " + message.subject());
     site.count("mail");
     recordFacts();
+    // An outage of db, which the facts do not know, has updates until its machines are back.
+    boolean ofDb =
+        (message.subject() + incidents.get(message.incident())).contains("nobody answers for db");
     if (message.severity().equals("ok") || message.isNotice()) {
       incidents.remove(message.incident());
     } else {
@@ -137,7 +161,7 @@ final class Observer {
       if (!message.services().isEmpty()) {
         incidents.put(message.incident(), message.subject());
       }
-      if (isJudged(message)) {
+      if (!ofDb && isJudged(message)) {
         promises.alarm(message.subject());
       } else if (message.services().contains("web")) {
         promises.unjudgedAlarm();
@@ -174,8 +198,7 @@ final class Observer {
         && !ofScript
         && !ofClocks
         && !ofVoters
-        && !message.services().equals(List.of(EXTERNAL))
-        && !message.subject().contains("nobody answers for db");
+        && !message.services().equals(List.of(EXTERNAL));
   }
 
   /** The budget: a working instance begins its turn only while few others are unavailable. */

@@ -43,6 +43,9 @@ final class Puppet {
   /** Null on a new machine. */
   @Nullable Commit applied;
 
+  /** Whether DNS has had the instance since its installation, so that it may have clients. */
+  boolean announced;
+
   boolean disabled;
 
   /** Whether a run holds Puppet's lock, and has not yet applied its whole catalog. */
@@ -215,6 +218,7 @@ final class Puppet {
                 catalog.id(),
                 fails ? "not refreshed" : "");
     boolean repairs = unproved || (!held && !host.web().responds());
+    held |= changes;
     int status =
         command(
             options + (repairs ? " -without-leader" : ""),
