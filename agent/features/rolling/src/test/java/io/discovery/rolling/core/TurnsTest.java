@@ -247,14 +247,14 @@ class TurnsTest {
     c.answered = false;
     c.ask(0);
     a.change();
-    c.restartAgent(false);
-    c.answered = true;
     a.set(PASSING);
     assertEquals(Phase.PENDING, b.phase());
     assertEquals(RestartBudget.OUTDATED, b.turn().problem());
-    assertEquals(RestartBudget.OUTDATED, c.turn().problem());
     a.report("2");
+    c.restartAgent(false);
+    c.answered = true;
     pool.pass(FIRST_PROOF);
+    assertEquals(RestartBudget.OUTDATED, c.turn().problem());
     c.ask(DAY);
     assertEquals(Phase.PENDING, c.phase());
     c.ask(1);
