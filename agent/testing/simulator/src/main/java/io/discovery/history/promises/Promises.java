@@ -54,8 +54,12 @@ public final class Promises {
 
   /** A machine's DNS has answered with the instances of these machines; a failure has none. */
   public void answer(String resolver, Set<String> machines) {
+    String observer = "the DNS of " + resolver;
     if (facts.lasts(facts.agents, resolver, Agent.RUNS, limits.dns())) {
-      compare(1, "the DNS of " + resolver, machines);
+      compare(1, observer, machines);
+    } else {
+      // An instance may return unobserved, so its next absence is another one.
+      missingSince.keySet().removeIf(key -> key.getFirst().equals(observer));
     }
   }
 
