@@ -65,6 +65,9 @@ final class TimedTurn {
   /** The instances whose checks decide about their traffic again, although the turn waits. */
   private final Set<String> undrained = new HashSet<>();
 
+  /** Whether it takes the place of a failed turn, whose outage may not have been reported yet. */
+  private boolean followsFailure;
+
   /** Null until the instances have proved healthy. */
   private @Nullable Comparison comparison;
 
@@ -83,6 +86,11 @@ final class TimedTurn {
     createdAt -= Math.max(0, age);
     long left = Math.max(0, turn.order().timeoutMillis() * MILLI - FIRST_RESULTS);
     since -= turn.phase() == Phase.CHECKING ? Math.clamp(checked, 0, left) : 0;
+  }
+
+  TimedTurn following(@Nullable LocalTurn unproved) {
+    followsFailure = unproved != null && unproved.phase() == Phase.FAILED && !unproved.isRemoval();
+    return this;
   }
 
   LocalTurn turn() {
@@ -313,7 +321,8 @@ final class TimedTurn {
         return turn.doubting(List.of()).in(Phase.FAILED, verdict.problem());
       }
       // A drain would keep an outage that began before the turn from being reported.
-      return verdict.critical() && turn.evidence().wasDown() ? turn.draining(false) : turn;
+      boolean wasDown = followsFailure || turn.evidence().wasDown();
+      return verdict.critical() && wasDown ? turn.draining(false) : turn;
     }
     if (turn.outcome() == Outcome.UNKNOWN) {
       return turn.in(Phase.PENDING);

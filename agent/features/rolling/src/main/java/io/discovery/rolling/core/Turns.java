@@ -124,7 +124,8 @@ public final class Turns {
       return "this machine has %d open turns; end them with \"discovery rolling release NODE\""
           .formatted(entries.size());
     }
-    entries.put(order.id(), new TimedTurn(LocalTurn.waiting(next, unproved), now));
+    entries.put(
+        order.id(), new TimedTurn(LocalTurn.waiting(next, unproved), now).following(unproved));
     return "";
   }
 

@@ -362,6 +362,22 @@ class RolloutRulesTest {
   }
 
   @Test
+  void anInstanceThatWasDownOrHasFailedItsTurnAndStaysSoIsNotDrained() {
+    a.set(CRITICAL);
+    b.change();
+    b.set(CRITICAL);
+    b.report("1");
+    settle();
+    for (Pool.Machine each : List.of(a, b)) {
+      each.change();
+      each.report("2");
+      pool.pass(1);
+      assertEquals(Phase.CHECKING, each.phase());
+      assertFalse(each.isDrained());
+    }
+  }
+
+  @Test
   void anInstanceThatServedBesideOthersDoesNotPassAsAStandby() {
     makePrimary();
     b.set(PASSING);

@@ -94,16 +94,6 @@ class TurnsTest {
   }
 
   @Test
-  void anInstanceThatWasDownAndStaysSoIsNotDrained() {
-    a.set(CRITICAL);
-    a.change();
-    a.report("1");
-    pool.pass(1);
-    assertEquals(Phase.CHECKING, a.phase());
-    assertFalse(a.isDrained());
-  }
-
-  @Test
   void aProofNeedsAResultFromItsEnd() {
     a.change();
     a.report("1");
