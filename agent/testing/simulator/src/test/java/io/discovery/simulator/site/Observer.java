@@ -30,7 +30,8 @@ final class Observer {
   private static final Duration VIEWS = Duration.ofSeconds(20);
   private static final long SETTLE_NANOS = Limits.DEFAULTS.dns().toNanos();
 
-  private static final long DRAIN_NANOS = 15 * Site.SECOND;
+  /** A check notices a recovery within its interval, and the grace period follows the grant. */
+  private static final long DRAIN_NANOS = 25 * Site.SECOND;
 
   private record Report(String status, String headline) {}
 

@@ -97,12 +97,12 @@ final class Puppet {
     return run != null || scripts > 0;
   }
 
-  /** Also a run that waited for its turn while its commit was replaced. */
+  /** Also a run whose commit was replaced while it waited, or whose end a new instance awaits. */
   boolean restartsWithoutCommit() {
     // The end of a drain takes a moment to reach all agents.
     return scripts > 0
         || site.world.now() - scriptEndedAt < Site.SECOND
-        || (run != null && (refreshDue || !compiled.equals(site.head)));
+        || (run != null && (refreshDue || !announced || !compiled.equals(site.head)));
   }
 
   /** Returns whether a run has begun. */
