@@ -82,6 +82,8 @@ class SiteSimulationTest {
       Stream.of(Operator.State.values()).forEach(state -> missing.add(Operator.pair(event, state)));
     }
     missing.removeAll(all.keySet());
+    // No machine is installed without a Puppet server.
+    missing.removeIf(it -> it.matches("(REINSTALLATION|NEW_MACHINE) in NO_PUPPET_SERVER"));
     System.out.println(all + "\nnever: " + missing);
     assertEquals(
         List.of(),
