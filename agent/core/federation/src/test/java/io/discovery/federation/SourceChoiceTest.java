@@ -159,6 +159,8 @@ class SourceChoiceTest {
     assertFalse(client.freshness(now).isRisk());
     pass(60);
     assertEquals(new Freshness(Source.DISK, Cause.NO_SERVER, 160_000, true), client.freshness(now));
+    client.reported(now, new SourceChoice.Report(false, false, 200_000, 3_500));
+    assertEquals(200_000, client.freshness(now).ageMillis(), "a server may send older data");
     report(client, true, false);
     assertFalse(client.usesDisk());
   }

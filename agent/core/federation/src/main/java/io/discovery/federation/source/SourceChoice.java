@@ -112,9 +112,11 @@ public final class SourceChoice {
       long age = now - storedAt;
       // A leader that was reported for a moment has not made this data any younger.
       outdated = Math.max(outdated, Math.min(age, now - startedAt));
+      // A server without a leader may have sent other names, from a catalog older than the disk.
+      long oldest = last == null ? age : Math.max(age, dataAge.ofOldestServer(now));
       return age > maxStale
           ? new Freshness(Source.NONE, cause, 0, outdated >= RISK)
-          : new Freshness(Source.DISK, cause, age / MILLI, outdated >= RISK);
+          : new Freshness(Source.DISK, cause, oldest / MILLI, outdated >= RISK);
     }
     if (last == null || hasExpired(now)) {
       return new Freshness(Source.NONE, cause, 0, last != null && outdated >= RISK);
