@@ -52,6 +52,9 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
   private static final Duration STEP = Duration.ofSeconds(1);
   private static final int STATE_MILLIS = 1_000;
 
+  /** Far longer than the time between two reports of a process that runs. */
+  private static final long PAUSE_NANOS = STEP.multipliedBy(5).toNanos();
+
   /** Short, because nothing else ends a poll at a leader that was replaced, ms. */
   private static final int CALL_MILLIS = 5_000;
 
@@ -71,6 +74,9 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
 
   /** Whether the last report had no leader. Guarded by this. */
   private boolean hadNoLeader;
+
+  /** Guarded by this. */
+  private long reportedAt = Scheduler.NEVER;
 
   /** Since when a leader that has returned is asked to confirm the replica. */
   private volatile long unconfirmedSince = Scheduler.NEVER;
@@ -138,14 +144,20 @@ public final class ReplicaSources implements AnswerSources, AutoCloseable {
     }
   }
 
-  /** Heartbeats do not tell how much the others have committed meanwhile. */
+  /**
+   * Heartbeats do not tell how much the others have committed meanwhile. After a pause of this
+   * process, they may have waited in a socket since its beginning.
+   */
   private synchronized void confirmAfterOutage(Status status) {
+    long now = scheduler.nanos();
     boolean led = status.soleVoter() || status.leader() != null;
-    if (led && hadNoLeader && unconfirmedSince == Scheduler.NEVER) {
-      unconfirmedSince = scheduler.nanos();
+    boolean paused = reportedAt != Scheduler.NEVER && now - reportedAt > PAUSE_NANOS;
+    if (led && (hadNoLeader || paused) && unconfirmedSince == Scheduler.NEVER) {
+      unconfirmedSince = now;
       var _ = catalog.caughtUp().thenRun(() -> unconfirmedSince = Scheduler.NEVER);
     }
     hadNoLeader = !led;
+    reportedAt = now;
   }
 
   private long lag(Consensus<?> log) {

@@ -114,10 +114,6 @@ final class AnswerChecker {
       // A server's log may end with a right verdict that was never committed.
       return;
     }
-    if (site.servers.stream().anyMatch(it -> Math.abs(stated - it.resumedAt) < NOTICE_NANOS)) {
-      // A known failure: a server that resumes takes the heartbeats in its sockets for new ones.
-      return;
-    }
     if (site.servers.equals(List.of(process.host)) && !site.truth.hasHistory()) {
       // A single server that was rebuilt looks like a new one.
       return;

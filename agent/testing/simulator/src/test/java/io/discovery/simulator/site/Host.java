@@ -66,7 +66,6 @@ final class Host {
   private final List<Fault> faults = new ArrayList<>();
 
   long repairedAt;
-  long resumedAt = Long.MIN_VALUE / 2;
   long clockOffsetMillis;
   int boots;
 

@@ -243,7 +243,6 @@ final class Site implements AutoCloseable {
   private void repair(Host host, Host.Fault fault) {
     world.log(() -> "REPAIR " + host.name + " " + fault);
     host.remove(fault);
-    host.resumedAt = fault == Host.Fault.PAUSED ? world.now() : host.resumedAt;
     host.repairedAt = world.now();
     if (!host.has(Host.Fault.DISK_FULL)) {
       host.disk.removeSpaceLimit();

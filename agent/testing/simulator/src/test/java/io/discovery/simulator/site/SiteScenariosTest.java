@@ -120,6 +120,17 @@ class SiteScenariosTest {
   }
 
   @Test
+  void heartbeatsFromDuringAPauseDoNotMakeAReplicaYounger() {
+    List<Host> follower =
+        site.servers.stream().filter(it -> it.agent != site.leader()).limit(1).toList();
+    site.inject(follower, Host.Fault.PAUSED, 90);
+    site.run(2);
+    site.inject(follower, Host.Fault.PARTITIONED, 120);
+    site.toggle(site.clients.getLast().web());
+    site.run(120);
+  }
+
+  @Test
   void noPollStaysAtAServerThatWasTheOnlyOneToTakeIt() {
     Host apart = site.servers.getFirst();
     List<Host> restarted = site.servers.subList(1, 3);
