@@ -253,14 +253,15 @@ final class TimedTurn {
       return next;
     }
     Order order = next.order();
+    // An attempt from before the drain may have found an instance that was still starting.
+    long asked = graceEnd() <= now ? graceEnd() : since;
     Map<String, Connections> attempts = new HashMap<>();
     if (order.isChange() && !next.forced() && !binding.isEmpty()) {
       for (String id : order.serviceIds()) {
         attempts.put(
-            id, Objects.requireNonNullElse(machine.connections(id, since), Connections.UNKNOWN));
+            id, Objects.requireNonNullElse(machine.connections(id, asked), Connections.UNKNOWN));
       }
     }
-    long asked = graceEnd() == NEVER ? since : graceEnd();
     if (now - asked < FIRST_CONNECTIONS
         && !attempts.values().stream().allMatch(Connections::isConclusive)) {
       return turn;

@@ -87,6 +87,7 @@ final class Pool {
     boolean renews = true;
     boolean measures = true;
     int checkCount = 1;
+    long listensSince;
     String redirect = "";
     Connections connections = new Connections(true, List.of("peer"), Map.of(), List.of());
 
@@ -121,7 +122,7 @@ final class Pool {
 
     @Override
     public Connections connections(String id, long from) {
-      return connections;
+      return from < listensSince ? Connections.NONE : connections;
     }
 
     @Override

@@ -175,6 +175,21 @@ class RolloutRulesTest {
   }
 
   @Test
+  void anInstanceThatStartsDuringItsDrainIsTested() {
+    a.connections = Connections.UNKNOWN;
+    a.ask(0);
+    a.drain();
+    a.listensSince = pool.now();
+    a.connections = b.connections;
+    pool.pass(Pool.GRACE);
+    a.start();
+    a.connections = REFUSED;
+    a.report("1");
+    settle();
+    assertEquals(Phase.FAILED, a.phase());
+  }
+
+  @Test
   void anUnreachableInstanceStaysSoWhileThePeersReboot() {
     commit(a, Doubt.UNREACHABLE);
     a.connections = Connections.NONE;
