@@ -111,7 +111,8 @@ record DeclaredInstance(AgentParts agent, String id, ServiceReport.Declared decl
     boolean standby =
         Standby.is(declared.service(), checks.stream().map(Measured::check))
             && findings.stream().filter(it -> it.latest() == CheckStatus.CRITICAL).count() == 1;
-    return new InstanceHealth.Traits(checks.size(), redirect, standby);
+    return new InstanceHealth.Traits(
+        checks.size(), redirect, standby, declared.service().port() != 0);
   }
 
   private static long oldest(Stream<Measured> checks, long now) {

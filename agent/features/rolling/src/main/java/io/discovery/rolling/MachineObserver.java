@@ -147,6 +147,6 @@ final class MachineObserver implements Observations {
         silent.add(peer);
       }
     });
-    return new Connections(true, reached, failed, silent);
+    return new Connections(silent.isEmpty(), reached, failed);
   }
 }

@@ -1,7 +1,6 @@
 package io.discovery.rolling.core;
 
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.rolling.core.LocalTurn.Phase;
 import io.discovery.rolling.part.Doubt;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -17,10 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class Comparison {
   private final Observations machine;
   private final long from;
-
-  /** Then only a connection ends the doubt: the machines that were refused may merely reboot. */
-  private final boolean hasFailedAsUnreachable;
-
   private final Map<Doubt, String> found = new EnumMap<>(Doubt.class);
   private final List<String> watched = new ArrayList<>();
   private boolean connecting;
@@ -35,8 +30,6 @@ final class Comparison {
   Comparison(LocalTurn turn, List<String> lost, Observations machine, long from) {
     this.machine = machine;
     this.from = from;
-    hasFailedAsUnreachable =
-        turn.phase() == Phase.FAILED && turn.evidence().doubts().contains(Doubt.UNREACHABLE);
     if (!lost.isEmpty()) {
       found.put(Doubt.REMOVED, "the Puppet catalog no longer declares " + String.join(", ", lost));
     }
@@ -67,14 +60,12 @@ final class Comparison {
           "a check of %s is now redirected to another host, %s".formatted(id, now.redirect()));
     }
     // A standby need not listen.
-    if (!before.reachedBy().isEmpty() && !now.standby()) {
+    if (!before.reachedBy().isEmpty() && now.hasPort() && !now.standby()) {
       Connections attempt = machine.connections(id, from);
       connecting |= attempt == null;
       String worse = attempt == null ? "" : attempt.worseThan(before.reachedBy());
       if (!worse.isEmpty()) {
         found.put(Doubt.UNREACHABLE, id + " is unreachable: " + worse);
-      } else if (hasFailedAsUnreachable && attempt != null && attempt.reached().isEmpty()) {
-        found.put(Doubt.UNREACHABLE, "no other machine has connected to " + id + " again");
       }
     }
   }

@@ -31,11 +31,11 @@ public record InstanceHealth(
    * @param redirect the other host to which a check was redirected; empty if none was
    * @param standby whether the instance is only critical because it is not the primary
    */
-  public record Traits(int checks, String redirect, boolean standby) {}
+  public record Traits(int checks, String redirect, boolean standby, boolean hasPort) {}
 
   /** The health according to one ordinary check. */
   public InstanceHealth(
       long measuredAt, long probedAt, CheckStatus status, CheckStatus latest, String problem) {
-    this(measuredAt, probedAt, status, latest, problem, new Traits(1, "", false));
+    this(measuredAt, probedAt, status, latest, problem, new Traits(1, "", false, true));
   }
 }

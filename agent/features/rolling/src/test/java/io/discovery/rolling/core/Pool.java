@@ -87,9 +87,10 @@ final class Pool {
     boolean renews = true;
     boolean measures = true;
     int checkCount = 1;
+    int port = 80;
     long listensSince;
     String redirect = "";
-    Connections connections = new Connections(true, List.of("peer"), Map.of(), List.of());
+    Connections connections = new Connections(true, List.of("peer"), Map.of());
 
     private final String name;
     private final Set<String> registered = new HashSet<>();
@@ -146,7 +147,8 @@ final class Pool {
               new InstanceHealth.Traits(
                   checkCount,
                   redirect,
-                  status == CheckStatus.CRITICAL && meta.containsKey(Standby.KEY)));
+                  status == CheckStatus.CRITICAL && meta.containsKey(Standby.KEY),
+                  port != 0));
     }
 
     private void register() {
@@ -156,7 +158,7 @@ final class Pool {
         int weight = turns.drains().containsKey(id) ? 0 : 1;
         String pool = service.isEmpty() ? id : service;
         services.add(
-            Samples.withMeta(meta, Service.of(id, pool, 80))
+            Samples.withMeta(meta, Service.of(id, pool, port))
                 .withWeights(new Weights(weight, weight)));
         checks.add(new Check(id, id, status, "", "", id, pool, List.of(), "tcp", 0));
         checks.add(

@@ -28,7 +28,7 @@ class RolloutRulesTest {
   private static final List<String> WEB = List.of("web");
   private static final int DAY = 86_400;
   private static final Connections REFUSED =
-      new Connections(true, List.of(), Map.of("peer", "is refused"), List.of());
+      new Connections(true, List.of(), Map.of("peer", "is refused"));
 
   private final Pool pool = new Pool();
   private final Pool.Machine a = pool.a;
@@ -163,15 +163,23 @@ class RolloutRulesTest {
   }
 
   @Test
-  void aSilentPeerIsAwaited_butNotADeadOne() {
+  void aTurnWaitsForAConnectionWhileThePeersAreGone() {
     a.change();
-    a.connections = new Connections(true, List.of(), Map.of(), List.of("peer"));
+    a.connections = Connections.NONE;
     a.report("1");
     pool.skip(FIRST_PROOF + 10);
     assertEquals(Phase.CHECKING, a.phase());
-    a.connections = new Connections(true, List.of(), Map.of("new", "is refused"), List.of());
+    a.connections = b.connections;
     pool.pass(1);
     assertEquals(Phase.DONE, a.phase());
+  }
+
+  @Test
+  void anInstanceThatNoLongerHasAPortNeedsNoConnection() {
+    a.change();
+    a.port = 0;
+    a.connections = Connections.NONE;
+    prove(a);
   }
 
   @Test
