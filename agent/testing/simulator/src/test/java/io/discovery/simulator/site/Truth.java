@@ -87,7 +87,7 @@ final class Truth {
   }
 
   long lastFault(ServiceInstance instance) {
-    return instance.works() && instance.host.isSound() && !instance.mayBeDrained()
+    return instance.works() && instance.host.isSound() && !instance.mayBeDrained() && !site.restores
         ? Objects.requireNonNull(timelines.get(instance)).lastFault
         : site.world.now();
   }
@@ -131,7 +131,7 @@ final class Truth {
       line.lastWritable = site.mayWrite(instance.host) ? now : line.lastWritable;
       // Old data is kept for so long while rebuilt servers lack the tokens of the agents.
       boolean refused = now - line.lastWritable > 45 * Site.SECOND;
-      line.lastFault = gossips && !refused && !site.restores ? lastFault(instance) : now;
+      line.lastFault = gossips && !refused ? lastFault(instance) : now;
       Verdict verdict = verdict(instance, gossips || blocked);
       if (verdict != line.verdict) {
         line.verdict = verdict;
