@@ -229,7 +229,7 @@ final class Puppet {
               // As the manual says, nothing holds the repair of a failed turn, nor that of a
               // stopped service without a leader. And only a port that was open is found closed.
               // For the checker, these machines are like new ones.
-              boolean unseen = catalog.effect() == Effect.CLOSES_PORT && !host.web().responds();
+              boolean unseen = catalog.effect() == Effect.CLOSES_PORT && !isPortTested();
               Effect before = Objects.requireNonNull(applied).effect();
               if (before == Effect.NONE
                   ? unseen || unproved || withoutSlot
@@ -245,6 +245,14 @@ final class Puppet {
             });
     held = changes && !catalog.equals(applied);
     unproved &= status != 0;
+  }
+
+  /** That needs another machine whose agent is back in the cluster. */
+  private boolean isPortTested() {
+    long booted = site.world.now() - 30 * Site.SECOND;
+    return host.web().responds()
+        && site.hosts.stream()
+            .anyMatch(it -> !it.equals(host) && it.serves() && it.repairedAt < booted);
   }
 
   private void restart() {
