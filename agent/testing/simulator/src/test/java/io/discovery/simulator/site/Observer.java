@@ -206,13 +206,18 @@ final class Observer {
   void turnBegins(Host host, boolean repairs) {
     site.count("turn");
     // An instance that was out of service at its grant has needed no slot.
-    if (repairs || site.world.now() - lastOut.getOrDefault(host, 0L) < DRAIN_NANOS) {
+    if (repairs || wasOut(host, 0)) {
       return;
     }
     List<Host> unavailable = site.hosts.stream().filter(this::isUnavailable).toList();
     if (unavailable.size() >= site.maxUnavailable) {
       throw site.fail("%s begins a turn while %s are unavailable".formatted(host, unavailable));
     }
+  }
+
+  /** Whether the instance was out of service so shortly before the grant of the present turn. */
+  boolean wasOut(Host host, long nanos) {
+    return site.world.now() - lastOut.getOrDefault(host, 0L) < nanos + DRAIN_NANOS;
   }
 
   private boolean isUnavailable(Host host) {

@@ -60,6 +60,7 @@ final class Puppet {
   private int scripts;
 
   private long scriptEndedAt;
+  private boolean scriptFailed;
 
   /** Whether the service restarts in a turn. */
   boolean restarts;
@@ -232,7 +233,7 @@ final class Puppet {
               boolean unseen = catalog.effect() == Effect.CLOSES_PORT && !isPortTested();
               Effect before = Objects.requireNonNull(applied).effect();
               if (before == Effect.NONE
-                  ? unseen || unproved || withoutSlot
+                  ? unseen || unproved || withoutSlot || followsFailedScript()
                   : unseen && before == Effect.DIES) {
                 site.promises.files(host.name, "");
               }
@@ -245,6 +246,11 @@ final class Puppet {
             });
     held = changes && !catalog.equals(applied);
     unproved &= status != 0;
+  }
+
+  /** The turn of a script stays failed until the instance has been healthy for a minute. */
+  private boolean followsFailedScript() {
+    return scriptFailed && site.observer.wasOut(host, 70 * Site.SECOND);
   }
 
   /** That needs another machine whose agent is back in the cluster. */
@@ -284,6 +290,7 @@ final class Puppet {
                 site.observer.turnBegins(host, unproved);
                 Objects.requireNonNullElse(reboot, this::restart).run();
               });
+      scriptFailed = status != 0;
       site.count(status == 0 ? "script" : "postponed");
       process.end();
     });
