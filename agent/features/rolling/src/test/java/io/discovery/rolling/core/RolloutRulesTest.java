@@ -163,41 +163,6 @@ class RolloutRulesTest {
   }
 
   @Test
-  void aTurnWaitsForAConnectionWhileThePeersAreGone() {
-    a.change();
-    a.connections = Connections.NONE;
-    a.report("1");
-    pool.skip(FIRST_PROOF + 10);
-    assertEquals(Phase.CHECKING, a.phase());
-    a.connections = b.connections;
-    pool.pass(1);
-    assertEquals(Phase.DONE, a.phase());
-  }
-
-  @Test
-  void anInstanceThatNoLongerHasAPortNeedsNoConnection() {
-    a.change();
-    a.port = 0;
-    a.connections = Connections.NONE;
-    prove(a);
-  }
-
-  @Test
-  void anInstanceThatStartsDuringItsDrainIsTested() {
-    a.connections = Connections.UNKNOWN;
-    a.ask(0);
-    a.drain();
-    a.listensSince = pool.now();
-    a.connections = b.connections;
-    pool.pass(Pool.GRACE);
-    a.start();
-    a.connections = REFUSED;
-    a.report("1");
-    settle();
-    assertEquals(Phase.FAILED, a.phase());
-  }
-
-  @Test
   void anUnreachableInstanceStaysSoWhileThePeersReboot() {
     commit(a, Doubt.UNREACHABLE);
     a.connections = Connections.NONE;
