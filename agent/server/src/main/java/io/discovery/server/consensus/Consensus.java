@@ -271,8 +271,8 @@ public final class Consensus<R> implements AutoCloseable {
   }
 
   /**
-   * Returns the time since the last message from the leader, or since this server last was the
-   * leader, ns.
+   * Returns the time since the last message from the leader, or since this server last held the
+   * lease of a leader, ns.
    */
   public long sinceLeaderContactNanos() {
     return now() - raft.leaderContactAt();

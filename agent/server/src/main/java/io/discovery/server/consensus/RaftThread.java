@@ -244,7 +244,8 @@ final class RaftThread<R> {
   private void step(Input input) {
     pendingWrites.release(input);
     observer.stepping(clock.getAsLong(), input);
-    Output output = core.step(clock.getAsLong(), input);
+    long now = clock.getAsLong();
+    Output output = core.step(now, input);
     observer.stepped(input, output);
     wakeAt = output.wakeAt();
     if (indexes.last() != core.lastIndex() || indexes.committed() != core.commitIndex()) {
@@ -263,13 +264,12 @@ final class RaftThread<R> {
     if (output.probeStorage()) {
       writer.probe();
     }
+    // A leader without a lease may have been replaced long ago, while its process was frozen.
+    if (output.status().leads() && (!status.leads() || now < output.leaseUntil())) {
+      leaderContactAt = now;
+    }
     boolean statusChanged = !output.status().equals(status);
     if (statusChanged) {
-      if (status.leads() && !output.status().leads()) {
-        // Until now the state of this server was current, so the time of the previous leader's last
-        // message does not count.
-        leaderContactAt = clock.getAsLong();
-      }
       log(status, output.status(), input);
       status = output.status();
       transport.statusChanged(status);

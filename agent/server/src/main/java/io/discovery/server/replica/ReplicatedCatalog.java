@@ -47,6 +47,9 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
    */
   private static final long CATCH_UP_PAUSE_MILLIS = 100;
 
+  /** A leader states no age this long without a lease, which it withdraws for each batch, ms. */
+  private static final long LEASE_GAP_MILLIS = 1_000;
+
   private final TopicWatches watches = new TopicWatches();
   private final Scheduler scheduler;
   private final Applier applier;
@@ -145,9 +148,12 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   @Override
   public long lastContactMillis() {
     Consensus<Command.Result> log = consensus;
-    return log == null || log.status().leads()
-        ? 0
-        : TimeUnit.NANOSECONDS.toMillis(log.sinceLeaderContactNanos());
+    if (log == null || log.holdsLease()) {
+      return 0;
+    }
+    long millis = TimeUnit.NANOSECONDS.toMillis(log.sinceLeaderContactNanos());
+    Status status = log.status();
+    return status.leads() && (status.soleVoter() || millis < LEASE_GAP_MILLIS) ? 0 : millis;
   }
 
   @Override

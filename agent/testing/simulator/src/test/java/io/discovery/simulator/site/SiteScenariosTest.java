@@ -131,6 +131,15 @@ class SiteScenariosTest {
   }
 
   @Test
+  void aLeaderThatResumesCountsItsAgeFromBeforeThePause() {
+    AgentProcess leader = Objects.requireNonNull(site.leader());
+    site.inject(List.of(leader.process.host), Host.Fault.PAUSED, 30);
+    site.inject(List.of(leader.process.host), Host.Fault.PARTITIONED, 60);
+    site.run(40);
+    assertTrue(leader.catalog().lastContactMillis() >= 39_000);
+  }
+
+  @Test
   void noPollStaysAtAServerThatWasTheOnlyOneToTakeIt() {
     Host apart = site.servers.getFirst();
     List<Host> restarted = site.servers.subList(1, 3);
