@@ -125,15 +125,20 @@ public record CatalogTurns(
         refusal(budgets, node, turn),
         !budgets.isEmpty() && budgets.stream().allMatch(RestartBudget::isAllowed),
         turn.state() == Turn.State.HELD ? proved(state, node, turn) : List.of(),
-        ordered && budgets.stream().anyMatch(it -> it.hasOthers(node))
-            ? binding(state, turn)
+        ordered
+            ? binding(state, turn, budgets.stream().anyMatch(it -> it.hasOthers(node)))
             : List.of(),
         ordered ? turn.request().run().assessment() : null);
   }
 
-  private static List<Doubt> binding(Snapshot state, Turn turn) {
+  /** The removal of the other machines repairs no fault that has failed the turn. */
+  private static List<Doubt> binding(Snapshot state, Turn turn, boolean hasOthers) {
     List<Doubt> accepted = RollingState.in(state).budgets().acceptedFor(turn, state.clusterTime());
-    return Stream.of(Doubt.values()).filter(it -> !accepted.contains(it)).toList();
+    List<Doubt> found =
+        turn.state() == Turn.State.FAILED && !turn.isLoss() ? turn.doubts() : List.of();
+    return Stream.of(Doubt.values())
+        .filter(it -> (hasOthers || found.contains(it)) && !accepted.contains(it))
+        .toList();
   }
 
   /** Whether an instance stays in the answers. Of turns at the same time, the latest one does. */

@@ -20,6 +20,7 @@ final class Comparison {
   private final List<String> watched = new ArrayList<>();
   private boolean connecting;
   private boolean measuring;
+  private boolean refused;
 
   /**
    * Compares now.
@@ -63,6 +64,7 @@ final class Comparison {
     if (!before.reachedBy().isEmpty() && now.hasPort() && !now.standby()) {
       Connections attempt = machine.connections(id, from);
       connecting |= attempt == null;
+      refused |= attempt != null && attempt.hasFailedFor(before.reachedBy());
       String worse = attempt == null ? "" : attempt.worseThan(before.reachedBy());
       if (!worse.isEmpty()) {
         found.put(Doubt.UNREACHABLE, id + " is unreachable: " + worse);
@@ -93,6 +95,11 @@ final class Comparison {
    */
   boolean isComplete(boolean late) {
     return !connecting && (late || !measuring);
+  }
+
+  /** Whether a machine that could connect before has tried in vain. */
+  boolean isRefused() {
+    return refused;
   }
 
   List<Doubt> doubts() {

@@ -26,6 +26,11 @@ public record Connections(boolean complete, List<String> reached, Map<String, St
     return !reached.isEmpty() || complete;
   }
 
+  /** Whether no machine has connected, and one of these has tried. */
+  boolean hasFailedFor(List<String> machines) {
+    return reached.isEmpty() && machines.stream().anyMatch(failed::containsKey);
+  }
+
   /**
    * How this is worse than an attempt in which these machines connected; empty if it is not. Only a
    * connection counts: the machines that would be refused may merely reboot.
@@ -39,6 +44,7 @@ public record Connections(boolean complete, List<String> reached, Map<String, St
         return node + " could connect before the change, but " + failed.get(node);
       }
     }
-    return "no other machine has confirmed that it can still connect";
+    return "no other machine has confirmed that it can still connect; if they are all down, the"
+        + " turn ends when one is back";
   }
 }

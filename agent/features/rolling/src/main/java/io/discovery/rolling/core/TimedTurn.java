@@ -62,6 +62,9 @@ final class TimedTurn {
   /** Whether the lost instances were seen to be gone, so that they can return. */
   private boolean wasRemoved;
 
+  /** Whether a comparison has found a closed port, rather than nobody to try it. */
+  private boolean wasRefused;
+
   /** The instances whose checks decide about their traffic again, although the turn waits. */
   private final Set<String> undrained = new HashSet<>();
 
@@ -352,6 +355,7 @@ final class TimedTurn {
     wasRemoved |= !absent.isEmpty();
     Comparison found = new Comparison(turn, wasRemoved ? absent : lost, machine, from);
     comparison = found;
+    wasRefused |= found.isRefused();
     boolean over = late || turn.phase() == Phase.FAILED;
     // A turn is not to blame for what happens in the day after its loss.
     List<Doubt> known = turn.evidence().doubts();
@@ -366,9 +370,12 @@ final class TimedTurn {
     if (open.isEmpty()) {
       return turn.doubting(found.doubts()).complete();
     }
-    return open.equals(known) && turn.phase() == Phase.FAILED
-        ? turn
-        : turn.doubting(open).in(Phase.FAILED, found.problem(open));
+    if (open.equals(known) && turn.phase() == Phase.FAILED) {
+      return turn;
+    }
+    // A port that nobody has tried is no finding, so the turn ends if its peers are removed.
+    boolean untried = open.equals(List.of(Doubt.UNREACHABLE)) && !wasRefused;
+    return turn.doubting(untried ? List.of() : open).in(Phase.FAILED, found.problem(open));
   }
 
   private String unfinished(Verdict verdict) {

@@ -97,6 +97,7 @@ final class Pool {
     private long measuredAt;
     private long orderedAt;
     private int orders;
+    private boolean retired;
 
     private Machine(String name) {
       this.name = name;
@@ -108,6 +109,9 @@ final class Pool {
     }
 
     private void step() {
+      if (retired) {
+        return;
+      }
       measuredAt = measures ? now() : measuredAt;
       if (renews) {
         turns.renew(id(), now());
@@ -179,6 +183,11 @@ final class Pool {
           .filter(id -> !instances.containsKey(id))
           .forEach(id -> apply(new Command.DeregisterService(name, id)));
       registered.addAll(instances.keySet());
+    }
+
+    void retire() {
+      retired = true;
+      apply(new Command.DeregisterNode(name));
     }
 
     void set(CheckStatus status) {

@@ -6,6 +6,8 @@ import io.discovery.rolling.core.LocalTurn.Phase;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a turn needs another machine to connect to its instance. */
 class PortRulesTest {
@@ -26,6 +28,19 @@ class PortRulesTest {
     a.connections = pool.b.connections;
     pool.pass(1);
     assertEquals(Phase.DONE, a.phase());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"peer, FAILED", "stranger, DONE"})
+  void onlyARefusalOutlastsTheRemovalOfThePeers(String refused, Phase expected) {
+    a.change();
+    afterProof(new Connections(true, List.of(), Map.of(refused, "is refused")));
+    a.connections = Connections.NONE;
+    pool.skip(Pool.TIMEOUT);
+    assertEquals(Phase.FAILED, a.phase());
+    List.of(pool.b, pool.c).forEach(Pool.Machine::retire);
+    pool.pass(2);
+    assertEquals(expected, a.phase());
   }
 
   @Test
