@@ -72,7 +72,7 @@ public final class ContactExchange {
     boolean stalling =
         status.length > 0
             && Wire.parse("agent status", AgentStatus::parseFrom, status).getStalling();
-    contacts.called(scheduler.nanos(), agent.server(), agent.principal(), stalling);
+    contacts.called(scheduler.nanos(), agent.server(), agent.principal(), stalling, registry());
   }
 
   synchronized void refused(PeerIdentity agent, Command command, String why) {

@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -56,10 +57,22 @@ public final class AgentContacts {
   private final SequencedMap<RefusedFailure, Series> failures = new LinkedHashMap<>();
 
   /** Records the regular call of an agent. */
-  public void called(long now, UUID agent, String name, boolean stalling) {
+  public void called(long now, UUID agent, String name, boolean stalling, Registry registry) {
+    if (!calls.containsKey(agent)) {
+      inheritFailures(now, agent, name, registry);
+    }
     add(calls, agent, name, now, 0);
     if (stalling) {
       add(series(Doubt.STALLING), agent, name, now, 0);
+    }
+  }
+
+  /** The server that has refused them may be gone, and the agent needs time to repeat them here. */
+  private void inheritFailures(long now, UUID agent, String name, Registry registry) {
+    NodeEntry node = registry.findNode(name);
+    for (Check each : node == null ? List.<Check>of() : RefusedFailure.checksOn(node)) {
+      add(series(Doubt.OUTDATED), agent, name, now, 0);
+      add(failures, new RefusedFailure(FoldedNames.fold(name), each.serviceId()), name, now, 0);
     }
   }
 

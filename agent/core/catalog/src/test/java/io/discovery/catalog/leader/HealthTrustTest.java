@@ -40,7 +40,7 @@ class HealthTrustTest {
   private final Set<String> left = new HashSet<>();
   private final Set<String> heard = new HashSet<>(ALL);
   private List<String> members = ALL;
-  private final AgentContacts contacts = new AgentContacts();
+  private AgentContacts contacts = new AgentContacts();
   private final Set<String> stalling = new HashSet<>();
 
   /** The command that each agent repeats in vain. */
@@ -60,7 +60,7 @@ class HealthTrustTest {
       List<Agent> agents =
           members.stream().map(name -> new Agent(name, "", "192.0.2.1", status(name))).toList();
       Reconciliation.Input input = new Reconciliation.Input(true, state, "d", agents, true);
-      stalling.forEach(name -> contacts.called(now, id(name), name, true));
+      stalling.forEach(name -> contacts.called(now, id(name), name, true, state.registry()));
       refused.forEach((on, it) -> contacts.refused(now, id(on), on, it, "", state.registry()));
       ContactReport report =
           new ContactReport(heard, Map.of(), Set.of()).plus(contacts.report(now, "d", 0));
@@ -409,6 +409,8 @@ class HealthTrustTest {
     refused.put("b", instance("b", "web", CheckStatus.WARNING));
     assertEquals(List.of("b", "c", "d"), listedAfter(30, "web"));
     assertEquals(List.of("a"), listedAfter(0, "db"));
+    contacts = new AgentContacts();
+    contacts.called(now, id("a"), "a", false, state.registry());
     trust = new HealthTrust(Duration.ofDays(3), "consul");
     assertEquals(List.of("b", "c", "d"), listedAfter(1, "web"));
     refused.clear();

@@ -31,7 +31,7 @@ class RefusalNotesTest {
     UUID second = new UUID(0, 2);
     for (int i = 0; i < seconds; i++) {
       now += HealthTrust.STEP_NANOS;
-      contacts.called(now, second, "b", false);
+      contacts.called(now, second, "b", false, state.registry());
       if (refused) {
         contacts.refusedAt(now, "192.0.2.1", i % 2 == 0 ? "revoked" : "other", state.registry());
         Command update = new Command.DeregisterCheck("b", Check.SERF_HEALTH);
