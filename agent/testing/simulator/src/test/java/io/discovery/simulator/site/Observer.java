@@ -48,7 +48,7 @@ final class Observer {
   private final Map<Host, Long> lastSound = new HashMap<>();
   private final Map<Host, Long> lastOut = new HashMap<>();
 
-  /** The machines that were shut down, and that no server has seen since. */
+  /** The machines that were shut down, and that no leader has seen since. */
   private final Set<Host> unseen = new HashSet<>();
 
   private long lastLeft;
@@ -106,13 +106,11 @@ final class Observer {
     }
   }
 
-  /** A machine that boots and fails while no other server runs seems to have stayed off. */
+  /** A machine that boots and fails while there is no leader seems to have stayed off. */
   private void excuseUnseen(Host host, boolean failed) {
     if (host.reboots) {
       unseen.add(host);
-    } else if (host.serves()
-        && (site.leader() != null
-            || site.servers.stream().anyMatch(it -> !it.equals(host) && it.serves()))) {
+    } else if (host.serves() && site.leader() != null) {
       unseen.remove(host);
     } else if (failed && unseen.contains(host)) {
       promises.unjudgedAlarm();
@@ -168,7 +166,8 @@ final class Observer {
         promises.unjudgedAlarm();
       }
     }
-    mayReturn &= !message.services().contains("web");
+    // The incident of a machine also lists web, but says nothing about that of the service.
+    mayReturn &= !message.subject().contains("] web");
     if (incidents.isEmpty() && !mayReturn) {
       promises.recovery();
     }
