@@ -5,7 +5,7 @@
 
   <groupId>io.discovery</groupId>
   <artifactId>discovery</artifactId>
-  <version>0.6.0-SNAPSHOT</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>discovery</name>
   <description>Service discovery for machines managed by Puppet or OpenVox</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.discovery</groupId>
     <artifactId>discovery-agent-parent</artifactId>
-    <version>0.6.0-SNAPSHOT</version>
+    <version>0.7.0-SNAPSHOT</version>
   </parent>
   <artifactId>discovery-local</artifactId>
   <name>discovery: the local state on its event loop, and the runners of checks</name>

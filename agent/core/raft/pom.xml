@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.discovery</groupId>
     <artifactId>discovery-agent-parent</artifactId>
-    <version>0.6.0-SNAPSHOT</version>
+    <version>0.7.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>discovery-raft</artifactId>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.discovery</groupId>
     <artifactId>discovery-features</artifactId>
-    <version>0.6.0-SNAPSHOT</version>
+    <version>0.7.0-SNAPSHOT</version>
   </parent>
   <artifactId>discovery-rolling</artifactId>
   <name>discovery: rolling restarts</name>

@@ -3,7 +3,7 @@ package io.discovery.agent;
 /** The product's version. */
 public final class Version {
   /** The version that all interfaces report; {@code packaging/version} sets it. */
-  public static final String CURRENT = "0.6.0";
+  public static final String CURRENT = "0.7.0";
 
   /**
    * The version in the HTTP API. It begins with the version of Consul whose API this one resembles,
