@@ -27,6 +27,7 @@ module PuppetX
         @catalog = Catalog.new(transaction)
         @instances = Instances.new(@catalog)
         @known = @instances.read(file.state.instances).each { |instance| file.import_markers(instance) }
+        file.import_execs(@catalog.declared)
         @catalog.declared.each { |resource| Firewall.defer_purge(resource.puppet) }
         @turns = {}
         @warned = []

@@ -69,7 +69,12 @@ module PuppetX
         end
 
         def digest
-          @digest ||= Digest::SHA256.hexdigest([*parameters.sort.flatten, *fragments.map(&:digest).sort].join("\0"))[0, 16]
+          @digest ||= digest_of(parameters)
+        end
+
+        # The {#digest} of an exec as version 0.6.0 has stored it.
+        def digest_without_command
+          digest_of(parameters.reject { |name, _| name == :command })
         end
 
         # Checksums of the words in its values, and of the declared paths that they lead through; none if it is to be absent
@@ -183,7 +188,7 @@ module PuppetX
 
         # Whether its refresh restarts or reloads a program. For an exec, only its command tells.
         def restarts?
-          type != :exec || Regexp.union(RELOAD, 'restart').match?(parameters.values_at(:refresh, :command, :name).join(' '))
+          type != :exec || Regexp.union(RELOAD, 'restart').match?(parameters.values_at(:refresh, :command).join(' '))
         end
 
         def firewall?
@@ -301,7 +306,18 @@ module PuppetX
 
         def parameters
           @parameters ||= puppet.original_parameters.reject { |name, _| puppet.class.metaparam?(name) }
-                                .transform_values { |value| text(value) }
+                                .merge(namevar).transform_values { |value| text(value) }
+        end
+
+        # Puppet removes a single namevar from `original_parameters`, and leaves the parts of a composite one. Usually {#key}
+        # has its value. It has the title instead for an exec, and for a type that overrides `name`, as the Resource API does.
+        def namevar
+          name = puppet.name_var
+          name && (type == :exec || puppet[name] != puppet.name) ? { name => puppet[name] } : {}
+        end
+
+        def digest_of(values)
+          Digest::SHA256.hexdigest([*values.sort.flatten, *fragments.map(&:digest).sort].join("\0"))[0, 16]
         end
 
         # With `/.` at the end, so that each counts among its own directories.

@@ -58,6 +58,17 @@ module PuppetX
           end
         end
 
+        # Takes over the execs that version 0.6.0 has applied. Its digests lack the command, so each exec would count as
+        # changed, and one that runs every time would drain all machines. The stored words tell whether the command is the same.
+        def import_execs(resources)
+          same = resources.select do |resource|
+            digest, words = state.applied[resource.key] if resource.type == :exec
+            digest && digest == resource.digest_without_command && words.unpack1('m').unpack('N*') == resource.words
+          end
+          # A copy, because `write` compares the table with what was read.
+          state.applied = state.applied.merge(same.to_h { |exec| [exec.key, [exec.digest, state.applied.dig(exec.key, 1)]] })
+        end
+
         # Stores what a run that is killed must not lose. Of the held resources, that is only whether there are any.
         def save
           urgent = JSON.generate(state.to_stored.merge('held' => state.held.empty?))

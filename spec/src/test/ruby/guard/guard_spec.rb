@@ -210,12 +210,12 @@ RSpec.describe 'the guard of rolling changes' do
     end
   end
 
-  %w[0.4.0 0.5.0].each do |version|
+  %w[0.4.0 0.5.0 0.6.0].each do |version|
     context "with the state of version #{version}" do
       before do
         run(1, no_turn, instance)
-        released = File.expand_path("../../../../../acceptance/src/test/resources/released/guard-#{version}.json", __dir__)
-        machine.write('state/discovery_guard.json', File.read(released).gsub('/srv/machine', machine.home))
+        restore_state(version, 'json')
+        restore_state(version, 'resources') if version == '0.6.0'
         machine.write('etc/app', 2)
       end
 

@@ -40,7 +40,7 @@ RSpec.shared_context 'with a guarded machine' do
 
   # Applies the program `app` with this configuration, and returns the journal of the run.
   def run(version, grants, *classes, service: '', **options)
-    machine.apply(Machine.compile(<<~PUPPET), grants, **options)
+    machine.apply(compile(<<~PUPPET), grants, **options)
       class app {
         file { '#{machine.path('etc/app')}': content => '#{version}', notify => Service['app'], tag => 'configuration' }
         service { 'app': ensure => running, provider => recorded, #{service} }
@@ -52,6 +52,15 @@ RSpec.shared_context 'with a guarded machine' do
       include app, discovery::config
       #{classes.join("\n")}
     PUPPET
+  end
+
+  # As with the default of Puppet 8, a Deferred value is computed only when the run reaches its resource.
+  def compile(code)
+    Machine.compile(code).tap do |catalog|
+      next unless code.include?('Deferred(')
+
+      Puppet::Pops::Evaluator::DeferredResolver.resolve_and_replace(nil, catalog, catalog.environment_instance, false)
+    end
   end
 
   # What discovery::service declares.
@@ -68,6 +77,12 @@ RSpec.shared_context 'with a guarded machine' do
       class #{declared_in} { discovery::#{id} { '#{id}': } }
       include #{declared_in}
     PUPPET
+  end
+
+  # Replaces a file of the guard's state by the one that a released version has written.
+  def restore_state(version, extension)
+    released = File.expand_path("../../../../../acceptance/src/test/resources/released/guard-#{version}.#{extension}", __dir__)
+    machine.write("state/discovery_guard.#{extension}", File.read(released).gsub('/srv/machine', machine.home))
   end
 
   # The configuration on the disk, and the one that the program has read.
