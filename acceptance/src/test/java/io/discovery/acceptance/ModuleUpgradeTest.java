@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -36,14 +35,8 @@ class ModuleUpgradeTest {
         "db is in DNS", () -> agent.dig().brief("db.service.consul", "SRV").size() == 1);
   }
 
-  /** The newest two, and in the shard {@code upgrades} all of them. */
-  static List<Release> releases() {
-    List<Release> all = Release.all();
-    return Boolean.getBoolean("upgrade.all") ? all : all.subList(all.size() - 2, all.size());
-  }
-
   @ParameterizedTest
-  @MethodSource("releases")
+  @MethodSource("io.discovery.acceptance.Release#toUpgrade")
   void aPuppetServerNeedsNoRestart(Release release) throws IOException {
     String commit = release.commit();
     Path home = Distribution.directory("module-upgrade-" + commit);

@@ -21,16 +21,10 @@ class RollingUpgradeTest {
 
   private final Distribution installed = new Distribution(Distribution.directory("upgrade"));
 
-  /** Each release must be built first, so only the shard {@code upgrades} takes all of them. */
-  static List<String> versions() {
-    List<String> all = Release.all().stream().map(Release::version).toList();
-    return Boolean.getBoolean("upgrade.all") ? all : List.of(all.getFirst(), all.getLast());
-  }
-
   @ParameterizedTest
-  @MethodSource("versions")
-  void noWriteIsLostAndOlderClientsKeepWorking(String version) throws IOException {
-    Distribution older = Distribution.released(version);
+  @MethodSource("io.discovery.acceptance.Release#toUpgrade")
+  void noWriteIsLostAndOlderClientsKeepWorking(Release release) throws IOException {
+    Distribution older = Distribution.released(release.version());
     install(older);
     try (Servers servers =
         new Servers("upgrade", SERVERS, SERVERS)
