@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Templated policies and the read-only policy in a cluster that is upgraded from 0.2.0. */
 @Tag("released-builds")
+@Tag("release")
 class AclUpgradeTest {
   private static final String ADMIN = "11111111-1111-4111-8111-111111111111";
   private static final String TOKEN = "/v1/acl/token?token=" + ADMIN;

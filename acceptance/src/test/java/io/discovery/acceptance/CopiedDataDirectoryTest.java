@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two running agents have one node id, because a data directory was copied. */
+@Tag("release")
 class CopiedDataDirectoryTest {
   private static final String DUPLICATE = "duplicate node id";
 

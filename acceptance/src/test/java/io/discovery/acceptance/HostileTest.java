@@ -15,9 +15,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Random;
 import java.util.function.ToIntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Thousands of invalid or idle connections. */
+@Tag("release")
 class HostileTest {
   private static final int CONNECTIONS = 3_000;
 

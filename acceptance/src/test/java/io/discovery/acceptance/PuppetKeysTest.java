@@ -208,6 +208,7 @@ class PuppetKeysTest {
   /** Puppet may get the module before the agents are upgraded, so the agent is a released one. */
   @Test
   @Tag("released-builds")
+  @Tag("release")
   void keysOfGitStay_alsoIfTheTokenMayNotSeeTheirSource() throws IOException {
     Path home = Distribution.directory("puppet-keys-git");
     String configuration = ACL + "," + gitSource(home);

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Servers that the leader has removed because of a change of their configuration. */
+@Tag("release")
 class ReturningServerTest {
   /** The members forget a server, as here, when another machine takes its name. */
   @Test

@@ -14,9 +14,11 @@ import java.time.Duration;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A firewall rule drops gossip on two servers and two client agents. */
+@Tag("release")
 class BlockedGossipTest extends Scenario {
   /** The rule of nftables against a port. */
   static final String DROP =

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * Runs real servers under real faults and checks the histories of their clients for consistency.
  * {@code -Dfaults.minutes=N} runs for that long, with random faults, two at a time.
  */
+@Tag("release")
 class FaultsTest {
   private static final Duration LONG = Duration.ofMinutes(Long.getLong("faults.minutes", 10));
 

@@ -22,12 +22,14 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Paris and Rome, each with three servers of the same names and private addresses, and a client
  * agent in Rome. Only Paris can open connections.
  */
+@Tag("release")
 class TwoDatacentersTest extends Scenario {
   private static final int PARIS = 0;
   private static final int ROME = 1;

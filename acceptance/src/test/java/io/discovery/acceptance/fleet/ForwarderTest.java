@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code discovery::forwarder} with Debian's resolvers, and the agent's self-test. */
 @Tag("container")
+@Tag("release")
 class ForwarderTest {
   private static final String WEB = "web.service.discovery";
   private static final String CHECK = "discovery-resolver";
@@ -87,7 +88,6 @@ class ForwarderTest {
   }
 
   @ParameterizedTest
-  @Tag("release")
   @CsvSource({
     "DNSMASQ, false", "UNBOUND, false", "BIND, false", "RESOLVED, false",
     "DNSMASQ, true", "UNBOUND, true", "BIND, true", "RESOLVED, true"

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * One commit of each kind that would cut a machine off from Puppet; see {@link WrongParameterTest}.
  */
 @Tag("container")
+@Tag("release")
 class LockOutTest {
   /** Kills Puppet as soon as its change has taken effect. */
   private static final String KILLED_RUN =
@@ -56,7 +57,6 @@ class LockOutTest {
   }
 
   @Test
-  @Tag("release")
   void killedRunsLaterAttemptsAndTheSwitch() {
     try (LockOutSite site = new LockOutSite("attempts", 1)) {
       Node node = site.client;

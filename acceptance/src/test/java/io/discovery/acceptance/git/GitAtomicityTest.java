@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Each commit changes a thousand files, and the leader is killed while it writes them. {@code
  * -Dgit.kills=50} kills it more often.
  */
+@Tag("release")
 class GitAtomicityTest {
   private static final int FILES = 1000;
   private static final int KILLS = Integer.getInteger("git.kills", 2);
