@@ -1,12 +1,12 @@
 package io.discovery.acceptance;
 
 import static io.discovery.acceptance.ReleasedData.read;
+import static io.discovery.acceptance.ReleasedData.replace;
 import static io.discovery.acceptance.ReleasedData.unpack;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.freeports.Ports;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -84,9 +84,5 @@ class ReleasedChangesTest {
 
   private static void answers(Agent agent, String name, String type, String record) {
     Eventually.await(name, () -> agent.dig().brief(name, type), List.of(record)::equals);
-  }
-
-  private static void replace(Path file, String text, String replacement) throws IOException {
-    Files.writeString(file, Files.readString(file).replace(text, replacement));
   }
 }

@@ -1,5 +1,7 @@
 package io.discovery.acceptance;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The data directories that released versions have written. */
@@ -16,6 +18,11 @@ final class ReleasedData {
 
   static Path resource(String name) {
     return Path.of("src/test/resources/released", name).toAbsolutePath();
+  }
+
+  /** Adapts an unpacked file to the test. */
+  static void replace(Path file, String text, String replacement) throws IOException {
+    Files.writeString(file, Files.readString(file).replace(text, replacement));
   }
 
   /** Waits for the answer of an agent that has just started. */
