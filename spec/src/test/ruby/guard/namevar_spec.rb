@@ -10,6 +10,7 @@ RSpec.describe 'the guard, when a commit changes only a namevar' do
 
   # Applies a guarded exec that runs every time.
   def tune(command, grants)
+    skip 'Puppet 7 computes a Deferred command before the run' if command.start_with?('Deferred') && Puppet.version.to_i < 8
     run(1, grants, guarded, "class extra { exec { 'tune': command => #{command} } } include extra")
   end
 
