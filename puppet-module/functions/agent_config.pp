@@ -32,12 +32,12 @@ function discovery::agent_config(Hash[String[1], Any] $given) >> Hash[String[1],
 
   $ignored = $config.filter |$key, $value| { $key =~ Discovery::Ignored_key and $value !~ Discovery::Nothing }
   unless $ignored.empty {
-    warning("discovery: the configuration has ${ignored.keys.join(', ')}, which the agent ignores")
+    discovery::warn("discovery: the configuration has ${ignored.keys.join(', ')}, which the agent ignores")
   }
 
   # Only a warning, because earlier versions accepted any value.
   if $config['http_config'] !~ Variant[Discovery::Http_config, Discovery::Nothing] {
-    warning('discovery: http_config does not match Discovery::Http_config, so the agent may ignore part of it: check its keys and values')
+    discovery::warn('discovery: http_config does not match Discovery::Http_config, so the agent may ignore part of it: check its keys')
   }
 
   Hash($config.map |$key, $value| {

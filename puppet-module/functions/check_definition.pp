@@ -82,7 +82,7 @@ function discovery::check_definition(
   }
 
   if 'token' in $check {
-    warning("discovery: ${what} has a token, which Puppet leaves out because a definition in a file needs no token")
+    discovery::warn("discovery: ${what} has a token, which Puppet leaves out because a definition in a file needs no token")
   }
 
   $left_out = ['shell', 'token']

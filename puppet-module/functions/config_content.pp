@@ -37,7 +37,8 @@ function discovery::config_content(
   $git_secrets = $config.get('git_sync', []).map |$source| { [$source['password'], $source['webhook_secret']] }
   # Released versions accept these, so they do not fail the catalog.
   if [$watch_tokens, $git_secrets, $config.get('notify.smtp.password') |$_error| { undef }] !~ Discovery::Nothing and $mode =~ /[4-7]\z/ {
-    warning("discovery: 'watches', 'git_sync' or 'notify' has a secret, and with config_mode ${mode} all users can read it: use 0640")
+    $secret = "'watches', 'git_sync' or 'notify' has a secret"
+    discovery::warn("discovery: ${secret}, and with config_mode ${mode} all users can read it: use 0640")
   }
   $hidden = $sensitive or [$acl_tokens, $watch_tokens, $git_secrets, $transfer_keys, $mirror_token, $config['notify']] !~ Discovery::Nothing
   $hidden ? {

@@ -22,7 +22,7 @@ function discovery::protects_key(Boolean $wanted, Boolean $has_unit, Array[Strin
     fail("discovery: protect_tls_key needs the systemd unit of the package: ${remedy}")
   }
   if $wanted and ! ('protected_key' in $features) {
-    warning('discovery: protect_tls_key has no effect with the installed package, so checks can read the key: upgrade the package')
+    discovery::warn('discovery: protect_tls_key has no effect with the installed package, so checks can read the key: upgrade the package')
   }
   $wanted and 'protected_key' in $features
 }

@@ -1,8 +1,11 @@
-# @summary Declares a health check of this node or of one of its services, in one definition file.
+# @summary Declares a health check of this node or of one of its services.
 #
 # Exactly one of `args`, `script`, `http`, `tcp`, `ttl`, `puppet`, `resolver`, `grpc`, `h2ping`, `udp`, `os_service`,
-# `docker_container_id` and `alias_service` selects the type of the check. A check may be declared before
-# its service: the agent adds it when the service is registered.
+# `docker_container_id` and `alias_service` selects the type of the check.
+#
+# The check of a `discovery::service` is written into the file of that service, so that both take effect together. Any
+# other check has its own file. If its service comes from `conf.d` or a program, it runs while that service is
+# registered.
 #
 # @example A TCP port that must accept connections
 #   discovery::check { 'puppetmaster_tcp':
@@ -55,8 +58,8 @@
 # @param id
 #   The id of the check, unique on its node.
 # @param service_id
-#   The id of the service that the check applies to; without it, the check applies to the whole
-#   node.
+#   The id of the service that the check applies to, which may differ from its name. Without it, the check applies to
+#   the whole node. Required with `puppet`.
 # @param notes
 #   Notes for operators.
 # @param status
@@ -139,7 +142,8 @@
 # @param retry_interval
 #   The interval between runs while a change of status is not yet confirmed by enough consecutive results.
 # @param deregister_critical_service_after
-#   How long the check may be critical before its service is deregistered.
+#   How long the check may be critical before its service is deregistered. A `discovery::service` returns when the
+#   check recovers.
 # @param output_max_size
 #   How many bytes of the output are kept.
 # @param low_flap_threshold
@@ -202,11 +206,18 @@ define discovery::check (
     $parameters = discovery::parameters(Discovery::Check_definition) + { 'name' => $name }
     $of_service = { 'service_id' => $service_id }.discovery::without_undef
     $check = discovery::check_definition($parameters, "Discovery::Check['${title}']") + $of_service
+    if $puppet and ! $service_id {
+      $harm = "so an outage of the Puppet server would take this machine's services out of DNS"
+      $remedy = "declare discovery::service { 'puppet-agent': }, and set service_id => 'puppet-agent'"
+      fail("discovery: Discovery::Check['${title}'] has puppet and no service_id, ${harm}: ${remedy}")
+    }
     $content = discovery::content({ 'check' => $check })
   } else {
+    $check = undef
     $content = undef
   }
 
+  discovery::declare('check', $id, $check, $service_id)
   discovery::definition { "check ${title}":
     kind    => 'check',
     id      => $id,

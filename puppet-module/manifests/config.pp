@@ -32,6 +32,7 @@ class discovery::config {
       ;
   }
 
+  discovery_definitions { "${dir}/puppet.d": }
   discovery_template_successors { "${dir}/puppet.d": }
   discovery_guard { "${dir}/puppet.d":
     command => $discovery::command,

@@ -63,7 +63,7 @@ define discovery::external_service (
   if $ensure == 'absent' {
     $content = undef
   } elsif ! $discovery::may_be_server and $run_on.empty {
-    warning("discovery: ${what} has no effect on a client agent: declare it on the servers")
+    discovery::warn("discovery: ${what} has no effect on a client agent: declare it on the servers")
     $content = undef
   } else {
     if $confirm and $run_on.length == 1 {

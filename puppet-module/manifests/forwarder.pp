@@ -92,7 +92,7 @@ class discovery::forwarder (
     $old_bind = $bind and versioncmp($bind, '9.14') < 0
     if $old_bind and $fact['bind_validates'] != false {
       $remedy = 'install BIND 9.16 (the package bind9.16), or set dnssec-validation to no'
-      warning("discovery: BIND ${bind} cannot exempt the agent's domains from DNSSEC validation, so they do not resolve: ${remedy}")
+      discovery::warn("discovery: BIND ${bind} cannot exempt the agent's domains from DNSSEC validation, so they do not resolve: ${remedy}")
     }
 
     $files = discovery::forwarding_files($kind, ($forwarded + $reverse_zones).unique, $host, $port, $fact['unbound'], ! $old_bind)
@@ -123,7 +123,7 @@ class discovery::forwarder (
       }
     }
   } elsif $present {
-    warning('discovery: discovery::forwarder finds no resolver: install dnsmasq, unbound, BIND or systemd-resolved')
+    discovery::warn('discovery: discovery::forwarder finds no resolver: install dnsmasq, unbound, BIND or systemd-resolved')
   }
 
   unless $tests {

@@ -78,7 +78,7 @@ define discovery::git_sync (
   if $ensure == 'absent' {
     $content = undef
   } elsif ! $discovery::may_be_server {
-    warning("${what} has no effect on a client agent: declare it on the servers, or in discovery::git_syncs in Hiera")
+    discovery::warn("${what} has no effect on a client agent: declare it on the servers, or in discovery::git_syncs in Hiera")
     $content = undef
   } else {
     if $source =~ Undef {

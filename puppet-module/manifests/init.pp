@@ -3,8 +3,8 @@
 # `config_dir` contains
 #
 # * `agent.json`, the agent's configuration;
-# * `puppet.d`, with one file for each service, check, watch, policy or other definition. Puppet
-#   removes files that the catalog does not declare;
+# * `puppet.d`, with one file for each service with its checks, and for each watch, policy or other definition.
+#   Puppet removes files that the catalog does not declare;
 # * `conf.d`, for definitions written by hand or by other programs. Puppet creates the directory and never
 #   removes a file from it.
 #
@@ -383,6 +383,10 @@ class discovery (
   $definition_validation = discovery::validation($validate, $command, 'service')
 
   if $ensure == 'present' {
+    if ! $may_be_server and $config.get('retry_join', []).empty and $config.get('start_join', []).empty {
+      $remedy = "set retry_join of the class discovery to the servers' names, or discovery::retry_join in Hiera"
+      discovery::warn("discovery: this client agent is given no server, so it registers and answers nothing until it is joined: ${remedy}")
+    }
     contain discovery::install
     contain discovery::config
     contain discovery::daemon

@@ -77,7 +77,7 @@ define discovery::policy (
   if $ensure == 'absent' {
     $content = undef
   } elsif ! $discovery::may_be_server {
-    warning("${what} has no effect on a client agent: declare it on the servers, or in discovery::policies in Hiera")
+    discovery::warn("${what} has no effect on a client agent: declare it on the servers, or in discovery::policies in Hiera")
     $content = undef
   } else {
     $session = $sessions ? {

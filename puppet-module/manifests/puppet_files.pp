@@ -14,7 +14,7 @@ class discovery::puppet_files {
     $unusable = $dirs.filter |$dir| { $dir !~ /\A\/[\w\/.,:@+=-]*\z/ }
     unless $unusable.empty {
       $remedy = "use only letters, digits and _.,:@+=- in the path, or set ${name} in drop-ins of the units"
-      warning("discovery: Puppet's directory ${unusable[0]} cannot be passed to discovery's systemd units: ${remedy}")
+      discovery::warn("discovery: Puppet's directory ${unusable[0]} cannot be passed to discovery's systemd units: ${remedy}")
     }
     $unusable.empty and ! $dirs.empty
   }

@@ -64,7 +64,7 @@ class discovery::puppet_srv (
 
   if $present {
     discovery::puppet_dependency($fact - 'settings', $discovery::config).then |$dependency| {
-      warning("discovery: the SRV records of discovery::puppet_srv have no fallback. ${dependency}")
+      discovery::warn("discovery: the SRV records of discovery::puppet_srv have no fallback. ${dependency}")
     }
   }
 

@@ -75,7 +75,7 @@ define discovery::query (
   if $ensure == 'absent' {
     $content = undef
   } elsif ! $discovery::may_be_server {
-    warning("${what} has no effect on a client agent: declare it on the servers")
+    discovery::warn("${what} has no effect on a client agent: declare it on the servers")
     $content = undef
   } else {
     if ! $template and ($regexp or $remove_empty_tags or $query_name.empty or $service =~ /\$\{/) {
@@ -99,8 +99,8 @@ define discovery::query (
       'tags'             => $tags,
       'only_passing'     => $only_passing,
       'ignore_check_ids' => $ignore_check_ids,
-      'node_meta'        => Hash($node_meta.map |$key, $value| { [$key, String($value)] }),
-      'service_meta'     => Hash($service_meta.map |$key, $value| { [$key, String($value)] }),
+      'node_meta'        => Hash($node_meta.map |$key, $value| { [$key, "${value}"] }), # lint:ignore:only_variable_string
+      'service_meta'     => Hash($service_meta.map |$key, $value| { [$key, "${value}"] }), # lint:ignore:only_variable_string
       'near'             => $near,
       'failover'         => $given['failover'],
     }.filter |$_key, $value| { $value and $value !~ Discovery::Nothing }

@@ -47,7 +47,7 @@ define discovery::remote_datacenter (
   if $ensure == 'absent' {
     $content = undef
   } elsif ! $discovery::may_be_server {
-    warning("${what} has no effect on a client agent: declare it on the servers, or in discovery::datacenters in Hiera")
+    discovery::warn("${what} has no effect on a client agent: declare it on the servers, or in discovery::datacenters in Hiera")
     $content = undef
   } else {
     if $servers =~ Discovery::Nothing {

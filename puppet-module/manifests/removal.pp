@@ -31,7 +31,7 @@ class discovery::removal {
     [Exec[$check]]
   } else {
     if $dependency {
-      warning("discovery: after ensure => absent, this node may get no further catalog. ${dependency}")
+      discovery::warn("discovery: after ensure => absent, this node may get no further catalog. ${dependency}")
     }
     []
   }

@@ -1,4 +1,5 @@
-# @summary Declares a service of this node, in one definition file, which the agent applies without a reload.
+# @summary Declares a service of this node, in one definition file with all its checks, which the agent applies
+#   without a reload.
 #
 # @example A service with a tag
 #   discovery::service { 'puppetmaster':
@@ -120,20 +121,23 @@ define discovery::service (
       default   => discovery::content({ 'service' => $service }),
     }
   } else {
+    $service = undef
     $content = undef
   }
 
+  $instance = $given.get('id', $id)
+  discovery::declare('service', $instance, $service)
   discovery::definition { "service ${title}":
     kind    => 'service',
-    id      => $given.get('id', $id),
+    id      => $instance,
     content => $content,
   }
 
   if $ensure == 'present' and $discovery::ensure == 'present' and ($manages != [] or $rolling['whole_run']) {
-    $instance = $given.get('id', $id)
     $agent = $rolling['http_addr'].lest || { discovery::agent_address($discovery::config) }
     unless $agent {
-      warning("discovery: Discovery::Service['${title}'] cannot determine the agent's address: set http_addr in the parameter 'rolling'")
+      $remedy = "set http_addr in the parameter 'rolling'"
+      discovery::warn("discovery: Discovery::Service['${title}'] cannot determine the agent's address: ${remedy}")
     }
     $for_command = $rolling - ['whole_run', 'validate', 'restart_first', 'primary_only'] + { 'http_addr' => $agent }
     $options = $for_command.filter |$_key, $value| { $value }.map |$key, $value| {

@@ -141,7 +141,7 @@ define discovery::watch (
     if $token =~ Discovery::Nothing {
       $secret = undef
     } elsif $discovery::config_mode =~ /[4-7]\z/ {
-      warning("${what} has a token, which Puppet leaves out of the file because all users could read it: set config_mode to 0640")
+      discovery::warn("${what} has a token, which Puppet leaves out of the file because all users could read it: set config_mode to 0640")
       $secret = undef
     } else {
       $secret = Sensitive($token.unwrap)

@@ -22,10 +22,10 @@ describe 'discovery::check' do
         tls_skip_verify: true, header: { 'Host' => ['www.example.lan'], 'Accept' => ['a/b', 'c/d'] } }
     ],
     'a TTL without an interval' => [{ ttl: '90', notes: '' }, { ttl: '90s', notes: '' }],
-    "a check of Puppet's runs" => [{ puppet: {}, interval: '1m' }, { puppet: {}, interval: '1m' }],
+    "a check of Puppet's runs" => [{ puppet: {}, interval: '1m', service_id: 'runs' }, { puppet: {}, interval: '1m', service_id: 'runs' }],
     "the options of a check of Puppet's runs" => [
-      { puppet: { max_age: 7200, state_dir: '/srv/state' }, interval: '1m' },
-      { puppet: { max_age: '7200s', state_dir: '/srv/state' }, interval: '1m' }
+      { puppet: { max_age: 7200, state_dir: '/srv/state' }, interval: '1m', service_id: 'runs' },
+      { puppet: { max_age: '7200s', state_dir: '/srv/state' }, interval: '1m', service_id: 'runs' }
     ],
     'thresholds as numbers' => [
       { ttl: 90, success_before_passing: '3', failures_before_critical: 2 },
@@ -86,6 +86,7 @@ describe 'discovery::check' do
       { id: 'serfHealth', ttl: 10 } => "has the id serfHealth, which is reserved for the cluster's own check: choose another id",
       { puppet: { age: 1 }, interval: 1 } => "parameter 'puppet' unrecognized key 'age'",
       { puppet: {} } => 'has puppet and no interval',
+      { puppet: {}, interval: 1 } => 'has puppet and no service_id',
       { puppet: {}, ttl: 10 } => 'has ttl and puppet: declare one check',
       { tcp: 'localhost', interval: 1 } => "parameter 'tcp' expects",
       { http: 'localhost', interval: 1 } => "parameter 'http' expects",

@@ -79,7 +79,7 @@ describe 'discovery::service' do
     context 'with a service of the same id' do
       let(:post_condition) { "discovery::service { 'b': id => 'x' }" }
 
-      it { is_expected.to compile.and_raise_error(containing("Duplicate declaration: File[#{file}]")) }
+      it { is_expected.to compile.and_raise_error(containing("Service['x'] and Discovery::Service['b'] both use the service id 'x'")) }
     end
   end
 

@@ -88,9 +88,9 @@ module Catalogs
       resources(type).map(&:title)
     end
 
-    # Returns the warnings of the compilation.
+    # Returns the warnings of the compilation. Most examples have no need for a server, so that warning is left out.
     def warnings
-      catalogue.warnings
+      catalogue.warnings.grep_v(/is given no server/)
     end
   end
 

@@ -19,3 +19,7 @@ if versioncmp($facts['version'], '0.4.0') >= 0 {
 if versioncmp($facts['version'], '0.5.0') >= 0 {
   class { 'discovery::forwarder': resolver => 'dnsmasq' }
 }
+
+if versioncmp($facts['version'], '0.6.0') >= 0 {
+  discovery::check { 'db_ready': ttl => '1m', service_id => 'db' }
+}

@@ -30,7 +30,7 @@ Puppet::Functions.create_function(:'discovery::known_keys') do
       name = names.include?(key) ? key : known_name(key, names)
       if name != key
         refuse_duplicate(key, name) if given.key?(name) || corrected.key?(name)
-        call_function('warning', "discovery: the configuration has the unknown key '#{key}', which Puppet writes " \
+        call_function('discovery::warn', "discovery: the configuration has the unknown key '#{key}', which Puppet writes " \
                                  "as '#{name}': correct it in the Puppet code")
       end
       corrected[name] = value

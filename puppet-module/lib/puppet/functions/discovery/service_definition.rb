@@ -23,7 +23,8 @@ Puppet::Functions.create_function(:'discovery::service_definition') do
     service = call_function('discovery::without_undef', given)
     refuse_mesh(service, what)
     if service.key?('token')
-      call_function('warning', "discovery: #{what} has a token, which Puppet leaves out because a definition in a file needs no token")
+      call_function('discovery::warn',
+                    "discovery: #{what} has a token, which Puppet leaves out because a definition in a file needs no token")
     end
     checks(service, what).merge(service.to_h { |key, value| [key, written(key, value)] }.compact)
   end

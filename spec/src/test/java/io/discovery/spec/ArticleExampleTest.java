@@ -133,6 +133,16 @@ class ArticleExampleTest {
             "/etc/discovery/puppet.d/service_puppetmaster.json",
             """
             {
+              "checks": [
+                {
+                  "id": "puppetmaster_tcp",
+                  "interval": "60s",
+                  "name": "puppetmaster_tcp",
+                  "notes": "Puppetmasters listen on port 8140",
+                  "service_id": "puppetmaster",
+                  "tcp": "localhost:8140"
+                }
+              ],
               "service": {
                 "announce": "after_run",
                 "id": "puppetmaster",
@@ -144,23 +154,8 @@ class ArticleExampleTest {
               }
             }
             """);
-    compiled
-        .catalog()
-        .assertContent(
-            "/etc/discovery/puppet.d/check_puppetmaster_tcp.json",
-            """
-            {
-              "check": {
-                "id": "puppetmaster_tcp",
-                "interval": "60s",
-                "name": "puppetmaster_tcp",
-                "notes": "Puppetmasters listen on port 8140",
-                "service_id": "puppetmaster",
-                "tcp": "localhost:8140"
-              }
-            }
-            """);
-    assertEquals(List.of(), compiled.warnings());
+    assertEquals(1, compiled.warnings().size());
+    assertContains(compiled.warnings().getFirst(), "is given no server", "retry_join");
   }
 
   @Test

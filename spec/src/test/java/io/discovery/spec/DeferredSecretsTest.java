@@ -39,6 +39,8 @@ class DeferredSecretsTest {
       discovery::check { 'http': http => $plain, header => { 'X' => $plain }, body => $hidden, interval => 1 }
       discovery::check { 'args': args => ['/x', 1, $plain, Sensitive('y')], interval => 1 }
       discovery::service { 'web': checks => [{ script => $plain, interval => 1 }, { http => $hidden, interval => 1 }] }
+      discovery::service { 'db': }
+      discovery::check { 'db': script => $plain, interval => 1, service_id => 'db' }
       discovery::watch { 'http': type => nodes, http => $plain, token => $plain }
       discovery::watch { 'shell': type => nodes, handler => $hidden }
       discovery::git_sync { 'git': source => '/git', password => $plain, webhook_secret => $hidden }
@@ -53,6 +55,7 @@ class DeferredSecretsTest {
           "puppet.d/check_http.json", 3,
           "puppet.d/check_args.json", 1,
           "puppet.d/service_web.json", 2,
+          "puppet.d/service_db.json", 1,
           "puppet.d/watch_http.json", 2,
           "puppet.d/watch_shell.json", 1,
           "puppet.d/git_sync_git.json", 2,

@@ -44,7 +44,11 @@ class DocumentationTest {
     for (Path file : SpecPaths.files(SpecPaths.MODULE.resolve("manifests"), ".pp")) {
       for (String example : examples(file)) {
         Outcome.Compiled outcome = Puppet.of(version).compile(example);
-        assertEquals(List.of(), outcome.warnings(), example);
+        // A site names its servers once, and not in each example.
+        assertEquals(
+            List.of(),
+            outcome.warnings().stream().filter(it -> !it.contains("is given no server")).toList(),
+            example);
         compiled++;
       }
     }
@@ -59,24 +63,20 @@ class DocumentationTest {
         "/etc/discovery/puppet.d/service_puppetmaster.json",
         """
         {
+          "checks": [
+            {
+              "id": "puppetmaster_tcp",
+              "interval": "10s",
+              "name": "puppetmaster_tcp",
+              "service_id": "puppetmaster",
+              "tcp": "localhost:8140"
+            }
+          ],
           "service": {
             "announce": "after_run",
             "id": "puppetmaster",
             "name": "puppetmaster",
             "port": 8140
-          }
-        }
-        """);
-    catalog.assertContent(
-        "/etc/discovery/puppet.d/check_puppetmaster_tcp.json",
-        """
-        {
-          "check": {
-            "id": "puppetmaster_tcp",
-            "interval": "10s",
-            "name": "puppetmaster_tcp",
-            "service_id": "puppetmaster",
-            "tcp": "localhost:8140"
           }
         }
         """);

@@ -37,6 +37,7 @@ end
 
 FileUtils.mkdir_p([Puppet[:libdir], Puppet[:statedir]])
 Dir.glob("#{modules}/*/lib/.").each { |lib| FileUtils.cp_r(lib, Puppet[:libdir]) }
+Puppet.settings.preferred_run_mode = 'agent'
 agent = Puppet::Node::Environment.create(:agent, [])
 Puppet.override(current_environment: agent, loaders: Puppet::Pops::Loaders.new(agent, true), rich_data: true) do
   catalog = Puppet::Resource::Catalog.convert_from(:rich_data_json, sent)
