@@ -106,12 +106,14 @@ class RisksTest extends Scenario {
     Path stored = client.definitions().resolveSibling("data/last-good-definitions.jsonl");
     client.drop("mail.json", "{\"service\": {\"name\": \"mail\", \"port\": 25}}");
     awaitAnswer(first, "mail.service.consul");
-    client.drop("mail.json", "{\"service\": {\"na");
-    Eventually.awaitTrue("it is stored", () -> Files.exists(stored));
+    Eventually.awaitText("it is stored", () -> Files.readString(stored), "mail.json");
     client.kill();
+    client.drop("mail.json", "{\"service\": {\"na");
     assertContains(client.start().ready().http().get("/v1/agent/services").body(), "mail");
     client.remove("mail.json");
-    Eventually.awaitTrue("it is forgotten", () -> !Files.exists(stored));
+    Eventually.awaitTrue(
+        "it is forgotten",
+        () -> !Files.exists(stored) || !Files.readString(stored).contains("mail.json"));
   }
 
   @Test

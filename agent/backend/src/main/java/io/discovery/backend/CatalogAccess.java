@@ -78,6 +78,11 @@ public interface CatalogAccess {
     return "";
   }
 
+  /** Returns false for a client agent that has the address of no server. */
+  default boolean knowsServer() {
+    return true;
+  }
+
   /**
    * Proposes a command. Completes once it has been applied and published, on an unspecified thread;
    * fails with {@link CommandFailure}.

@@ -219,6 +219,11 @@ public final class RemoteCatalog
   }
 
   @Override
+  public boolean knowsServer() {
+    return !servers.directory().servers().isEmpty();
+  }
+
+  @Override
   public OptionalLong ageMillis() {
     return OptionalLong.of(age());
   }

@@ -7,6 +7,7 @@ import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.JsonStreams;
 import io.discovery.document.Problems;
+import io.discovery.document.Value;
 import io.discovery.os.FileFailure;
 import io.discovery.os.FileTrust;
 import io.discovery.os.PrivateFile;
@@ -210,7 +211,11 @@ public final class LastGoodConfiguration {
     for (String line : Files.readAllLines(file)) {
       String source = file + ":" + (files.size() + 1);
       byte[] text = line.getBytes(StandardCharsets.UTF_8);
-      Fields fields = Fields.of(JsonDocument.readObject(source, text), new Problems(source));
+      // With its escapes, a content is larger than the limit of a file.
+      if (!(JsonDocument.read(source, text, text.length) instanceof Value.Obj entry)) {
+        throw new IOException(source + " is no object");
+      }
+      Fields fields = Fields.of(entry, new Problems(source));
       files.add(
           new ConfigFile(
               Path.of(fields.text("file", "")),

@@ -8,14 +8,15 @@ import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * Stores the last good versions of refused definition files, in the format of {@link
- * LastGoodConfiguration}. A broken file would otherwise go unnoticed until an upgrade restarts all
- * agents, and takes its services out of DNS.
+ * Stores the last good versions of the definition files, in the format of {@link
+ * LastGoodConfiguration}. The next process continues from them, so a restart changes nothing: a
+ * broken file keeps its services, and an id that two files declare stays with its owner.
  */
 public final class LastGoodDefinitions {
   private static final System.Logger LOG = System.getLogger("io.discovery.config");
@@ -32,7 +33,7 @@ public final class LastGoodDefinitions {
     file = data.resolve("last-good-definitions.jsonl");
   }
 
-  /** Returns what the last process has stored. Blocks. */
+  /** Returns what the last process has stored, without the files that are deleted now. Blocks. */
   public List<ConfigFile> read() {
     try {
       wanted = Files.exists(file) ? LastGoodConfiguration.files(file) : List.of();
@@ -44,7 +45,9 @@ public final class LastGoodDefinitions {
               + "; if a definition file is broken now, the agent has no earlier version to use;"
               + " delete the copy");
     }
-    return wanted;
+    return wanted.stream()
+        .filter(each -> !Files.notExists(each.path(), LinkOption.NOFOLLOW_LINKS))
+        .toList();
   }
 
   /** Replaces the stored versions in the background. One thread. */

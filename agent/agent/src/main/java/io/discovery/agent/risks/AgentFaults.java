@@ -16,9 +16,13 @@ import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.values.Versioned;
 import io.discovery.config.files.ConfigDirectories;
 import io.discovery.federation.Reachability;
+import io.discovery.localstate.LocalView;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -41,14 +45,8 @@ public record AgentFaults(
       return List.of();
     }
     List<Fault> found = new ArrayList<>();
-    // The names of files and their problems need the permission for diagnostics.
     found.add(
-        Fault.of(
-            Risk.DEFINITIONS,
-            Fault.USUAL_DELAY,
-            !files.definitions().quarantined().isEmpty(),
-            "What these files declare is missing or outdated. \"discovery doctor\" on the machine"
-                + " names file and key."));
+        definitions(!files.definitions().quarantined().isEmpty(), agent.local().views().now()));
     found.add(access(agent.backend().access(), agent.state().queries()));
     if (server) {
       Datacenters others = agent.datacenters();
@@ -61,6 +59,26 @@ public record AgentFaults(
     }
     features.forEach(each -> found.addAll(each.faults()));
     return List.copyOf(found);
+  }
+
+  /**
+   * A check may wait for a service that a program registers, so it counts only beside a service of
+   * a file that has no check. The names of files need the permission for diagnostics.
+   */
+  static Fault definitions(boolean refused, LocalView view) {
+    Set<String> unchecked = new HashSet<>(Objects.requireNonNullElse(view.fromFiles(), Set.of()));
+    view.definitions().values().forEach(check -> unchecked.remove(check.serviceId()));
+    boolean stray =
+        !unchecked.isEmpty() && !view.definitions().keySet().containsAll(view.pending().keySet());
+    return Fault.of(
+        Risk.DEFINITIONS,
+        Fault.USUAL_DELAY,
+        refused || stray,
+        refused
+            ? "What these files declare is missing or outdated. \"discovery doctor\" on the machine"
+                + " names file and key."
+            : "A check has a service_id that no service has, while a service has no check. The"
+                + " agent's log names file and check.");
   }
 
   /** Only servers have the queries. What they select needs a permission, so only the log has it. */

@@ -7,10 +7,13 @@ import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.federation.Reachability;
+import io.discovery.localstate.LocalView;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +60,25 @@ class LastingFaultsTest {
     assertEquals(Map.of(Risk.SNAPSHOTS, "before"), faults.step(0, List.of()));
     assertEquals(
         Map.of(Risk.SNAPSHOTS, ""), faults.step(LastingFaults.MAX_UNKNOWN.toNanos(), List.of()));
+  }
+
+  @Test
+  void aCheckWithoutItsServiceIsAFaultOnlyBesideAServiceWithoutACheck() {
+    assertEquals(List.of("definitions"), AgentFaults.definitions(false, stray("web")).names());
+    assertEquals(List.of(), AgentFaults.definitions(false, stray()).names());
+  }
+
+  private static LocalView stray(String... unchecked) {
+    return new LocalView(
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeMap<>(Map.of("port", "nginx")),
+        List.of(),
+        Set.of(),
+        Map.of(),
+        Set.of(unchecked),
+        false,
+        "");
   }
 
   @Test

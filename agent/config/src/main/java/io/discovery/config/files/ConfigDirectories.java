@@ -69,7 +69,7 @@ public final class ConfigDirectories implements AutoCloseable {
    * @param inEffect what each file declares, as far as it is in effect
    * @param quarantined the problems of each file that is refused, in part or as a whole
    * @param followed the values of the followed keys
-   * @param lastGood the versions in effect of refused files with services or checks
+   * @param lastGood the last good versions of the files with services or checks
    */
   public record Definitions(
       SortedMap<String, Declaration> inEffect,
@@ -152,8 +152,8 @@ public final class ConfigDirectories implements AutoCloseable {
    * Starts the files thread.
    *
    * @param paths directories, and single files; they need not exist yet
-   * @param lastGood earlier contents of files in which something is refused now; what they declared
-   *     stays in effect
+   * @param lastGood earlier contents of files; what they declared stays in effect as far as the
+   *     present contents are refused
    * @param schema keys of the agent's configuration, which the same files may contain
    * @param settleRemoved how long a removed definition stays in effect in case it returns
    * @param puppetRuns whether a run of the Puppet agent is in progress; definitions that it removes

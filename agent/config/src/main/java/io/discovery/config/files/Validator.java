@@ -10,6 +10,7 @@ import io.discovery.document.FileFormat;
 import io.discovery.document.Keys;
 import io.discovery.document.Problem;
 import io.discovery.document.Value;
+import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.Declared;
 import io.discovery.localstate.definition.DefinitionPermissions;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -205,8 +207,29 @@ public final class Validator {
     DefinitionSet.Output output = set.step(0, new DefinitionSet.Input.ScanComplete());
     List<Problem> problems = new ArrayList<>();
     output.quarantined().values().forEach(problems::addAll);
+    notices.addAll(checksWithoutService(output.inEffect()));
     notices.addAll(UnreadFiles.in(roots).values());
     return verdict(problems, notices, output.inEffect().values(), followed.inEffect());
+  }
+
+  /** No problem, because a program may register the service. */
+  private static List<Problem> checksWithoutService(SortedMap<String, Declaration> byPath) {
+    Set<String> ids = new HashSet<>(Set.of(""));
+    byPath.values().forEach(it -> it.services().forEach(each -> ids.add(each.service().id())));
+    List<Problem> notices = new ArrayList<>();
+    byPath.forEach((path, declaration) -> {
+      for (CheckDefinition check : declaration.checks()) {
+        if (!ids.contains(check.serviceId())) {
+          notices.add(
+              FileProbe.problem(
+                  Path.of(path),
+                  "the check %s has the service_id \"%s\", which none of these files declares"
+                      .formatted(check.id(), check.serviceId()),
+                  "correct it, unless another file or a program registers that service"));
+        }
+      }
+    });
+    return notices;
   }
 
   private static Verdict verdict(

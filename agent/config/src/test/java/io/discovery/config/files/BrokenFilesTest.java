@@ -372,6 +372,18 @@ class BrokenFilesTest {
   }
 
   @Test
+  void theValidatorNamesACheckWhoseServiceIsInNoFile() throws IOException {
+    Path file = base.resolve("check.json");
+    put(file, "{\"check\": {\"name\": \"port\", \"service_id\": \"wbe\", \"ttl\": 5}}");
+    Validator.Verdict verdict =
+        Validator.validate(List.of(file), FileFormat.BY_NAME, WatchedDirectories.SCHEMA);
+    assertEquals(List.of(), verdict.problems());
+    assertEquals(
+        List.of("the check port has the service_id \"wbe\", which none of these files declares"),
+        verdict.notices().stream().map(Problem::reason).toList());
+  }
+
+  @Test
   void theValidatorReportsAMissingFile() {
     Path file = base.resolve("no.json");
     assertEquals(

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,6 +171,29 @@ final class Announcements {
     } else {
       timers.cancel(new ScheduledEvent.Announced(id));
       changed.accept(id);
+    }
+  }
+
+  /**
+   * Announces the services that take the place of removed ones under another id. Their clients see
+   * nothing new, and would find no instance during the wait.
+   *
+   * @param gone services that were announced until this step
+   * @param declared the service with an id
+   */
+  void replaced(List<Service> gone, Function<String, @Nullable Service> declared) {
+    Set<Endpoint> endpoints = gone.stream().map(Endpoint::of).collect(Collectors.toSet());
+    for (String id : gone.isEmpty() ? Set.<String>of() : waiting()) {
+      Service service = declared.apply(id);
+      if (service != null && endpoints.contains(Endpoint.of(service))) {
+        announce(id);
+      }
+    }
+  }
+
+  private record Endpoint(String name, String address, int port) {
+    static Endpoint of(Service service) {
+      return new Endpoint(service.name(), service.address(), service.port());
     }
   }
 

@@ -105,6 +105,16 @@ final class CheckState {
     return definition.kind() instanceof CheckKind.Ttl;
   }
 
+  /**
+   * The status that a result may have. Puppet's runs fail on all machines at once, so a check of
+   * them must not take the services of its node out of DNS.
+   */
+  CheckStatus limited(CheckStatus found) {
+    boolean ofAllServices =
+        definition.kind() instanceof CheckKind.Puppet && definition.serviceId().isEmpty();
+    return ofAllServices && found == CheckStatus.CRITICAL ? CheckStatus.WARNING : found;
+  }
+
   /** Sets the state of a check that was declared at the start of the process. */
   void resume(Resumption previous, long now) {
     Checkpoint.Result stored = previous.checkpoint().results().get(definition.id());

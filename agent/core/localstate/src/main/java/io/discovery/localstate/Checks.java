@@ -204,9 +204,10 @@ final class Checks {
   }
 
   /** Handles the result of a run; the result of an unknown or cancelled run is ignored. */
-  void finished(long run, CheckStatus status, String output, StepContext step) {
+  void finished(long run, CheckStatus found, String output, StepContext step) {
     CheckState state = endRun(run);
     if (state != null) {
+      CheckStatus status = state.limited(found);
       CheckStatus next = state.confirmation.count(status, state.definition.handling());
       boolean soft = next != status;
       if (soft) {
@@ -422,22 +423,14 @@ final class Checks {
     }
   }
 
-  /**
-   * Returns the id of the service that must be deregistered because this check was critical for too
-   * long.
-   */
-  String serviceToDeregister(String id, StepContext step) {
-    CheckState state =
-        Objects.requireNonNull(states.get(id), "only an active check deregisters its service");
-    String serviceId = state.definition.serviceId();
-    step.warn(
-        "service deregistered id="
-            + serviceId
-            + " check="
-            + id
-            + "; the check has been critical for longer than its"
-            + " deregister_critical_service_after");
-    return serviceId;
+  boolean isCritical(String id) {
+    CheckState state = states.get(id);
+    return state != null && state.status == CheckStatus.CRITICAL;
+  }
+
+  /** The service of an active check; empty for the node. */
+  String serviceOf(String id) {
+    return active(id).definition.serviceId();
   }
 
   private void show(CheckState state, long now) {

@@ -8,7 +8,9 @@ import io.discovery.localstate.checkpoint.Resumption;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.intervention.Intervention;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -26,6 +28,9 @@ import org.pcollections.TreePSet;
  * and usually to the number of items that the input affects.
  */
 public final class LocalState {
+  /** How long a check waits for its service before a warning: a program needs time to start, ns. */
+  private static final long PENDING_WARNING = 60_000_000_000L;
+
   private final Settings settings;
   private final BooleanSupplier acceptsReports;
   private final TimerQueue timers = new TimerQueue();
@@ -162,7 +167,7 @@ public final class LocalState {
 
   /** Reports the state of all services with this name. Does not change the state. */
   public ServiceReport serviceReport(long now, String serviceName) {
-    return reporter.reportOn(serviceName, checkView, now);
+    return reporter.reportOn(serviceName, checkView, pending.keySet(), now);
   }
 
   /** Without a checkpoint, only the catalog tells which services are new. */
@@ -186,7 +191,11 @@ public final class LocalState {
           ScheduledEvent.OutputShown _ ->
           checks.handle(due, step);
       case ScheduledEvent.DeregisterCritical end ->
-          ownership.deregisterCritical(checks.serviceToDeregister(end.checkId(), step), step);
+          ownership.deregisterCritical(checks.serviceOf(end.checkId()), end.checkId(), step);
+      case ScheduledEvent.StillPending still ->
+          reporter
+              .stray(still.checkId())
+              .ifPresent(it -> step.warn(it.text() + "; " + it.remedy()));
       case ScheduledEvent.Expiry expiry ->
           checks.expired(expiry.checkId(), acceptsReports.getAsBoolean(), step);
       case ScheduledEvent.Settled settled -> settle(settled.serviceId());
@@ -271,9 +280,16 @@ public final class LocalState {
 
   /** Updates all affected services and checks to their current declarations. */
   private void resolve(StepContext step) {
+    ownership.recover(checks::isCritical, step);
+    List<Service> answered = new ArrayList<>();
     for (String id : step.touchedServices) {
+      Service old = announcements.isWaiting(id) ? null : services.get(id);
       resolveService(id, step);
+      if (old != null && !services.has(id)) {
+        answered.add(old);
+      }
     }
+    announcements.replaced(answered, services::get);
     // The service determines whether its checks are pending, and their service name and tags.
     for (String id : step.touchedServices) {
       step.touchedChecks.addAll(services.checksOf(id));
@@ -377,14 +393,20 @@ public final class LocalState {
     services.assign(id, definition == null ? null : definition.serviceId());
     String serviceId = definition == null ? "" : definition.serviceId();
     boolean waits = !serviceId.isEmpty() && !services.has(serviceId);
+    if (!waits) {
+      timers.cancel(new ScheduledEvent.StillPending(id));
+    } else if (!pending.containsKey(id)) {
+      timers.set(new ScheduledEvent.StillPending(id), step.now + PENDING_WARNING);
+    }
     pending = waits ? pending.plus(id, serviceId) : pending.minus(id);
-    checks.declare(id, waits ? null : definition, antiEntropy.catalog().check(id), step);
-    aliases.declare(id, waits ? null : definition);
+    CheckDefinition active = waits && !ownership.hasFailed(serviceId) ? null : definition;
+    checks.declare(id, active, antiEntropy.catalog().check(id), step);
+    aliases.declare(id, active);
     if (services.isSettling(serviceId)) {
       settle(serviceId);
     }
     CheckState state = checks.get(id);
-    show(id, state == null ? null : state.here(services.get(serviceId)));
+    show(id, state == null || waits ? null : state.here(services.get(serviceId)));
   }
 
   /** Sets what the agent's own API returns for a check. */

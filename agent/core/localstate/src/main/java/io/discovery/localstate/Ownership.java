@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,10 @@ final class Ownership {
   private final Set<String> hiddenServices = new HashSet<>();
 
   private final Set<String> hiddenChecks = new HashSet<>();
+
+  /** Of those services, the ones that a critical check has removed, each with that check's id. */
+  private final Map<String, String> failedServices = new HashMap<>();
+
   private FileDefinitions files = FileDefinitions.NONE;
 
   Ownership(Declaration own) {
@@ -93,6 +98,16 @@ final class Ownership {
     return hiddenServices.contains(id);
   }
 
+  /** Whether a critical check has removed the service of a file; its checks go on running. */
+  boolean hasFailed(String id) {
+    return failedServices.containsKey(id);
+  }
+
+  /** The id of that check; else empty. */
+  String failedCheck(String id) {
+    return failedServices.getOrDefault(id, "");
+  }
+
   /** When a new service may be answered; only files can set this. */
   AnnouncePolicy announce(String id) {
     FileDefinitions.FileService file = files.services.get(id);
@@ -108,7 +123,9 @@ final class Ownership {
     }
     FileDefinitions.FileCheck file = files.checks.get(id);
     if (file != null) {
-      boolean hidden = hiddenChecks.contains(id) || hiddenServices.contains(file.inside());
+      boolean hidden =
+          hiddenChecks.contains(id)
+              || (hiddenServices.contains(file.inside()) && !hasFailed(file.inside()));
       return hidden ? null : new Owned<>(file.definition(), new Owner.File(file.path()));
     }
     CheckDefinition registered = api.check(id);
@@ -125,6 +142,7 @@ final class Ownership {
       ServiceDefinition now = files.service(id);
       if (now == null || !now.equals(old.service(id))) {
         hiddenServices.remove(id);
+        failedServices.remove(id);
         step.touchedServices.add(id);
       }
     }
@@ -180,6 +198,7 @@ final class Ownership {
     }
     step.touchedChecks.addAll(hiddenChecks);
     hiddenServices.clear();
+    failedServices.clear();
     hiddenChecks.clear();
   }
 
@@ -253,11 +272,43 @@ final class Ownership {
     }
   }
 
-  /** Removes a service whose check was critical for too long. Services of the agent itself stay. */
-  void deregisterCritical(String id, StepContext step) {
-    if (service(id) != null && !ownServices.containsKey(id)) {
+  /**
+   * Removes a service whose check was critical for too long. Services of the agent itself stay. No
+   * program registers the service of a file again, so that one returns with its check.
+   */
+  void deregisterCritical(String id, String checkId, StepContext step) {
+    if (service(id) == null || ownServices.containsKey(id)) {
+      return;
+    }
+    String text =
+        "service deregistered id=%s check=%s; the check has been critical for longer than its deregister_critical_service_after"
+            .formatted(id, checkId);
+    if (files.services.containsKey(id)) {
+      step.warn(text + "; the service returns when that check recovers");
+      hiddenServices.add(id);
+      failedServices.put(id, checkId);
+      step.touchedServices.add(id);
+    } else {
+      step.warn(text);
       deregisterService(id, step);
     }
+  }
+
+  /** Puts the failed services in effect again whose check has recovered, or is gone. */
+  void recover(Predicate<String> isCritical, StepContext step) {
+    failedServices
+        .entrySet()
+        .removeIf(each -> {
+          Owned<CheckDefinition> check = check(each.getValue());
+          if (check != null
+              && check.value().serviceId().equals(each.getKey())
+              && isCritical.test(each.getValue())) {
+            return false;
+          }
+          hiddenServices.remove(each.getKey());
+          step.touchedServices.add(each.getKey());
+          return true;
+        });
   }
 
   /** Removes a check. */

@@ -22,6 +22,9 @@ sealed interface ScheduledEvent {
   /** The deregistration of a service whose check was critical for too long. */
   record DeregisterCritical(String checkId) implements ScheduledEvent {}
 
+  /** The warning that the service of a check is still missing. */
+  record StillPending(String checkId) implements ScheduledEvent {}
+
   /** The update of an output that was delayed. */
   record OutputShown(String checkId) implements ScheduledEvent {}
 

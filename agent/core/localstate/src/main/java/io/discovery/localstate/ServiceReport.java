@@ -13,14 +13,35 @@ import org.jspecify.annotations.Nullable;
  *
  * @param declared instances that are declared here, sorted by id
  * @param gone instances that were removed recently, the latest first
+ * @param strays checks on this node that may be meant for a declared instance
  */
-public record ServiceReport(List<Declared> declared, List<Gone> gone) {
+public record ServiceReport(List<Declared> declared, List<Gone> gone, List<Stray> strays) {
   /** An unknown age: the event was before the start of the agent, or never happened. */
   public static final long UNKNOWN = -1;
 
   public ServiceReport {
     declared = List.copyOf(declared);
     gone = List.copyOf(gone);
+    strays = List.copyOf(strays);
+  }
+
+  /** A report without stray checks. */
+  public ServiceReport(List<Declared> declared, List<Gone> gone) {
+    this(declared, gone, List.of());
+  }
+
+  /** A check in a file that does not run, because no service has its {@code service_id}. */
+  public record Stray(String checkId, String serviceId, String file) {
+    /** What is wrong. */
+    public String text() {
+      return "the check %s in %s does not run, because no service on its node has the id \"%s\""
+          .formatted(checkId, file, serviceId);
+    }
+
+    /** What to do. */
+    public String remedy() {
+      return "correct its service_id, or register that service";
+    }
   }
 
   /**
@@ -95,7 +116,9 @@ public record ServiceReport(List<Declared> declared, List<Gone> gone) {
    * An instance that is no longer declared.
    *
    * @param owner the source that declared it
-   * @param overridden whether it was removed over the API although its file still declares it
+   * @param overridden whether it was removed although its file still declares it
+   * @param failedCheck the critical check that has removed it from such a file; else empty
    */
-  public record Gone(Service service, Owner owner, boolean overridden, long age) {}
+  public record Gone(
+      Service service, Owner owner, boolean overridden, String failedCheck, long age) {}
 }

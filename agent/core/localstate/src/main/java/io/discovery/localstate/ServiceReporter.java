@@ -3,12 +3,15 @@ package io.discovery.localstate;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.values.FoldedNames;
+import io.discovery.document.Keys;
 import io.discovery.localstate.definition.CheckDefinition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +65,10 @@ final class ServiceReporter {
    * Reports on the services with this name, ignoring case.
    *
    * @param shown the checks as the agent shows them
+   * @param pending ids of the checks whose service is not declared
    */
-  ServiceReport reportOn(String name, SortedMap<String, Check> shown, long now) {
+  ServiceReport reportOn(
+      String name, SortedMap<String, Check> shown, Set<String> pending, long now) {
     String folded = FoldedNames.fold(name);
     List<ServiceReport.Declared> declared = new ArrayList<>();
     for (String id : new TreeSet<>(owners.keySet())) {
@@ -75,12 +80,38 @@ final class ServiceReporter {
     List<ServiceReport.Gone> departed = new ArrayList<>();
     for (Departure each : gone.values()) {
       if (FoldedNames.fold(each.service().name()).equals(folded)) {
-        boolean overridden = ownership.isOverridden(each.service().id());
+        String id = each.service().id();
         departed.addFirst(
-            new ServiceReport.Gone(each.service(), each.owner(), overridden, now - each.at()));
+            new ServiceReport.Gone(
+                each.service(),
+                each.owner(),
+                ownership.isOverridden(id),
+                ownership.failedCheck(id),
+                now - each.at()));
       }
     }
-    return new ServiceReport(declared, departed);
+    List<ServiceReport.Stray> strays =
+        pending.stream()
+            .flatMap(id -> stray(id).stream())
+            .filter(stray -> declared.stream().anyMatch(each -> mayBeMeant(each.service(), stray)))
+            .toList();
+    return new ServiceReport(declared, departed, strays);
+  }
+
+  /** Describes a pending check, unless its service was deregistered on purpose. */
+  Optional<ServiceReport.Stray> stray(String checkId) {
+    Owned<CheckDefinition> check = ownership.check(checkId);
+    return check != null
+            && check.owner() instanceof Owner.File(String path)
+            && !ownership.isOverridden(check.value().serviceId())
+        ? Optional.of(new ServiceReport.Stray(checkId, check.value().serviceId(), path))
+        : Optional.empty();
+  }
+
+  private boolean mayBeMeant(Service service, ServiceReport.Stray stray) {
+    return services.checksOf(service.id()).isEmpty()
+        || Keys.distance(stray.serviceId(), service.id()) <= 1
+        || FoldedNames.fold(stray.serviceId()).equals(FoldedNames.fold(service.name()));
   }
 
   private ServiceReport.Declared declared(

@@ -52,6 +52,22 @@ class AnnouncementsTest {
   }
 
   @Test
+  void aServiceThatTakesThePlaceOfAnAnnouncedOneDoesNotWait() {
+    m = SimulatedMachine.ready();
+    m.declare("old.json", declares(service("web")));
+    m.puppetRuns = true;
+    m.declare(
+        "new.json",
+        declares(
+            afterRun(new ServiceDefinition(Service.of("same", "web", 80), List.of())),
+            afterRun(new ServiceDefinition(Service.of("other", "web", 81), List.of()))));
+    assertTrue(m.heldBack("same"));
+    m.undeclare("old.json");
+    assertTrue(m.announced("same"));
+    assertTrue(m.heldBack("other"));
+  }
+
+  @Test
   void aNewServiceIsRegisteredTogetherWithTheCheckThatHoldsItBack() {
     m = SimulatedMachine.ready();
     m.file("web.json", declares(WEB));

@@ -23,6 +23,8 @@ import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ResultHandling;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +130,49 @@ class ChecksTest {
     declare(ttl("b", "web"));
     m.passAndCommit(60 * SECOND);
     assertTrue(m.hasService("web"));
+  }
+
+  @Test
+  void theServiceOfAFileThatACriticalCheckHasDeregisteredReturnsWithThatCheck() {
+    declare(port(600, 60));
+    m.finds("a", CRITICAL, "refused");
+    for (int minute = 0; minute < 3; minute++) {
+      m.passAndCommit(61 * SECOND);
+      assertFalse(m.hasService("web"));
+      m.take(new Input.RunChecks("web", false));
+      m.finds("a", CRITICAL, "refused");
+    }
+    assertEquals(Map.of(), m.view.checks());
+    assertEquals("a", m.state.serviceReport(m.now, "web").gone().getFirst().failedCheck());
+    assertEquals(1, m.warnings.stream().filter(it -> !it.contains("no result")).count());
+    m.take(new Input.RunChecks("web", false));
+    m.finds("a", PASSING, "");
+    assertTrue(m.hasService("web"));
+    assertEquals(PASSING, Objects.requireNonNull(m.inCatalog("a")).status());
+  }
+
+  @Test
+  void aCheckOfPuppetsRunsIsCriticalOnlyForAServiceOfItsOwn() {
+    CheckKind puppet = new CheckKind.Puppet(Duration.ofHours(1), "");
+    declare(SimulatedMachine.check("own", "web", puppet));
+    m.declare("node.json", declares(SimulatedMachine.check("node", "", puppet)));
+    m.finds("own", CRITICAL, "the last run has failed");
+    m.finds("node", CRITICAL, "the last run has failed");
+    assertEquals(CRITICAL, Objects.requireNonNull(m.inCatalog("own")).status());
+    assertEquals(WARNING, Objects.requireNonNull(m.inCatalog("node")).status());
+  }
+
+  @Test
+  void aCheckWhoseServiceStaysMissingIsLoggedOnceAndReportedWithALikelyService() {
+    m.declare("web.json", declares(service("web"), service("db", ttl("db", "db"))));
+    m.declare("check.json", declares(ttl("port", "nginx")));
+    m.passAndCommit(59 * SECOND);
+    assertEquals(List.of(), m.warnings);
+    m.passAndCommit(600 * SECOND);
+    ServiceReport.Stray stray = new ServiceReport.Stray("port", "nginx", "check.json");
+    assertEquals(List.of(stray.text() + "; " + stray.remedy()), m.warnings);
+    assertEquals(List.of(stray), m.state.serviceReport(m.now, "web").strays());
+    assertEquals(List.of(), m.state.serviceReport(m.now, "db").strays());
   }
 
   @Test

@@ -68,8 +68,8 @@ class ServiceReporterTest {
     m.take(new Input.DeregisterService(m.ticket(), "web2"));
     assertEquals(
         List.of(
-            new ServiceReport.Gone(second, new Owner.File("b.json"), true, 0),
-            new ServiceReport.Gone(first, new Owner.File("a.json"), false, SECOND)),
+            new ServiceReport.Gone(second, new Owner.File("b.json"), true, "", 0),
+            new ServiceReport.Gone(first, new Owner.File("a.json"), false, "", SECOND)),
         m.state.serviceReport(m.now, "web").gone());
   }
 

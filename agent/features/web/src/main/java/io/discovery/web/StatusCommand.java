@@ -90,7 +90,7 @@ public final class StatusCommand extends ApiVerb {
     Response answer = client().withReadTimeout(timeout).send("GET", "/v1/overview?stale");
     if (answer.status() >= 500) {
       throw new ApiException(
-          "The agent gets no answer from a server (%s). Check which servers run: discovery members"
+          "The agent gets no answer from a server (%s). If it has never joined one, set retry_join. Check which servers run: discovery members"
               .formatted(answer.text().strip()));
     }
     ProblemReport report = answer.ok().as(OverviewJson.Overview.class).report();

@@ -73,7 +73,7 @@ final class RemoteExplainer {
         new ExplanationInput(
             new ExplanationInput.LocalNode("", "", reach.name(), onlyPassing),
             new ExplanationInput.Catalog(
-                "", "", true, instances, new TreeSet<>(), new TreeMap<>(), false),
+                "", "", true, true, instances, new TreeSet<>(), new TreeMap<>(), false),
             new ServiceReport(List.of(), List.of()),
             List.of(),
             dns,

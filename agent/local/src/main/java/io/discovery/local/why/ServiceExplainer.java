@@ -183,9 +183,7 @@ public record ServiceExplainer(
           Link.ACCESS.stops(
               "DNS answers SERVFAIL, because no server has told this agent yet which services and"
                   + " nodes the DNS token may read",
-              catalog.refusal().isEmpty()
-                  ? "check which servers are running: discovery members"
-                  : ServerRefusal.REMEDY));
+              remedyWithoutAnswer()));
     }
     for (Check check : local.views().now().checks().values()) {
       // A check without output has not run yet.
@@ -199,6 +197,15 @@ public record ServiceExplainer(
       }
     }
     return new Explanation(found.question(), steps, found.chains());
+  }
+
+  private String remedyWithoutAnswer() {
+    if (!catalog.refusal().isEmpty()) {
+      return ServerRefusal.REMEDY;
+    }
+    return catalog.knowsServer()
+        ? "check which servers are running: discovery members"
+        : Explainer.JOIN;
   }
 
   private CompletableFuture<ExplanationInput.Catalog> readCatalog(
@@ -216,8 +223,7 @@ public record ServiceExplainer(
           return read(request.node().isEmpty() ? new Topic.Services() : new Topic.Nodes(), reading);
         })
         .thenApply(read ->
-            read.result(
-                catalog.refusal(), !request.node().isEmpty() && hasLeft.test(request.node())));
+            read.result(catalog, !request.node().isEmpty() && hasLeft.test(request.node())));
   }
 
   private static boolean isOn(Instance instance, String node) {
@@ -231,7 +237,7 @@ public record ServiceExplainer(
     String problem = "";
     boolean fromDisk;
 
-    ExplanationInput.Catalog result(String refusal, boolean nodeLeft) {
+    ExplanationInput.Catalog result(CatalogAccess from, boolean nodeLeft) {
       SortedSet<String> services = new TreeSet<>();
       SortedMap<String, String> nodes = new TreeMap<>();
       if (published != null) {
@@ -244,7 +250,14 @@ public record ServiceExplainer(
       }
       boolean leader = published != null && published.knownLeader();
       return new ExplanationInput.Catalog(
-          problem, refusal, leader, instances, services, nodes, nodeLeft);
+          problem,
+          from.refusal(),
+          from.knowsServer(),
+          leader,
+          instances,
+          services,
+          nodes,
+          nodeLeft);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.discovery.localstate.definition;
 
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.document.Problem;
 import java.time.Duration;
 
 /**
@@ -35,6 +36,25 @@ public record CheckDefinition(
       Duration timeout) {
     this(
         id, name, notes, serviceId, initialStatus, kind, interval, timeout, ResultHandling.DEFAULT);
+  }
+
+  /** The same check with another id, for another service. */
+  public CheckDefinition movedTo(String newId, String service) {
+    return new CheckDefinition(
+        newId, name, notes, service, initialStatus, kind, interval, timeout, handling);
+  }
+
+  /** A check that stands in for this one, and is critical with the problem as its output. */
+  public CheckDefinition refused(Problem why) {
+    return new CheckDefinition(
+        id,
+        name,
+        notes,
+        serviceId,
+        CheckStatus.CRITICAL,
+        new CheckKind.Refused(why),
+        Duration.ZERO,
+        Duration.ZERO);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.discovery.localstate.explanation;
 
 import io.discovery.document.Problem;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.Owner;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.definition.CheckKind;
@@ -87,9 +88,17 @@ final class DefinitionLocations {
   static ExplanationStep departure(ServiceReport.Gone gone) {
     String when = AgeText.text(gone.age()) + " ago";
     return switch (gone.owner()) {
+      case Owner.File _ when !gone.failedCheck().isEmpty() ->
+          Link.DEFINITION.stops(
+              "it was deregistered "
+                  + when
+                  + " by deregister_critical_service_after of its check "
+                  + gone.failedCheck(),
+              "repair the program, and the service returns; to see the check's results, run: "
+                  + ShellWords.of("discovery", "history", gone.failedCheck()));
       case Owner.File file when gone.overridden() ->
           Link.DEFINITION.stops(
-              "it was deregistered (over the API, or by deregister_critical_service_after) "
+              "it was deregistered over the API "
                   + when
                   + ", although "
                   + file.path()

@@ -15,6 +15,11 @@ import java.util.TreeSet;
 
 /** Explains from the collected input why a service is answered or not. No side effects. */
 public final class Explainer {
+  /** The remedy for an agent that knows no server. */
+  public static final String JOIN =
+      "list the servers in retry_join (with Puppet, a parameter of the class discovery), or run:"
+          + " discovery join ADDRESS";
+
   private final ExplanationRequest question;
   private final ExplanationInput evidence;
   private final InstanceSteps instances;
@@ -52,6 +57,12 @@ public final class Explainer {
     registered();
     declaredOnly();
     refused();
+    if (isRequested(evidence.here().node())) {
+      evidence
+          .local()
+          .strays()
+          .forEach(it -> steps.add(Link.DEFINITION.note(it.text(), it.remedy())));
+    }
     if (chains.isEmpty()) {
       gone();
     }
@@ -65,6 +76,8 @@ public final class Explainer {
     ExplanationInput.Catalog catalog = evidence.catalog();
     if (!catalog.refusal().isEmpty()) {
       steps.add(ServerRefusal.step(catalog.refusal()));
+    } else if (!catalog.knowsServer()) {
+      steps.add(Link.CLUSTER.note("this client agent knows no server", JOIN));
     } else if (!catalog.problem().isEmpty()) {
       steps.add(
           Link.CLUSTER.note(
@@ -163,7 +176,9 @@ public final class Explainer {
       steps.add(
           Link.QUESTION.stops(
               "this agent has no information about a service \"" + service + '"',
-              "restore the connection to the servers, then ask again"));
+              catalog.knowsServer()
+                  ? "restore the connection to the servers, then ask again"
+                  : JOIN));
       return;
     }
     if (!question.node().isEmpty()) {

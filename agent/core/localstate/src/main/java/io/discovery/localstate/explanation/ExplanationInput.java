@@ -48,6 +48,7 @@ public record ExplanationInput(
    * @param problem why the servers cannot be reached, in which case the rest may be out of date;
    *     else empty
    * @param refusal which server refuses this agent and why; else empty
+   * @param knowsServer whether this agent has the address of any server, or is one
    * @param leader whether the cluster has a leader
    * @param instances all instances of the service
    * @param services the names of all services if the service has no instance; else unspecified
@@ -57,6 +58,7 @@ public record ExplanationInput(
   public record Catalog(
       String problem,
       String refusal,
+      boolean knowsServer,
       boolean leader,
       List<Instance> instances,
       SortedSet<String> services,

@@ -195,6 +195,10 @@ final class InstanceSteps {
       return Link.REGISTRATION.stops(
           "it is not registered, because no server accepts this agent", ServerRefusal.REMEDY);
     }
+    if (!evidence.catalog().knowsServer()) {
+      return Link.REGISTRATION.stops(
+          "it is not registered, because this client agent knows no server", Explainer.JOIN);
+    }
     return Link.REGISTRATION.stops(
         "it is not registered yet, and the catalog accepts no changes now: " + why,
         "check which servers are running, and start the others: discovery members");

@@ -1,7 +1,10 @@
 package io.discovery.localstate.files;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import io.discovery.document.FileFormat;
-import io.discovery.document.Position;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.Declared;
@@ -13,9 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A file that cannot be read or parsed is quarantined, and its last good version stays in
  * effect. If there is no such version, and only checks of services are invalid, these checks are
  * critical and the other definitions are in effect. If two definitions have the same id, the
- * earlier one keeps it; at a cold start that is the one with the first path in order. A problem is
+ * earlier one keeps it. So that this outlasts a restart, the caller stores {@link #lastGood} and
+ * passes it in first; of files that are new at the same time, the first path wins. A problem is
  * reported once it has lasted for {@link #SETTLE_BAD}, because a file may be invalid for a moment
  * while it is written or moved.
  *
@@ -175,9 +177,12 @@ public final class DefinitionSet {
     /** The last accepted content, if it has definitions. */
     PathState.@Nullable Contents accepted;
 
+    /** The last such content that was in effect as a whole. */
+    PathState.@Nullable Contents lastGood;
+
     /**
-     * Whether {@code good} is the valid part of a refused version, because there is no good
-     * version.
+     * Whether no version has been in effect as a whole, so that the valid part of a refused one is
+     * used.
      */
     boolean partial = true;
 
@@ -210,13 +215,13 @@ public final class DefinitionSet {
   private final Removals<IdClaim> removals;
   private final IdClaims claims;
   private final SortedMap<String, FileState> files = new TreeMap<>();
-  private final List<Report> pendingReports = new ArrayList<>();
-  private SortedMap<String, Declaration> inEffect = Collections.emptySortedMap();
+  private Placement placement;
 
   public DefinitionSet(Settings settings) {
     this.configKeys = settings.configKeys();
     this.removals = new Removals<>(settings.settleRemoved());
     this.claims = new IdClaims(removals);
+    this.placement = new Placement(claims, _ -> Declared.NOTHING);
   }
 
   /**
@@ -226,23 +231,30 @@ public final class DefinitionSet {
    */
   public Output step(long now, Input input) {
     switch (input) {
-      case Input.Seen seen ->
-          seen.byPath().forEach((path, pathState) -> observe(now, path, pathState));
+      case Input.Seen seen -> seen.byPath().forEach(this::observe);
       case Input.PuppetRun run -> removals.puppetRun(run.live());
       case Input.ScanComplete _, Input.TimePassed _ -> {}
     }
-    claims.resolve(now);
-    List<Report> reports = new ArrayList<>(pendingReports);
-    pendingReports.clear();
-    long wakeAt = reportProblems(now, input instanceof Input.ScanComplete, reports);
+    List<IdClaim> kept = claims.resolve(now);
+    SortedMap<String, Declaration> before = placement.inEffect();
     boolean changed = false;
-    if (claims.takeChanged()) {
-      SortedMap<String, Declaration> next = claims.inEffect();
-      changed = !next.equals(inEffect);
-      inEffect = next;
+    if (claims.takeChanged() || input instanceof Input.Seen) {
+      placement = new Placement(claims, this::declaredIn);
+      changed = !placement.inEffect().equals(before);
+      files.forEach((path, file) -> {
+        if (file.bad.isEmpty() && claims.isSatisfied(path)) {
+          file.partial = false;
+          file.lastGood = file.otherProblems.isEmpty() ? file.accepted : file.lastGood;
+        }
+      });
     }
+    List<Report> reports = new ArrayList<>();
+    kept.stream()
+        .collect(groupingBy(it -> it.path, TreeMap::new, mapping(it -> it.id, toList())))
+        .forEach((path, ids) -> reports.add(new Report.Kept(path, ids)));
+    long wakeAt = reportProblems(now, input instanceof Input.ScanComplete, reports);
     return new Output(
-        inEffect,
+        placement.inEffect(),
         changed,
         List.copyOf(reports),
         quarantined(),
@@ -259,18 +271,18 @@ public final class DefinitionSet {
                 && !claims.holdsAny(each.getKey()));
   }
 
-  /** The last good contents of the files that are refused now, by path. */
+  /** The last good contents of all files with definitions, by path. */
   public SortedMap<String, PathState.Contents> lastGood() {
     SortedMap<String, PathState.Contents> found = new TreeMap<>();
     files.forEach((path, file) -> {
-      if (!file.bad.isEmpty() && file.accepted != null) {
-        found.put(path, file.accepted);
+      if (file.lastGood != null) {
+        found.put(path, file.lastGood);
       }
     });
     return found;
   }
 
-  private void observe(long now, String path, PathState pathState) {
+  private void observe(String path, PathState pathState) {
     FileState file = files.computeIfAbsent(path, added -> new FileState());
     file.gone = pathState instanceof PathState.Gone;
     file.unreadable = pathState instanceof PathState.Unreadable;
@@ -281,37 +293,37 @@ public final class DefinitionSet {
       case PathState.Gone gone -> {
         file.partial = true;
         file.bad = List.of();
-        hold(now, path, file, Declared.NOTHING);
+        hold(path, file, Declared.NOTHING);
       }
-      case PathState.Unreadable unreadable -> file.bad = List.of(unreadable.problem());
+      case PathState.Unreadable unreadable -> {
+        file.bad = List.of(unreadable.problem());
+        claims.withdraw(path);
+      }
       case PathState.Contents contents -> {
         switch (DefinitionParser.file(
             path, contents.bytes(), contents.format(), configKeys, contents.trust())) {
           case ParseResult.Refused<Declared> refused -> {
             file.bad = refused.problems();
+            claims.withdraw(path);
             if (file.partial) {
-              refused.validPart().ifPresent(rest -> hold(now, path, file, rest));
+              refused.validPart().ifPresent(rest -> hold(path, file, rest));
             }
           }
           case ParseResult.Accepted<Declared> accepted -> {
-            file.partial = false;
             file.accepted =
                 accepted.value().declaration().equals(Declaration.NONE) ? null : contents;
             file.bad = List.of();
             file.notices = accepted.notices();
-            hold(now, path, file, accepted.value());
+            hold(path, file, accepted.value());
           }
         }
       }
     }
   }
 
-  private void hold(long now, String path, FileState file, Declared declared) {
+  private void hold(String path, FileState file, Declared declared) {
     file.good = declared;
-    List<DeclaredId> kept = claims.declare(now, path, declared.declaration());
-    if (!kept.isEmpty()) {
-      pendingReports.add(new Report.Kept(path, kept));
-    }
+    claims.declare(path, declared.declaration());
   }
 
   /**
@@ -319,7 +331,6 @@ public final class DefinitionSet {
    * to call again.
    */
   private long reportProblems(long now, boolean atOnce, List<Report> reports) {
-    Map<String, List<Problem>> conflicts = conflicts();
     long wakeAt = Long.MAX_VALUE;
     var each = files.entrySet().iterator();
     while (each.hasNext()) {
@@ -328,7 +339,7 @@ public final class DefinitionSet {
       FileState file = entry.getValue();
       List<Problem> currentProblems = new ArrayList<>(file.bad);
       currentProblems.addAll(file.otherProblems);
-      currentProblems.addAll(conflicts.getOrDefault(path, List.of()));
+      currentProblems.addAll(placement.problemsOf(path));
       if (!currentProblems.equals(file.currentProblems)) {
         file.currentProblems = List.copyOf(currentProblems);
         file.problemsSince = now;
@@ -366,26 +377,9 @@ public final class DefinitionSet {
     return file.problemsSince + settle.toNanos();
   }
 
-  private Map<String, List<Problem>> conflicts() {
-    Map<String, List<Problem>> byPath = new HashMap<>();
-    for (IdClaims.Conflict conflict : claims.conflicts()) {
-      String path = conflict.claim().path;
-      byPath.computeIfAbsent(path, added -> new ArrayList<>()).add(problem(path, conflict));
-    }
-    return byPath;
-  }
-
-  private Problem problem(String path, IdClaims.Conflict conflict) {
+  private Declared declaredIn(String path) {
     FileState file = files.get(path);
-    Declared.Location place = file == null ? null : file.good.locations().get(conflict.taken());
-    String word = conflict.taken().kind().word();
-    return new Problem(
-        path,
-        place == null ? Position.START : place.at(),
-        place == null ? "id" : place.path() + ".id",
-        '"' + conflict.taken().id() + '"',
-        "the " + word + " id is already used by " + conflict.holder(),
-        "give it another id, or remove it from one of the two files");
+    return file == null ? Declared.NOTHING : file.good;
   }
 
   private SortedMap<String, List<Problem>> quarantined() {

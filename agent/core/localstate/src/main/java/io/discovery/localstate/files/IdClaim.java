@@ -5,8 +5,10 @@ import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.DeclaredId;
 import io.discovery.localstate.definition.ServiceDefinition;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,9 @@ final class IdClaim {
   /** The definition in effect: an older version while the wanted one cannot get all its ids. */
   @Nullable Item inEffect;
 
+  /** Whether its file no longer declares it, and that change has not been made yet. */
+  boolean dropped;
+
   IdClaim(String path, DeclaredId id, long sequence, Item wanted) {
     this.path = path;
     this.id = id;
@@ -36,7 +41,16 @@ final class IdClaim {
   }
 
   boolean satisfied() {
-    return wanted.equals(inEffect);
+    return !dropped && wanted.equals(inEffect);
+  }
+
+  Set<DeclaredId> wantedIds() {
+    return dropped ? Set.of() : wanted.ids();
+  }
+
+  /** Whether the definition in effect is this service, or a check of it. */
+  boolean checks(String serviceId) {
+    return inEffect != null && inEffect.serviceId().equals(serviceId);
   }
 
   /** A definition at the top level of a file. */
@@ -45,6 +59,9 @@ final class IdClaim {
 
     /** All ids that it declares. */
     Set<DeclaredId> ids();
+
+    /** The service to which its checks apply; empty for the node. */
+    String serviceId();
   }
 
   record ServiceItem(ServiceDefinition definition) implements Item {
@@ -61,6 +78,11 @@ final class IdClaim {
         ids.add(DeclaredId.check(check.id()));
       }
       return ids;
+    }
+
+    @Override
+    public String serviceId() {
+      return definition.service().id();
     }
 
     ServiceItem without(DeclaredId check) {
@@ -81,12 +103,26 @@ final class IdClaim {
     public Set<DeclaredId> ids() {
       return Set.of(id());
     }
+
+    @Override
+    public String serviceId() {
+      return definition.serviceId();
+    }
   }
 
+  /** A check beside its service belongs to that service like one inside it. */
   static List<Item> itemsOf(Declaration declaration) {
+    Map<String, List<CheckDefinition>> beside = new HashMap<>();
+    declaration.services().forEach(each -> beside.put(each.service().id(), new ArrayList<>()));
+    List<CheckDefinition> separate = new ArrayList<>();
+    declaration.checks().forEach(each -> beside.getOrDefault(each.serviceId(), separate).add(each));
     List<Item> items = new ArrayList<>();
-    declaration.services().forEach(service -> items.add(new ServiceItem(service)));
-    declaration.checks().forEach(check -> items.add(new CheckItem(check)));
+    for (ServiceDefinition each : declaration.services()) {
+      List<CheckDefinition> checks = new ArrayList<>(each.checks());
+      checks.addAll(beside.getOrDefault(each.service().id(), List.of()));
+      items.add(new ServiceItem(new ServiceDefinition(each.service(), checks, each.announce())));
+    }
+    separate.forEach(check -> items.add(new CheckItem(check)));
     return items;
   }
 }

@@ -6,18 +6,23 @@ import io.discovery.localstate.definition.DeclaredId;
 import io.discovery.localstate.definition.ServiceDefinition;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns ids to the definitions of all files. A definition keeps an id until its file no longer
  * declares it. Then the definition that has waited longest gets the id.
+ *
+ * <p>A file that is in effect as a whole changes as a whole: while its new version waits for an id,
+ * the old one stays. Each definition of a new file takes effect on its own.
  */
 final class IdClaims {
   /** Has the lingering claims: their files no longer declare them, but they are in effect. */
@@ -27,6 +32,10 @@ final class IdClaims {
   private final Map<String, Map<DeclaredId, IdClaim>> byPath = new HashMap<>();
 
   private final Map<DeclaredId, IdClaim> holders = new HashMap<>();
+
+  /** The paths that have had a version in effect as a whole. */
+  private final Set<String> whole = new HashSet<>();
+
   private long nextSequence;
   private boolean changed;
 
@@ -34,23 +43,18 @@ final class IdClaims {
    * A claim that waits for an id.
    *
    * @param taken the id that another file holds
-   * @param holder path of the file that holds it
    */
-  record Conflict(IdClaim claim, DeclaredId taken, String holder) {}
+  record Conflict(IdClaim claim, DeclaredId taken, IdClaim holder) {}
 
   IdClaims(Removals<IdClaim> removals) {
     this.removals = removals;
   }
 
-  /**
-   * Replaces the declaration of a file. Returns the removed ids that stay in effect because of a
-   * Puppet run.
-   */
-  List<DeclaredId> declare(long now, String path, Declaration declaration) {
+  /** Replaces the declaration of a file. */
+  void declare(String path, Declaration declaration) {
     Map<DeclaredId, IdClaim> own = byPath.computeIfAbsent(path, added -> new HashMap<>());
-    Set<DeclaredId> declared = new HashSet<>();
+    own.values().forEach(claim -> claim.dropped = !removals.isDelayed(claim));
     for (IdClaim.Item item : IdClaim.itemsOf(declaration)) {
-      declared.add(item.id());
       IdClaim claim = own.get(item.id());
       if (claim == null) {
         claim = new IdClaim(path, item.id(), nextSequence++, item);
@@ -58,74 +62,138 @@ final class IdClaims {
         bySequence.put(claim.sequence, claim);
       }
       claim.wanted = item;
+      claim.dropped = false;
       removals.cancel(claim);
-    }
-    List<DeclaredId> kept = new ArrayList<>();
-    for (IdClaim claim : List.copyOf(own.values())) {
-      if (!declared.contains(claim.id) && !removals.isDelayed(claim)) {
-        if (claim.inEffect == null || !removals.delay(now, claim)) {
-          remove(claim);
-        } else if (removals.isRunLive()) {
-          kept.add(claim.id);
-        }
-      }
     }
     if (own.isEmpty()) {
       byPath.remove(path);
     }
-    return kept;
+  }
+
+  /** Forgets the changes of a file that are still waiting. */
+  void withdraw(String path) {
+    for (IdClaim claim : List.copyOf(byPath.getOrDefault(path, Map.of()).values())) {
+      claim.dropped = false;
+      if (claim.inEffect == null) {
+        remove(claim);
+      } else {
+        claim.wanted = claim.inEffect;
+      }
+    }
   }
 
   /**
-   * Drops removed definitions whose time is over, and puts every definition in effect whose ids are
-   * free.
+   * Drops removed definitions whose time is over, and makes every change whose ids are free.
+   * Returns the removed definitions that now stay in effect because of a Puppet run.
    */
-  void resolve(long now) {
+  List<IdClaim> resolve(long now) {
     for (IdClaim claim : removals.takeDue(now)) {
       remove(claim);
     }
-    // Each round puts at least one more claim in effect permanently, so the loop terminates.
+    List<IdClaim> removed = new ArrayList<>();
+    // Each round makes at least one more change permanently, so the loop terminates.
     boolean progress = true;
     while (progress) {
       progress = false;
-      for (IdClaim claim : List.copyOf(bySequence.values())) {
-        if (!removals.isDelayed(claim) && !claim.satisfied() && conflict(claim) == null) {
-          activate(claim);
+      for (Set<IdClaim> change : changes()) {
+        if (conflicts(change, change).isEmpty()) {
+          make(now, change, removed);
           progress = true;
         }
       }
+      Set<IdClaim> exchange = progress ? Set.of() : exchange();
+      make(now, exchange, removed);
+      progress |= !exchange.isEmpty();
+    }
+    byPath.keySet().stream().filter(this::isSatisfied).forEach(whole::add);
+    return removals.isRunLive() ? removed.stream().filter(removals::isDelayed).toList() : List.of();
+  }
+
+  /** The claims that wait, in the groups that take effect together; removals come first. */
+  private List<Set<IdClaim>> changes() {
+    Map<Object, Set<IdClaim>> groups = new LinkedHashMap<>();
+    for (IdClaim claim : bySequence.values()) {
+      if (!claim.satisfied() && !removals.isDelayed(claim)) {
+        Object unit = whole.contains(claim.path) ? claim.path : claim;
+        groups.computeIfAbsent(unit, _ -> new LinkedHashSet<>()).add(claim);
+      }
+    }
+    return groups.values().stream()
+        .sorted(Comparator.comparing(group -> !group.stream().allMatch(claim -> claim.dropped)))
+        .toList();
+  }
+
+  /** The claims of the changes that wait only for each other's old versions. */
+  private Set<IdClaim> exchange() {
+    List<Set<IdClaim>> changes = new ArrayList<>(changes());
+    changes.removeIf(change -> change.stream().allMatch(claim -> claim.inEffect == null));
+    // By path, because a restart forgets which one has waited longest.
+    changes.sort(Comparator.comparing(change -> change.iterator().next().path));
+    while (true) {
+      Set<IdClaim> all = new LinkedHashSet<>();
+      changes.forEach(all::addAll);
+      Set<DeclaredId> wanted = new HashSet<>();
+      if (!changes.removeIf(change -> !conflicts(change, all).isEmpty())
+          && !changes.removeIf(change ->
+              !change.stream().flatMap(it -> it.wantedIds().stream()).allMatch(wanted::add))) {
+        return all;
+      }
     }
   }
 
-  private @Nullable Conflict conflict(IdClaim claim) {
-    for (DeclaredId id : claim.wanted.ids()) {
-      IdClaim holder = holders.get(id);
-      if (holder != null && holder != claim && !removals.isDelayed(holder)) {
-        return new Conflict(claim, id, holder.path);
+  /** The first id of each claim that another one would still hold after all those of the group. */
+  private List<Conflict> conflicts(Set<IdClaim> change, Set<IdClaim> group) {
+    List<Conflict> conflicts = new ArrayList<>();
+    for (IdClaim claim : change) {
+      for (DeclaredId id : claim.wantedIds()) {
+        IdClaim holder = holders.get(id);
+        if (holder != null
+            && holder != claim
+            && !removals.isDelayed(holder)
+            && (!group.contains(holder) || holder.wantedIds().contains(id))) {
+          conflicts.add(new Conflict(claim, id, holder));
+          break;
+        }
       }
     }
-    return null;
+    return conflicts;
+  }
+
+  private void make(long now, Set<IdClaim> change, List<IdClaim> removed) {
+    List<IdClaim> declared = change.stream().filter(claim -> !claim.dropped).toList();
+    for (IdClaim claim : change) {
+      if (!claim.dropped) {
+        release(claim);
+      } else if (claim.inEffect != null && removals.delay(now, claim)) {
+        claim.dropped = false;
+        removed.add(claim);
+      } else {
+        remove(claim);
+      }
+    }
+    declared.forEach(this::activate);
   }
 
   private void activate(IdClaim claim) {
-    release(claim);
     claim.inEffect = claim.wanted;
     changed = true;
     for (DeclaredId id : claim.wanted.ids()) {
       IdClaim holder = holders.get(id);
       if (holder != null) {
-        yieldTo(holder, id);
+        yieldTo(claim, holder, id);
       }
       holders.put(id, claim);
     }
   }
 
   /**
-   * A lingering claim gives up an id that another definition declares: its own id, or that of a
-   * check inside it.
+   * A lingering claim gives up an id that another definition declares. Its service stays only if
+   * the id is that of a check which goes on applying to it.
    */
-  private void yieldTo(IdClaim lingering, DeclaredId id) {
-    if (lingering.inEffect instanceof IdClaim.ServiceItem service && !lingering.id.equals(id)) {
+  private void yieldTo(IdClaim successor, IdClaim lingering, DeclaredId id) {
+    if (lingering.inEffect instanceof IdClaim.ServiceItem service
+        && !lingering.id.equals(id)
+        && successor.checks(service.serviceId())) {
       lingering.inEffect = service.without(id);
     } else {
       remove(lingering);
@@ -142,6 +210,7 @@ final class IdClaims {
       own.remove(claim.id);
       if (own.isEmpty()) {
         byPath.remove(claim.path);
+        whole.remove(claim.path);
       }
     }
   }
@@ -155,22 +224,26 @@ final class IdClaims {
     }
   }
 
-  /** All claims that wait for an id, the earliest first. */
+  /** All claims that wait for an id. */
   List<Conflict> conflicts() {
-    List<Conflict> conflicts = new ArrayList<>();
-    for (IdClaim claim : bySequence.values()) {
-      Conflict conflict = removals.isDelayed(claim) || claim.satisfied() ? null : conflict(claim);
-      if (conflict != null) {
-        conflicts.add(conflict);
-      }
-    }
-    return conflicts;
+    return changes().stream().flatMap(change -> conflicts(change, change).stream()).toList();
+  }
+
+  /** Whether a version of this file is in effect as a whole. */
+  boolean isWhole(String path) {
+    return whole.contains(path);
   }
 
   /** Whether any definition of this file is in effect. */
   boolean holdsAny(String path) {
     return byPath.getOrDefault(path, Map.of()).values().stream()
         .anyMatch(it -> it.inEffect != null);
+  }
+
+  /** Whether all that this file declares is in effect. */
+  boolean isSatisfied(String path) {
+    return byPath.getOrDefault(path, Map.of()).values().stream()
+        .allMatch(claim -> claim.satisfied() || removals.isDelayed(claim));
   }
 
   /** Whether the definitions in effect may have changed since the last call. */

@@ -8,7 +8,8 @@
  * stays in effect, and all other files are unaffected.
  *
  * <p><b>Invariants.</b> At most one file owns the id of a service or check. The owner keeps the id
- * until its file no longer declares it. No file can remove what another file declares.
+ * until its file no longer declares it, also over a restart. No file can remove what another file
+ * declares. A service is never in effect without a check that a readable file declares for it.
  *
  * <p><b>Not included:</b> access to files and clocks (module {@code config}), running of checks,
  * and registrations over the API ({@code LocalState}).

@@ -1,6 +1,5 @@
 package io.discovery.localstate.parser;
 
-import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.document.Keys;
 import io.discovery.document.Problem;
 import io.discovery.document.Problems;
@@ -10,7 +9,6 @@ import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.Declared;
 import io.discovery.localstate.definition.DeclaredId;
 import io.discovery.localstate.definition.ServiceDefinition;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -95,16 +93,6 @@ final class PartialDefinitions {
 
   private CheckDefinition critical(CheckDefinition check) {
     Problem why = problemByCheck.get(check.id());
-    return why == null
-        ? check
-        : new CheckDefinition(
-            check.id(),
-            check.name(),
-            check.notes(),
-            check.serviceId(),
-            CheckStatus.CRITICAL,
-            new CheckKind.Refused(why),
-            Duration.ZERO,
-            Duration.ZERO);
+    return why == null ? check : check.refused(why);
   }
 }

@@ -153,9 +153,12 @@ class ExplainerTest {
                 + " servers",
             "discovery members"),
         unanswered(
+            fixture().neverJoined().declared(WEB, SyncStatus.KEPT, "No known Consul servers"),
+            "it is not registered, because this client agent knows no server",
+            "retry_join"),
+        unanswered(
             fixture().gone(new Owner.File(ExplanationFixture.FILE), true),
-            "it was deregistered (over the API, or by deregister_critical_service_after) 60s ago,"
-                + " although /etc/discovery/web.json declares"
+            "it was deregistered over the API 60s ago, although /etc/discovery/web.json declares"
                 + " it",
             "discovery reload"),
         unanswered(

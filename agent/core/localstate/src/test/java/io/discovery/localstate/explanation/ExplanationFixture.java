@@ -37,6 +37,7 @@ final class ExplanationFixture {
   private final TreeMap<String, String> nodes = new TreeMap<>(Map.of("here", "10.0.0.1"));
   private String syncProblem = "";
   private boolean leader = true;
+  private boolean knowsServer = true;
   private boolean showsSecrets = true;
   private boolean onlyPassing;
   private boolean flapping;
@@ -133,7 +134,8 @@ final class ExplanationFixture {
   }
 
   ExplanationFixture gone(Owner owner, boolean overridden) {
-    gone.add(new ServiceReport.Gone(Service.of("web", "web", 80), owner, overridden, 60 * SECOND));
+    gone.add(
+        new ServiceReport.Gone(Service.of("web", "web", 80), owner, overridden, "", 60 * SECOND));
     return this;
   }
 
@@ -159,6 +161,11 @@ final class ExplanationFixture {
     return this;
   }
 
+  ExplanationFixture neverJoined() {
+    knowsServer = false;
+    return withoutServers();
+  }
+
   ExplanationFixture onlyPassing() {
     onlyPassing = true;
     return this;
@@ -180,7 +187,7 @@ final class ExplanationFixture {
         new ExplanationInput(
             new ExplanationInput.LocalNode("here", "10.0.0.1", "home", onlyPassing),
             new ExplanationInput.Catalog(
-                syncProblem, "", leader, instances, services, nodes, false),
+                syncProblem, "", knowsServer, leader, instances, services, nodes, false),
             new ServiceReport(declared, gone),
             files,
             new DnsRules(

@@ -98,7 +98,7 @@ class InstanceStepsTest {
         new ExplanationInput(
             new ExplanationInput.LocalNode("here", "10.0.0.1", "home", false),
             new ExplanationInput.Catalog(
-                "", "", true, catalog.instances(), new TreeSet<>(), new TreeMap<>(), false),
+                "", "", true, true, catalog.instances(), new TreeSet<>(), new TreeMap<>(), false),
             new ServiceReport(declared, List.of()),
             List.of(),
             dns,

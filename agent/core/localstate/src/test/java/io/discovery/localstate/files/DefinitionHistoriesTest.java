@@ -1,7 +1,6 @@
 package io.discovery.localstate.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,17 +51,22 @@ class DefinitionHistoriesTest {
       if (!settle.isZero()) {
         set.step(i * STEP, new Input.PuppetRun(random.nextInt(3) > 0));
       }
-      output = set.step(i * STEP, new Input.Seen(seen));
+      set.step(i * STEP, new Input.Seen(seen));
+      output = set.step(i * STEP, new Input.ScanComplete());
       Map<String, String> owners = owners(output);
-      everyValidIdIsInEffect(good, owners);
+      acceptedFilesHaveTheirIds(good, output, owners);
       ownersKeepTheirIds(good, ownersBefore, owners);
-      onlyDeclaredIdsAreInEffect(settle, good, owners);
-      ownersBefore = owners;
+      onlyDeclaredIdsAreInEffect(settle, good, output);
+      ownersBefore = new HashMap<>(owners);
+      // An id that only lingers may end at any time.
+      ownersBefore
+          .entrySet()
+          .removeIf(it -> !good.getOrDefault(it.getValue(), Set.of()).contains(it.getKey()));
     }
     set.step(STEPS * STEP, new Input.PuppetRun(false));
     // After the settle time, only declared ids are in effect.
     Output quiet = set.step((STEPS + 100) * STEP, new Input.ScanComplete());
-    onlyDeclaredIdsAreInEffect(Duration.ZERO, good, owners(quiet));
+    onlyDeclaredIdsAreInEffect(Duration.ZERO, good, quiet);
     assertNotNull(output);
     // When all files are removed, nothing is in effect.
     SortedMap<String, PathState> gone = new TreeMap<>();
@@ -121,10 +125,13 @@ class DefinitionHistoriesTest {
     return owners;
   }
 
-  private static void everyValidIdIsInEffect(
-      Map<String, Set<String>> good, Map<String, String> owners) {
-    good.forEach((path, ids) ->
-        ids.forEach(id -> assertTrue(owners.containsKey(id), path + " wants " + id)));
+  private static void acceptedFilesHaveTheirIds(
+      Map<String, Set<String>> good, Output output, Map<String, String> owners) {
+    good.forEach((path, ids) -> {
+      if (!output.quarantined().containsKey(path)) {
+        ids.forEach(id -> assertEquals(path, owners.get(id), "owner of " + id));
+      }
+    });
   }
 
   private static void ownersKeepTheirIds(
@@ -136,11 +143,16 @@ class DefinitionHistoriesTest {
     });
   }
 
+  /** A refused file keeps the ids of its last good version. */
   private static void onlyDeclaredIdsAreInEffect(
-      Duration settle, Map<String, Set<String>> good, Map<String, String> owners) {
+      Duration settle, Map<String, Set<String>> good, Output output) {
     if (settle.isZero()) {
-      owners.forEach((id, path) ->
-          assertFalse(!good.getOrDefault(path, Set.of()).contains(id), path + " has " + id));
+      owners(output)
+          .forEach((id, path) ->
+              assertTrue(
+                  good.getOrDefault(path, Set.of()).contains(id)
+                      || output.quarantined().containsKey(path),
+                  path + " has " + id));
     }
   }
 }

@@ -229,12 +229,13 @@ class DefinitionSetTest {
   }
 
   @Test
-  void aLingeringServiceGivesUpACheckThatAnotherFileDeclares() {
+  void aLingeringServiceGivesUpACheckThatAnotherFileDeclaresForIt() {
     set = setWith(Duration.ofSeconds(5));
     String whole = "{\"service\": {\"name\": \"web\", \"check\": {\"id\": \"c\", \"ttl\": 5}}}";
     observe(0, "a.json", text(whole));
     observe(1, "a.json", GONE);
-    Output output = observe(2, "b.json", text("{\"check\": {\"name\": \"c\", \"ttl\": 9}}"));
+    String moved = "{\"check\": {\"name\": \"c\", \"service_id\": \"web\", \"ttl\": 9}}";
+    Output output = observe(2, "b.json", text(moved));
     assertEquals(List.of(), of(output.inEffect(), "a.json").services().getFirst().checks());
     assertEquals("c", of(output.inEffect(), "b.json").checks().getFirst().id());
   }
@@ -254,15 +255,16 @@ class DefinitionSetTest {
   }
 
   @Test
-  void onlyRefusedFilesThatHadDefinitionsHaveALastGoodVersion() {
+  void onlyFilesThatHadDefinitionsHaveALastGoodVersion() {
     PathState good = service("web", 80);
     observe(0, "broken.json", good);
-    observe(0, "valid.json", service("db", 80));
+    PathState valid = service("db", 80);
+    observe(0, "valid.json", valid);
     observe(0, "settings.json", text("{\"node_name\": \"web1\"}"));
     for (String path : List.of("broken.json", "settings.json", "new.json")) {
       observe(1, path, text("{"));
     }
-    assertEquals(Map.of("broken.json", good), set.lastGood());
+    assertEquals(Map.of("broken.json", good, "valid.json", valid), set.lastGood());
   }
 
   @Test
