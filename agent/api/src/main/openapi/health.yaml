@@ -15,8 +15,11 @@ operations:
     uses: [near, nodes, tags]
     query:
       passing: boolean; Only instances whose checks pass, unless `protect_threshold` applies.
-      include-absent: boolean; Also declared instances whose machines are shut down, each with one critical check. Not with `passing`.
-    200: list<CatalogJson.HealthJson>
+      include-absent: boolean; Also declared instances whose machines are shut down, each with one critical check. Not with `passing` or `in-dns`.
+      in-dns: boolean; Only the instances that the agent's DNS answers. Has priority over `passing`.
+      brief: boolean; Only names, addresses, ports and tags. Refused with status 503 while agents register with new or rebuilt servers.
+    200: list<CatalogJson.HealthJson> or list<CatalogJson.BriefHealthJson>; The second form with `brief`.
+    404: text/plain; With `brief`, the service has no instance, not even an absent one. The text suggests similar names.
   GET /v1/health/connect/{service}:
     path: string; Name of the service.
     200: list<CatalogJson.HealthJson>

@@ -6,6 +6,8 @@ operations:
       recurse: present; Answers all entries below the prefix.
       keys: present; Answers only the names below the prefix.
       separator: string; With `keys`, cuts each name after the first separator behind the prefix.
+    headers:
+      X-Discovery-Cluster: string; Id of the cluster. It changes when the servers are rebuilt or recovered.
     200: list<KvJson.KeyJson> or list<string> or text/plain; Entries; names with `keys`; the value with `raw`.
     404: empty; No such key.
   PUT /v1/kv/{key}:

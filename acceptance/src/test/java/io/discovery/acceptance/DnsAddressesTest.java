@@ -142,6 +142,11 @@ class DnsAddressesTest {
       assertEquals(List.of("127.0.0.1"), paris.dig().brief("a.node.paris.consul", "A"));
       assertAddressOverHttp(paris, rome, "rome", overHttp ? "127.0.1.2" : "127.0.0.1");
       assertAddressInTemplate(paris, "127.0.1.2");
+      for (String source : List.of("", "&cached")) {
+        assertContains(
+            paris.http().text("/v1/health/service/rome?dc=rome&in-dns&brief" + source),
+            "127.0.1.2");
+      }
       assertAddressOverHttp(rome, paris, "paris", "127.0.0.1");
       assertAddressInTemplate(rome, "127.0.0.1");
       assertContains(

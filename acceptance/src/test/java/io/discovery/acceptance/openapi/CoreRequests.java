@@ -79,6 +79,8 @@ record CoreRequests(CheckedClient api) {
          'Check': {'Name': 'sql', 'ServiceID': 'db', 'Definition': {'TTL': '1h'}}}
         """);
     api.await("health/service/web?passing&tag=blue&near=_agent", "alive");
+    api.get("health/service/web?in-dns&brief");
+    api.expect(404, "GET", "health/service/wbe?brief", "");
     api.get("catalog/datacenters", "catalog/nodes?node-meta=rack:a", "catalog/services?stale");
     api.get("catalog/service/web?consistent", "catalog/service/db?index=1&wait=1s&dc=home");
     for (String node : List.of("nodea", "db1", "none")) {

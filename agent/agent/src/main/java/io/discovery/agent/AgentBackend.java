@@ -9,6 +9,7 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.topics.AnswerSources;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.registry.Completeness;
 import io.discovery.catalog.registry.Node;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.federation.source.Freshness;
@@ -38,6 +39,13 @@ interface AgentBackend extends AgentParts.Backend {
   @Override
   default Freshness freshness() {
     return sources().freshness();
+  }
+
+  /** A client agent keeps its old data during that time, or forwards the read. */
+  @Override
+  default boolean awaitsRegistrations() {
+    return serverForwarder() == null
+        && sources().choice().completeness() == Completeness.INCOMPLETE;
   }
 
   /** What DNS can answer without a leader; null if nothing. Blocks. */

@@ -55,6 +55,7 @@ final class AnswerCache {
     if (target.length() > HttpLimits.CACHED_QUERY
         || answer.size() > HttpLimits.CACHED_ANSWER
         || answer.content().kind() == ResponseContent.Kind.PRIVATE_JSON
+        || answer.content().kind() == ResponseContent.Kind.PRIVATE_TEXT
         || hidesParameters(target)
         || target.contains(NEAR)
         || target.contains(MAX_STALE)) {

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class CatalogReadHandler {
 
   private final CatalogAccess catalog;
+  private final Supplier<String> cluster;
   private final Context loop;
   private final RandomGenerator random;
   private final AnswerCache cache = new AnswerCache();
@@ -45,8 +47,13 @@ final class CatalogReadHandler {
   /** Bytes of large answers that the clients have not received yet. */
   private long bytesInFlight;
 
-  CatalogReadHandler(CatalogAccess catalog, Context loop, RandomGenerator random) {
+  /**
+   * @param cluster the id of the cluster whose keys the catalog has
+   */
+  CatalogReadHandler(
+      CatalogAccess catalog, Supplier<String> cluster, Context loop, RandomGenerator random) {
     this.catalog = catalog;
+    this.cluster = cluster;
     this.loop = loop;
     this.random = random;
     this.lease = shared(ReadConsistency.LEASE);
@@ -244,7 +251,8 @@ final class CatalogReadHandler {
     boolean hit = cached && (answer != null || cachesCatalog());
     if (answer == null || !answer.isValidFor(published.snapshot())) {
       List<Requirement> unfiltered = read.unfiltered(keyList(exchange));
-      answer = new EncodedAnswer(read, options, published.snapshot(), permissions, unfiltered);
+      answer =
+          new EncodedAnswer(read, options, published.snapshot(), permissions, unfiltered, cluster);
       cache.put(target, permissions, answer);
     }
     if (!hasCapacityFor(answer.content())) {

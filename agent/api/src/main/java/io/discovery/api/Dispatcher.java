@@ -4,6 +4,7 @@ import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.Authentication;
 import io.discovery.api.http.BodyProblems;
 import io.discovery.api.http.BrowserGuard;
+import io.discovery.api.http.DnsSelection;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpLookups;
 import io.discovery.api.http.HttpProblem;
@@ -63,7 +64,9 @@ final class Dispatcher {
             access, new BrowserGuard(access, agent.settings().hostNames()), agent.node());
     routeGuard = new RouteGuard(authentication);
     restrictions = new HttpRestrictions(agent.settings().http());
-    reads = new CatalogReadHandler(agent.catalog(), loop, new Random());
+    reads =
+        new CatalogReadHandler(
+            agent.catalog(), () -> agent.servers().cluster(), loop, new Random());
     definitions = new DefinitionsWait(agent.info());
     forwarding = new RequestForwarding(agent);
     others = new OtherDatacenters(agent, forwarding, loop);
@@ -156,17 +159,22 @@ final class Dispatcher {
     restrictions.checkWrite(request);
     String tail = row.tail(path);
     String query =
-        translatesWan(path) && row.scope().ofDatacenter()
+        translatesWan(request, path) && row.scope().ofDatacenter()
             ? AddressTranslation.query(request, agent.datacenter())
             : request.query();
     HttpExchange exchange = bare.with(Query.parse(query), tail);
     exchange.guarded(() -> admit(row, exchange));
   }
 
-  /** Templates have the addresses of DNS. Other clients may rely on untranslated ones. */
-  private boolean translatesWan(String path) {
+  /**
+   * Templates and Puppet's lookups have the addresses of DNS. Other clients may rely on
+   * untranslated ones.
+   */
+  private boolean translatesWan(Request request, String path) {
     return agent.settings().translateWan()
-        && (agent.settings().http().translatesWan() || path.startsWith("/v1/template/"));
+        && (agent.settings().http().translatesWan()
+            || path.startsWith("/v1/template/")
+            || DnsSelection.isRequested(Query.parse(request.query())));
   }
 
   private void admit(Route row, HttpExchange exchange) {

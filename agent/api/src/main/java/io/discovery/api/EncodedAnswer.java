@@ -21,6 +21,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import java.lang.ref.WeakReference;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +29,15 @@ import org.jspecify.annotations.Nullable;
  * Belongs to one event loop.
  */
 final class EncodedAnswer {
+  /** Lets a reader of keys notice that the servers were rebuilt, which the index may not show. */
+  private static final String CLUSTER = "X-Discovery-Cluster";
+
   private final ResponseContent content;
   private final String index;
+
+  /** Empty unless keys are read. */
+  private final String cluster;
+
   private final ReadOptions.Consistency consistency;
   private final List<Topic> topics;
   private final CatalogRead.Part part;
@@ -59,7 +67,8 @@ final class EncodedAnswer {
       ReadOptions options,
       Snapshot state,
       Permissions permissions,
-      List<Requirement> unfiltered) {
+      List<Requirement> unfiltered,
+      Supplier<String> cluster) {
     this.unfiltered = unfiltered;
     FilteredState visible =
         permissions.allowsAll(unfiltered)
@@ -71,6 +80,7 @@ final class EncodedAnswer {
     consistency = options.consistency();
     topics = read.topics();
     part = read.part();
+    this.cluster = part == CatalogRead.Part.KEYS ? cluster.get() : "";
     source = new WeakReference<>(part.in(state));
     filtered = visible.filtered();
     emptied = filtered ? Emptied.of(state, topics.getFirst(), permissions) : null;
@@ -161,6 +171,9 @@ final class EncodedAnswer {
     ResponseWriter.describe(response, published, lastContactMillis);
     if (part == CatalogRead.Part.REGISTRY || part == CatalogRead.Part.INSTANCES) {
       response.putHeader(ResponseWriter.CONSISTENCY, consistency.text());
+    }
+    if (!cluster.isEmpty()) {
+      response.putHeader(CLUSTER, cluster);
     }
     ResponseWriter.describe(response, content);
   }

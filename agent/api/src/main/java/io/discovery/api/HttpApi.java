@@ -147,7 +147,10 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
                 new WhyEndpoint(agent, features),
                 new CatalogListEndpoints(agent.datacenter()),
                 writes,
-                new HealthEndpoints(agent.datacenter()),
+                new HealthEndpoints(
+                    agent.datacenter(),
+                    agent.settings().page().onlyPassing(),
+                    agent.backend()::awaitsRegistrations),
                 new KvEndpoints(agent.catalog()),
                 new TransactionEndpoint(writes, agent.datacenter()),
                 new SessionEndpoints(agent),

@@ -136,14 +136,15 @@ final class OtherDatacenters {
     }
     copies.keySet().removeIf(each -> of.datacenters().reach(each) == null);
     Map<String, Route.Reading> byPattern = new HashMap<>();
-    for (Route row :
-        Routes.of(List.of(new CatalogListEndpoints(datacenter), new HealthEndpoints(datacenter)))) {
+    var health = new HealthEndpoints(datacenter, of.settings().page().onlyPassing(), () -> false);
+    for (Route row : Routes.of(List.of(new CatalogListEndpoints(datacenter), health))) {
       // A copy has single services and nodes, never all checks.
       if (row.action() instanceof Route.Action.Read read && !row.pattern().endsWith("/state/")) {
         byPattern.put(row.pattern(), read.reading());
       }
     }
-    Copy made = new Copy(catalog, new CatalogReadHandler(catalog, loop, new Random()), byPattern);
+    Copy made =
+        new Copy(catalog, new CatalogReadHandler(catalog, () -> "", loop, new Random()), byPattern);
     copies.put(datacenter, made);
     return made;
   }

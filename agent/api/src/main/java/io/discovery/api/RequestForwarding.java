@@ -3,6 +3,7 @@ package io.discovery.api;
 import io.discovery.acl.Caller;
 import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.Authentication;
+import io.discovery.api.http.DnsSelection;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpLimits;
 import io.discovery.api.http.HttpProblem;
@@ -146,7 +147,8 @@ final class RequestForwarding {
     var asked =
         new ForwardedRequest(
             request.method(),
-            AddressTranslation.target(exchange),
+            AddressTranslation.target(
+                exchange, DnsSelection.target(exchange, agent.settings().page().onlyPassing())),
             headers,
             body,
             node,

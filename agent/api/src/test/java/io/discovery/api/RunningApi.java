@@ -58,6 +58,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -121,6 +122,9 @@ public final class RunningApi implements AutoCloseable {
       _ ->
           CompletableFuture.completedFuture(
               new ForwardedResponse(404, List.of(), ResponsePart.END, ""));
+
+  /** Whether agents are still registering with this server. */
+  final AtomicBoolean rebuilt = new AtomicBoolean();
 
   public final ThreeServers servers = new ThreeServers();
 
@@ -252,11 +256,17 @@ public final class RunningApi implements AutoCloseable {
       ServerView servers,
       Renewals renewals,
       @Nullable RequestForwarder serverForwarder,
-      RequestForwarder agentForwarder)
+      RequestForwarder agentForwarder,
+      AtomicBoolean rebuilt)
       implements AgentParts.Backend {
     @Override
     public CompletionStage<?> ready() {
       return CompletableFuture.completedStage(true);
+    }
+
+    @Override
+    public boolean awaitsRegistrations() {
+      return rebuilt.get();
     }
   }
 
@@ -278,7 +288,8 @@ public final class RunningApi implements AutoCloseable {
             servers,
             sessions,
             forwarder,
-            request -> remoteAgents.ask(request)),
+            request -> remoteAgents.ask(request),
+            rebuilt),
         info,
         gossip,
         local,

@@ -47,6 +47,7 @@ final class TrainingRequests {
           "/v1/catalog/service/web",
           "/v1/catalog/node/training",
           "/v1/health/service/web?passing",
+          "/v1/health/service/web?passing&in-dns&brief",
           "/v1/health/node/training",
           "/v1/health/checks/web",
           "/v1/health/state/any",

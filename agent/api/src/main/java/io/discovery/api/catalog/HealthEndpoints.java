@@ -3,16 +3,22 @@ package io.discovery.api.catalog;
 import io.discovery.acl.Requirement;
 import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.CatalogRead;
+import io.discovery.api.http.DnsSelection;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Permission;
+import io.discovery.api.http.Query;
+import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
+import io.discovery.api.http.UnknownNames;
+import io.discovery.api.model.CatalogJson.BriefHealthJson;
 import io.discovery.api.model.CatalogJson.CheckJson;
 import io.discovery.api.model.CatalogJson.HealthJson;
 import io.discovery.api.model.ExternalDefinition;
 import io.discovery.catalog.Expectations;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.registry.Check;
@@ -21,15 +27,24 @@ import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.values.Versioned;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /v1/health}: the results of the checks. */
-public record HealthEndpoints(String datacenter) implements Endpoints {
+/**
+ * {@code /v1/health}: the results of the checks.
+ *
+ * @param onlyPassing whether this agent's DNS leaves out instances with a warning
+ * @param awaitsRegistrations whether the catalog may lack instances of running agents
+ */
+public record HealthEndpoints(
+    String datacenter, boolean onlyPassing, BooleanSupplier awaitsRegistrations)
+    implements Endpoints {
   /** Matches every status. */
   private static final String ANY = "any";
 
@@ -149,34 +164,66 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
 
   /**
    * The instances of a service, each with its node and all checks that determine its health. With
-   * {@code passing}, only instances that can be used. If too few of them are healthy, these include
-   * unhealthy ones ({@link InstanceSelection}), which are marked by a member of their own.
+   * {@code passing} or {@code in-dns}, only instances that can be used. If too few of them are
+   * healthy, these include unhealthy ones ({@link InstanceSelection}), which are marked by a member
+   * of their own.
+   *
+   * <p>Puppet sends {@code in-dns} together with {@code passing}, which is the nearest selection
+   * that Consul and older servers have. So {@code in-dns} has priority.
    */
   private CatalogRead service(HttpExchange exchange) {
     String name = exchange.tail("Missing service name");
-    InstanceFilter filter = InstanceFilter.of(exchange.query());
-    boolean passing = exchange.query().flag("passing");
-    boolean absent = exchange.query().flag("include-absent");
-    if (absent && passing) {
+    Query query = exchange.query();
+    InstanceFilter filter = InstanceFilter.of(query);
+    boolean inDns = DnsSelection.isRequested(query);
+    boolean usable = query.flag("passing") || inDns;
+    boolean strict = !inDns || DnsSelection.onlyPassing(query, onlyPassing);
+    boolean absent = query.flag("include-absent");
+    boolean brief = query.flag("brief");
+    if (absent && usable) {
       throw HttpProblem.bad(
-          "An absent instance is never passing: omit ?passing or ?include-absent");
+          "An absent instance is never passing: omit ?%s or ?include-absent"
+              .formatted(inDns ? "in-dns" : "passing"));
     }
     AddressTranslation addresses = AddressTranslation.of(exchange, datacenter);
     CatalogRead.Body body =
         snapshot -> {
           List<Instance> all =
               absent ? Expectations.instances(snapshot, name) : snapshot.registry().instances(name);
-          InstanceSelection selection = InstanceSelection.of(all, true);
-          return exchange.nearSort().sorted(all).stream()
-              .filter(each -> filter.matches(each) && (!passing || selection.selects(each)))
-              .map(each ->
-                  HealthJson.of(
-                      datacenter,
-                      addresses.instance(each),
-                      passing && selection.selectsForProtection(each)))
-              .filter(exchange.listFilter());
+          InstanceSelection selection = InstanceSelection.of(all, strict);
+          Stream<HealthJson> found =
+              exchange.nearSort().sorted(all).stream()
+                  .filter(each -> filter.matches(each) && (!usable || selection.selects(each)))
+                  .map(each ->
+                      HealthJson.of(
+                          datacenter,
+                          addresses.instance(each),
+                          usable && selection.selectsForProtection(each)))
+                  .filter(exchange.listFilter());
+          return brief ? brief(exchange, snapshot, name, found) : found;
         };
     Topic topic = new Topic.OfService(name);
     return absent ? CatalogRead.withAbsent(topic, body) : CatalogRead.ofRegistry(topic, body);
+  }
+
+  /**
+   * The answer for Puppet, which writes it into files that last until its next run. So it must not
+   * take an incomplete catalog, or a mistyped name, for a service without healthy instances.
+   */
+  private Object brief(
+      HttpExchange exchange, Snapshot snapshot, String name, Stream<HealthJson> found) {
+    if (awaitsRegistrations.getAsBoolean()) {
+      throw new HttpProblem(
+          503,
+          "read refused: the servers are new or rebuilt, and agents are still registering; retry in"
+              + " a few seconds");
+    }
+    List<String> notes = new UnknownNames(exchange, snapshot.registry()).ofService(name);
+    if (notes.isEmpty() || !Expectations.instances(snapshot, name).isEmpty()) {
+      return found.map(BriefHealthJson::of);
+    }
+    // The suggested names depend on the client's permissions.
+    return new ResponseContent(
+        404, ResponseContent.Kind.PRIVATE_TEXT, notes.getFirst().getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -33,9 +33,8 @@ public record AddressTranslation(boolean wan) {
         : query;
   }
 
-  /** The target with which a request is forwarded. */
-  public static String target(HttpExchange exchange) {
-    String uri = exchange.request().uri();
+  /** Adds the client's datacenter to the target with which its request is forwarded. */
+  public static String target(HttpExchange exchange, String uri) {
     String client = exchange.query().text(PARAMETER);
     return client.isEmpty() || uri.endsWith(parameter(client))
         ? uri

@@ -32,6 +32,8 @@ public record ResponseContent(
     /** JSON for one client, which is not cached. */
     PRIVATE_JSON("application/json"),
     TEXT("text/plain; charset=utf-8"),
+    /** A message for one client, which is not cached. */
+    PRIVATE_TEXT("text/plain; charset=utf-8"),
     /** Text for programs. */
     PLAIN("text/plain"),
     /** Bytes that a client has stored: a browser must never execute them. */

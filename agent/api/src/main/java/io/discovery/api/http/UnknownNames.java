@@ -10,9 +10,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Notes for an empty answer about the past, which must not pass for "nothing has happened" if the
- * name is wrong. Such a name is not refused, because it may have existed. The caller has checked
- * that the client may read it.
+ * Notes for an empty answer, which must not pass for "nothing has happened" or "nothing is healthy"
+ * if the name is wrong. Such a name is not refused, because it may have existed. The caller has
+ * checked that the client may read it.
  */
 public record UnknownNames(HttpExchange exchange, Registry registry) {
   /** No note if the name is empty or registered. */

@@ -237,6 +237,23 @@ public interface CatalogJson {
     }
   }
 
+  /** An element of {@code /v1/health/service} with {@code brief}: where the instance is. */
+  record BriefHealthJson(BriefNodeJson node, BriefServiceJson service) {
+    public static BriefHealthJson of(HealthJson whole) {
+      NodeJson node = whole.node();
+      ServiceJson service = whole.service();
+      return new BriefHealthJson(
+          new BriefNodeJson(node.node(), node.address(), node.datacenter()),
+          new BriefServiceJson(service.id(), service.tags(), service.address(), service.port()));
+    }
+  }
+
+  /** The name and address of a node. */
+  record BriefNodeJson(String node, String address, String datacenter) {}
+
+  /** The id, tags and address of a service. */
+  record BriefServiceJson(String id, List<String> tags, String address, int port) {}
+
   /** {@code /v1/catalog/node}: a node and its services by id. */
   record NodeServicesJson(NodeJson node, Map<String, ServiceJson> services) {}
 

@@ -83,6 +83,11 @@ public record AgentParts(
       return new Freshness(Source.REPLICA, Freshness.Cause.NONE, 0, false);
     }
 
+    /** Whether this is a new or rebuilt server, with which agents are still registering. */
+    default boolean awaitsRegistrations() {
+      return false;
+    }
+
     /** The other datacenters. */
     Datacenters datacenters();
 
