@@ -1,7 +1,5 @@
 # frozen_string_literal: true
 
-require 'digest'
-require 'fileutils'
 require 'json'
 require 'shellwords'
 require 'yaml'
@@ -12,7 +10,7 @@ require 'yaml'
 # top. A missing document is empty. `kv:FOLDER/` is a folder of the store with an entry for each Hiera
 # key. Hiera searches the URIs in order, merges and explains them, like `paths` of other levels.
 #
-# The key `discovery::endpoints::NAME` has the healthy endpoints of the service NAME as a sorted list of
+# The key `discovery::endpoints::NAME` has the instances of the service NAME that DNS answers, as a sorted list of
 # hashes, and `discovery::host_ports::NAME` has them as `host:port` strings. Options of a service follow as
 # in a URL: `discovery::host_ports::db?tag=replica&min=2`.
 #
@@ -22,13 +20,14 @@ require 'yaml'
 # concerns only its own services. After that, `on_error` applies: `fail` fails every lookup that
 # needs the answer, `stale` uses the answer that was stored for an earlier catalog, and `default` treats
 # the document or service as missing. `stale` and `default` log one warning. `on_error` also applies to a document
-# or service if the agent denies access to it or to a part of it.
+# or service if the agent denies access to it or to a part of it, and to a document that the servers have lost.
+# An invalid answer always fails the catalog.
 #
 # All options are optional:
 #
 # * `services`: further Hiera keys for endpoints, each a hash with `service`, the name of the service, and
-#   its options: `passing` (only instances whose checks all pass; default `true`), `tag`, `datacenter`, and
-#   `min` (the catalog fails with fewer endpoints, or if their number is unknown)
+#   its options: `passing` (`true` also leaves out instances with a warning; `false` returns all), `tag`,
+#   `datacenter`, and `min` (the catalog fails with fewer endpoints, or if their number is unknown)
 # * `timeout`: seconds, more than 0 and at most 30; default 30
 # * `on_error`: one of `fail`, `stale` and `default`; if it is not set, `fail` applies
 # * `address` and `port` of the agent, an IP address and a number; default `127.0.0.1` and `8500`
@@ -65,7 +64,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   end
 
   # Each environment gets its own classes: `require` would keep the first version that a Puppet server has loaded.
-  loaded = %w[http client tls lookup].each_with_object(Module.new) do |name, root|
+  loaded = %w[http client tls lookup memory].each_with_object(Module.new) do |name, root|
     path = File.expand_path("../../puppet_x/discovery_hiera/#{name}.rb", __dir__)
     root.module_eval(File.read(path, encoding: 'UTF-8'), path, 1)
   end
@@ -75,20 +74,50 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     # Options are checked once for each URI and catalog, because a catalog looks up thousands of keys.
     context.cache('checked', check(options)) unless context.cache_has_key('checked')
     service = options.fetch('services', {})[key]
-    return at_least(key, service, endpoints(scope, key, service, options, context)) if service
+    return pool(scope, key, service, options, context, &:itself) if service
     return by_prefix(scope, key, options, context) if key.start_with?('discovery::endpoints::', 'discovery::host_ports::')
 
     uri = options['uri']
     values = uri ? document(scope, uri, options, context) : {}
     context.not_found unless values.key?(key)
-    context.interpolate(values[key])
+    context.interpolate(call_function('discovery_hiera::readable', uri, key, values[key]))
   end
 
   def by_prefix(scope, key, options, context)
     service = call_function('discovery_hiera::service_of_key', key)
     check_each(service, service_forms, "the key '#{key}':")
-    found = endpoints(scope, key, service, options, context)
-    at_least(key, service, key.start_with?('discovery::host_ports::') ? host_ports(key, found) : found)
+    check_dots(scope, key, service, options, context)
+    pool(scope, key, service, options, context) { |found| key.start_with?('discovery::host_ports::') ? host_ports(key, found) : found }
+  end
+
+  # Hiera cuts a key at its first dot, and selects an element of the value with the rest. So `api?tag=v1.2` would be the
+  # third endpoint with the tag v1, while `db?tag=primary.0` is meant that way.
+  def check_dots(scope, key, service, options, context)
+    tag = service['tag'] if key.match?(/[?&]tag=[^&]*\z/)
+    uncached(context) if tag
+    whole = context.invocation.top_key
+    return unless whole.to_s.start_with?("#{key}.")
+
+    index = whole.segments.first
+    if index.is_a?(Integer)
+      return unless tag
+      return unless tag.match?(/\d\z/) || tag_exists?(scope, key, service.merge('tag' => "#{tag}.#{index}"), options, context)
+    end
+    refuse("the key '#{whole}'", 'has a dot, at which Hiera splits it',
+           "write %2E for a dot in a name or tag; to select an element, quote the key as in \"#{key}\".0")
+  end
+
+  # Hiera would reuse the value for all keys that begin alike, without a further call. It has no interface against that,
+  # but stores the value in the hash that it has fetched before the call. The specs check this on every supported Puppet.
+  def uncached(context)
+    own = context.instance_variable_get(:@function_context)
+    own.data_hash = own.data_hash.dup
+  end
+
+  # Whether any instance has the tag, or a longer one with further dots.
+  def tag_exists?(scope, key, service, options, context)
+    all, = endpoints(scope, key, service.merge('tag' => nil, 'passing' => false), options, context)
+    all.flat_map { |one| one['tags'] }.any? { |tag| "#{tag}.".downcase.start_with?("#{service['tag']}.".downcase) }
   end
 
   def host_ports(key, endpoints)
@@ -102,12 +131,25 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     end.uniq
   end
 
-  def at_least(key, service, found)
-    return found if found.size >= service.fetch('min', 0)
+  # Returns the endpoints of a service in the form that the block gives them.
+  def pool(scope, key, service, options, context)
+    found, note = endpoints(scope, key, service, options, context)
+    found = yield found
+    too_few(key, service, found.size, note) if found.size < service.fetch('min', 0)
+    # No failure, because the service may be declared on a machine that has not had its first run yet.
+    warn_once(requests_of_catalog(scope, options), key, "the key '#{key}' is an empty list. #{note}") if note
+    found
+  end
 
+  def too_few(key, service, count, note)
     kind = service.fetch('passing', true) ? 'healthy endpoint' : 'endpoint'
-    refuse("the key '#{key}'", "has #{found.size} #{kind}#{'s' unless found.size == 1}, fewer than its minimum of #{service['min']}",
-           "lower 'min', or find the cause with: discovery why #{Shellwords.escape(service['service'])}")
+    refuse("the key '#{key}'", "has #{count} #{kind}#{'s' unless count == 1}, fewer than its minimum of #{service['min']}",
+           note || "lower 'min', or find the cause with: discovery why #{Shellwords.escape(service['service'])}")
+  end
+
+  def warn_once(requests, subject, warning)
+    Puppet.warning("discovery_hiera: #{warning}") unless requests[:warned][subject]
+    requests[:warned][subject] = true
   end
 
   # Returns the answers for one catalog and the time that it has waited for them. The compiler stores
@@ -134,14 +176,14 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     raise Puppet::DataBinding::LookupError, "discovery_hiera: #{e.message}"
   end
 
-  # Returns the agent's answer for a path; nil if the path does not exist.
+  # Returns the text of the agent's answer for a path, or nil if the path does not exist; and what the agent says about that.
   def ask(scope, what, path, options, context)
     requests = requests_of_catalog(scope, options)
     # Levels with different tokens may get different answers.
     id = [path, options['token'], options['token_file']]
     unless requests[:answers].key?(id)
-      request(requests, id, lookup(scope, requests[:tls], options), options) unless known_problem(requests, id, options)
-      return fallback(requests, what, id, options, context) unless requests[:answers].key?(id)
+      request(requests, what, id, lookup(scope, requests[:tls], options), options) unless known_problem(requests, id, options)
+      return [fallback(requests, what, id, options, context), nil] unless requests[:answers].key?(id)
 
       context.explain { "Requested #{what} from the agent at #{agent(options)}" }
     end
@@ -163,112 +205,73 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     library::Lookup.new(client, :@discovery_hiera_outages, [*server, options['datacenter']], options.fetch('timeout', 30))
   end
 
-  def request(requests, id, lookup, options)
+  def request(requests, what, id, lookup, options)
+    path = id.first
+    document = path.start_with?('/v1/kv/')
+    # Before the request, because a concurrent catalog may see a document that is written after the answer.
+    seen = memory(options).version(path) if document
     begun = library::Client.now
     datacenter = options['datacenter']
-    result = lookup.get(id.first, requests[:waited][datacenter])
+    result = lookup.get(path, requests[:waited][datacenter])
     requests[:waited][datacenter] += library::Client.now - begun
-    response = result.response
-    if response.is_a?(library::Client::Answer) && !response.transient?
-      take(requests, id, result, options)
-    elsif response.is_a?(library::Client::Failure) && response.error.is_a?(library::Http::TooLong)
-      requests[:problems][id] = result
-    else
-      requests[:outages][datacenter] = result
-    end
+    result = unless_lost(path, result, seen, memory(options)) if document && !result.problem
+    return requests[:outages][datacenter] = result if result.kind == :outage
+    return requests[:problems][id] = result if result.problem
+
+    requests[:answers][id] = take(what, path, result.response, options)
   end
 
-  # Notes the agent's final answer to one request.
-  def take(requests, id, result, options)
-    answer = result.response
-    missing = answer.status == 404 && answer.indexed?
-    result.problem = 'sent text that is not valid UTF-8' unless result.denied || answer.body.valid_encoding?
-    return requests[:problems][id] = result if result.denied || (result.problem && !missing)
-
-    requests[:answers][id] = (answer.body unless missing)
-    warn_of_hidden(id.first, options) if answer.hidden?
-    store(id.first, requests[:answers][id], options) if options['on_error'] == 'stale'
+  # Records the version of a document, and turns its absence into a problem unless it has been deleted.
+  def unless_lost(path, result, seen, memory)
+    version = library::Memory::Version.of(result.response)
+    missing = result.response.missing?
+    lost = missing && seen && !version.follows?(seen)
+    # A lost document is recorded again, so that its file does not expire.
+    memory.store_version(path, missing ? (seen if lost) : version) if seen || !missing
+    lost ? library::Lookup::Result.new(result.response, 'has servers that were rebuilt or reverted, and have lost data', :lost) : result
   end
 
-  # No failure, because the empty answer is right if nothing exists there, or if it is hidden on purpose.
-  def warn_of_hidden(path, options)
-    Puppet.warning("discovery_hiera: the agent at #{agent(options)} denied access to #{path}, so this catalog has no data from it: " \
-                   "grant this machine read access with discovery::policy, or set the option 'token_file'")
+  def take(what, path, answer, options)
+    text = answer.body unless answer.missing?
+    refuse(what, 'is not valid UTF-8', 'store it in that encoding') unless text.nil? || text.valid_encoding?
+    age = library::Lookup.age(answer)
+    Puppet.warning("discovery_hiera: #{what}: #{age}") if age
+    memory(options).store_answer(path, text) if options['on_error'] == 'stale'
+    [text, (answer.excerpt if answer.missing?)]
   end
 
-  # Applies `on_error` after a failed or denied request. A denial does not fail every catalog, because the
-  # policy that ends it comes with a catalog.
+  # Applies `on_error`. It also covers a denial and a loss, because the policy or the document may come with a catalog.
+  # It does not cover an invalid answer, which it would hide in every catalog.
   def fallback(requests, what, id, options, context)
-    policy = options.fetch('on_error', 'fail')
-    stored = stored_answer(id.first, options) if policy == 'stale'
     result = known_problem(requests, id, options)
+    policy = result.kind == :invalid ? 'fail' : options.fetch('on_error', 'fail')
+    stored = memory(options).answer(id.first) if policy == 'stale'
     problem = "the agent at #{agent(options)} #{result.problem}"
-    remedy = "grant this machine read access with discovery::policy, or set the option 'token_file'" if result.denied
-    remedy ||= "run 'discovery info' on its machine" if options['required']
+    remedy = remedy(result.kind, id.first, options)
     unless stored || (policy == 'default' && !options['required'])
-      raise Puppet::DataBinding::LookupError,
-            "discovery_hiera: #{problem}, so #{what} is not available#{', and no answer is stored' if policy == 'stale'}: " \
-            "#{remedy || "run 'discovery info' on its machine, or set 'on_error: default' to continue without data"}"
+      refuse("#{problem}, so #{what}", "is not available#{', and no answer is stored' if policy == 'stale'}", remedy)
     end
     data = stored ? "the answer stored at #{stored[:at].strftime('%F %T')}" : 'no data from this Hiera level'
-    single = result.denied || options['datacenter']
-    warning = "discovery_hiera: #{problem}; this catalog uses #{data}#{" for #{what}" if single}#{": #{remedy}" if result.denied}"
-    subject = single ? id : result.problem
-    Puppet.warning(warning) unless requests[:warned][subject]
-    requests[:warned][subject] = true
+    single = result.kind != :outage || options['datacenter']
+    warn_once(requests, single ? id : result.problem,
+              "#{problem}; this catalog uses #{data}#{" for #{what}" if single}#{": #{remedy}" unless result.kind == :outage}")
     context.explain { "#{problem.sub('the', 'The')}, so this catalog uses #{data} (on_error: #{policy})" }
     stored ? stored[:answer] : context.not_found
   end
 
-  # Each answer for `on_error: stale` has its own file below Puppet's vardir.
-  def stored_file(path, options)
-    File.join(Puppet[:vardir], 'discovery_hiera', "#{Digest::SHA256.hexdigest(agent(options) + path)}.json")
-  end
-
-  def stored_answer(path, options)
-    file = stored_file(path, options)
-    { answer: JSON.parse(File.read(file, encoding: 'UTF-8'))['answer'], at: File.mtime(file) }
-  rescue SystemCallError, JSON::ParserError
-    nil
-  end
-
-  # The modification time of the file is that of the latest request with this answer.
-  def store(path, answer, options)
-    file = stored_file(path, options)
-    text = JSON.generate('agent' => agent(options), 'path' => path, 'answer' => answer)
-    if File.exist?(file) && File.read(file, encoding: 'UTF-8') == text
-      File.utime(nil, nil, file)
-    else
-      prepare(File.dirname(file)) unless File.exist?(file)
-      Puppet::Util.replace_file(file, 0o600) { |temporary| temporary.write(text) }
-      give_to_server(file)
-    end
-  rescue SystemCallError => e
-    Puppet.warning("discovery_hiera: #{file} cannot be written (#{e.class.new.message}), so 'on_error: stale' cannot use " \
-                   'this answer: give write access to the user that compiles catalogs')
-  end
-
-  # Creates the directory and removes answers that were not requested for 30 days, such as documents of
-  # removed nodes.
-  def prepare(directory)
-    unless File.directory?(directory)
-      FileUtils.mkdir_p(directory, mode: 0o700)
-      give_to_server(directory)
-    end
-    oldest = Time.now - (30 * 24 * 3600)
-    Dir.glob(File.join(directory, '*')).each do |file|
-      FileUtils.rm_f(file) if File.mtime(file) < oldest
-    rescue Errno::ENOENT
-      next # A concurrent catalog removed it.
+  def remedy(kind, path, options)
+    case kind
+    when :denied then "grant this machine read access with discovery::policy, or set the option 'token_file'"
+    when :invalid then 'check the name and the options, and that an agent of the current version has this address'
+    when :lost
+      "restore a snapshot ('discovery snapshot list'), or write the document again; if it is no longer needed, " \
+      "delete #{memory(options).version_file(path)}"
+    else "run 'discovery info' on its machine#{", or set 'on_error: default' to continue without data" unless options['required']}"
     end
   end
 
-  # Root runs `puppet lookup`, and the Puppet server must be able to replace these files later.
-  def give_to_server(file)
-    return unless Process.euid.zero?
-
-    owner = File.stat(Puppet[:vardir])
-    File.chown(owner.uid, owner.gid, file)
+  def memory(options)
+    library::Memory.new(agent(options))
   end
 
   def document(scope, uri, options, context)
@@ -285,7 +288,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     name = uri[%r{\Akv:/*([^?#]+)\z}, 1]&.squeeze('/')
     refuse("the uri '#{uri}'", 'is not supported', "write it as 'kv:KEY', such as kv:hiera/common") if name.nil?
     folder = name.end_with?('/')
-    text = ask(scope, "the document #{uri}", "/v1/kv/#{name}?#{folder ? 'recurse' : 'raw'}", options, context)
+    text, = ask(scope, "the document #{uri}", "/v1/kv/#{name}?#{folder ? 'recurse' : 'raw'}", options, context)
     context.explain { "The document #{uri} does not exist" } if text.nil?
     values = folder ? entries(name, text) : call_function('discovery_hiera::parse', uri, text) if text
     values && folder && options['nested'] ? call_function('discovery_hiera::nested', uri, values) : values
@@ -301,15 +304,16 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     refuse("the folder kv:#{folder}", 'was not returned as JSON', 'correct the address of the agent')
   end
 
+  # Returns the endpoints, and the agent's note if the service is not registered.
   def endpoints(scope, key, service, options, context)
-    selection = service.fetch('passing', true) ? 'passing' : 'include-absent'
-    path = library::Lookup.health_path(*service.values_at('service', 'datacenter', 'tag'), [selection])
+    path = library::Lookup.health_path(*service.values_at('service', 'datacenter', 'tag', 'passing'), service['passing'] == false)
     # A minimum protects a pool, so the service is not treated as missing if the agent does not answer.
     settings = options.merge('required' => service.key?('min'), 'datacenter' => service['datacenter'])
     what = ["the service '#{service['service']}'", service['datacenter']].compact.join(' in ')
-    text = ask(scope, what, path, settings, context)
-    library::Lookup.endpoints(text && JSON.parse(text)) ||
-      refuse("the agent at #{agent(options)}", "sent an unexpected response to #{path} (key #{key})", 'correct its address')
+    text, note = ask(scope, what, path, settings, context)
+    found = text ? library::Lookup.endpoints(JSON.parse(text)) : []
+    refuse("the agent at #{agent(options)}", "sent an unexpected response to #{path} (key #{key})", 'correct its address') unless found
+    [found, note]
   rescue JSON::ParserError
     refuse("the agent at #{agent(options)}", "sent a response to #{path} (key #{key}) that is not JSON", 'correct its address')
   end

@@ -31,6 +31,11 @@ module PuppetX
           head.key?('X-Consul-Index')
         end
 
+        # Whether the key or the service does not exist.
+        def missing?
+          status == 404 && indexed?
+        end
+
         # An agent knows other datacenters only after it has reached its servers.
         def transient?
           [429, 500, 503].include?(status) || (status != 200 && body.start_with?('No path to datacenter'))

@@ -33,11 +33,16 @@ module PuppetX
       # The time for a request to an agent that is known to stall.
       SLOW_SECONDS = 1.0
 
+      # The longest answer. 5,000 instances take 1 MB, but 27 MB from an agent that ignores `brief`, as 0.6.0 and Consul do.
+      MAX_BYTES = 32 << 20
+
       # @!attribute response
       #   the last result of {Client#request}; nil if there was none in time
       # @!attribute problem
-      #   the end of a sentence that begins with "the agent"; nil for a complete answer with the status 200
-      Result = Struct.new(:response, :problem, :denied)
+      #   the end of a sentence that begins with "the agent"; nil for a complete answer, even if it says that something is missing
+      # @!attribute kind
+      #   the kind of the problem: `:outage`, `:denied`, or `:invalid` if a running agent would give no better answer later
+      Result = Struct.new(:response, :problem, :kind)
 
       # Returns why the value of an option is refused, or nil.
       def self.complaint(name, value, (form, fits))
@@ -59,11 +64,24 @@ module PuppetX
         scope.compiler.respond_to?(:node) ? scope.compiler.node.name.to_s : ''
       end
 
-      # @param flags the parameters that have no value
-      def self.health_path(service, datacenter, tag, flags)
+      # An agent that knows `in-dns` gives it priority over `passing`; older ones ignore it. With `cached`, the agent answers
+      # for an unreachable datacenter, as its DNS does.
+      #
+      # @param passing the option of that name; nil for the instances that DNS answers
+      # @param absent whether the list has all instances, also those whose machines are shut down
+      def self.health_path(service, datacenter, tag, passing, absent)
         escape = ->(text) { Client.escape(text.encode(Encoding::UTF_8)) }
-        query = { 'dc' => datacenter, 'tag' => tag }.compact.map { |name, value| "#{name}=#{escape.call(value)}" } + flags
-        "/v1/health/service/#{escape.call(service)}#{'?' unless query.empty?}#{query.join('&')}"
+        query = { 'dc' => datacenter, 'tag' => tag }.compact.map { |name, value| "#{name}=#{escape.call(value)}" }
+        selection = absent ? %w[include-absent] : { nil => %w[passing in-dns], true => %w[passing], false => [] }.fetch(passing)
+        "/v1/health/service/#{escape.call(service)}?#{[*query, *selection, 'brief', *('cached' if datacenter)].join('&')}"
+      end
+
+      # Returns the warning for an answer from the agent's memory that is not current, or nil.
+      def self.age(answer)
+        return unless answer.head['X-Consul-KnownLeader'] == 'false'
+
+        'the datacenter is unreachable or has no leader, so the endpoints are those of ' \
+          "#{answer.head['X-Consul-LastContact'].to_i / 1000} s ago: run 'discovery operator datacenters'"
       end
 
       # Returns the sorted endpoints in the parsed answer for a {health_path}; nil if it has another form.
@@ -76,7 +94,8 @@ module PuppetX
           { 'node' => node['Node'], 'address' => own.empty? ? node['Address'] : own, 'port' => service['Port'],
             'id' => service['ID'], 'tags' => service['Tags'] || [], 'datacenter' => node['Datacenter'] }
         end
-        found.sort_by { |endpoint| endpoint.values_at('datacenter', 'node', 'id').map(&:to_s) }
+        # Strings compare several times faster than lists.
+        found.sort_by { |endpoint| endpoint.values_at('datacenter', 'node', 'id').join("\0") }
       end
 
       # @param memory the instance variable of `Puppet` that has the outages; each environment loads this class again
@@ -98,25 +117,34 @@ module PuppetX
         limit = outage[:slow] ? [@timeout, SLOW_SECONDS].min : @timeout
         seconds = [limit, @timeout - waited].min
         # The pause is short, because a restart takes about a second and a refused connection costs almost nothing.
-        # 4 MiB are eight times the longest value of the store, and enough for some thousand instances.
-        last, attempts = @client.repeat('GET', path, seconds, pause: 0.1, limit: 4 << 20) { |each| !known?(each, outage) }
+        last, attempts = @client.repeat('GET', path, seconds, pause: 0.1, limit: MAX_BYTES) { |each| !known?(each, outage) }
         if last && !last.transient?
           remember(nil)
         elsif attempts.positive? && !outage[:slow]
           # A slow outage is not renewed, so that an agent that is only busy gets the whole timeout again.
           remember(failure: last && result(last).problem, slow: !known?(last, outage) && seconds.fdiv(attempts) > SLOW_SECONDS)
         end
-        last ? result(last) : Result.new(nil, "did not answer within #{limit} s")
+        last ? result(last) : silence(limit, outage)
       end
 
       private
 
-      def result(response)
-        return Result.new(response, response.problem) if response.is_a?(Client::Failure)
-        return Result.new(response, "denied access (#{response.excerpt})", true) if response.status == 403
-        return Result.new(response, 'denied access to a part of the answer', true) if response.filtered?
+      # An agent holds a request for seconds while it waits for a leader, so a short attempt cannot learn the cause.
+      def silence(limit, outage)
+        cause = outage[:failure] if outage[:slow]
+        Result.new(nil, cause ? "#{cause} less than a minute ago, and has not answered since" : "did not answer within #{limit} s", :outage)
+      end
 
-        Result.new(response, (response.problem(200) unless response.status == 200))
+      def result(response)
+        if response.is_a?(Client::Failure)
+          return Result.new(response, response.problem, response.error.is_a?(Http::TooLong) ? :invalid : :outage)
+        end
+        return Result.new(response, "denied access (#{response.excerpt})", :denied) if response.status == 403
+        return Result.new(response, 'denied access', :denied) if response.hidden?
+        return Result.new(response, 'denied access to a part of the answer', :denied) if response.filtered?
+        return Result.new(response) if response.status == 200 || response.missing?
+
+        Result.new(response, response.problem(200), response.transient? || response.status >= 500 ? :outage : :invalid)
       end
 
       # The cause of a lost datacenter names the server that was tried last, and so changes during one outage.

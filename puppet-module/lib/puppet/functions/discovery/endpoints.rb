@@ -7,21 +7,22 @@ require_relative '../../../puppet_x/discovery/isolated'
 # @summary Returns the endpoints of a service, as reported by the agent on this machine.
 #
 # The function asks the agent on the Puppet server or, in a `Deferred`, the agent on the node during its
-# run. The list is sorted, so that the same endpoints give the same catalog. The address is that of the
-# instance, or else that of its node.
+# run. By default, it returns the instances that DNS answers there. The list is sorted, so that the same
+# endpoints give the same catalog. The address is that of the instance, or else that of its node. A service
+# that is not registered gives an empty list, and a warning with the nearest names.
 #
 # The request is repeated while the agent restarts or has no leader. One call takes at most `timeout`,
 # even if the agent answers byte by byte. After that, further calls do not wait for the same outage
-# again. With the option `default`, a failure causes a warning, and the function returns the default;
-# without it, a failure fails the catalog. `on_error` overrides this. Denied access is a failure, and so
-# is a list from which the agent omitted instances.
+# again. With the option `default`, an outage causes a warning, and the function returns the default;
+# without it, an outage fails the catalog. `on_error` overrides this. Denied access counts as an outage, and
+# so does a list from which the agent omitted instances. An invalid answer always fails the catalog.
 #
-# Use healthy instances, the default, for decisions. Use `include_absent => true` for lists that are written
+# Use the instances in DNS, the default, for decisions. Use `include_absent => true` for lists that are written
 # into files: declared instances change with the configuration, but healthy ones change at any time.
 #
 # All options are optional:
 #
-# * `passing`: whether only instances whose checks all pass are returned; default `true`, unless `include_absent` is set
+# * `passing`: `true` also leaves out instances with a warning, which DNS answers; `false` returns all registered instances
 # * `include_absent`: whether all instances are returned, also those whose machines are shut down. This list
 #   never comes from the agent's cache
 # * `tag`: only instances with this tag
@@ -66,22 +67,30 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
   def endpoints(scope, name, options = {})
     settings = validated(options)
     result = ask(scope, name, settings, client(scope, settings))
-    remedy = "grant read access to the service and its nodes in a policy, or set the option 'token'" if result.denied
-    return failed(name, settings, result.problem, remedy) if result.problem
+    return failed(name, settings, result) if result.problem
 
-    warn_of_doubts(name, result.response)
-    found = library::Lookup.endpoints(JSON.parse(result.response.body))
-    found ? at_least(name, settings, found) : failed(name, settings, 'sent an unexpected response')
+    answer = result.response
+    age = library::Lookup.age(answer)
+    Puppet.warning("discovery::endpoints('#{name}'): #{age}") if age
+    return unknown(name, settings, answer.excerpt) if answer.missing?
+
+    found = library::Lookup.endpoints(JSON.parse(answer.body))
+    found ? at_least(name, settings, found) : invalid(name, settings, 'sent an unexpected response')
   rescue JSON::ParserError
-    failed(name, settings, 'sent a response that is not JSON')
+    invalid(name, settings, 'sent a response that is not JSON')
   end
 
-  def at_least(name, settings, found)
+  # No failure, because the service may be declared on a machine that has not had its first run yet.
+  def unknown(name, settings, note)
+    at_least(name, settings, [], note).tap { Puppet.warning("discovery::endpoints('#{name}'): the list is empty. #{note}") }
+  end
+
+  def at_least(name, settings, found, note = nil)
     return found if found.size >= settings.fetch('min', 0)
 
-    raise Puppet::Error, "discovery::endpoints('#{name}'): the service has #{found.size} #{'healthy ' if settings['passing']}" \
+    raise Puppet::Error, "discovery::endpoints('#{name}'): the service has #{found.size} #{'healthy ' if settings['passing'] != false}" \
                          "endpoint#{'s' unless found.size == 1}, fewer than the minimum of #{settings['min']}: " \
-                         "lower 'min', or find the cause with: discovery why #{Shellwords.escape(name)}"
+                         "#{note || "lower 'min', or find the cause with: discovery why #{Shellwords.escape(name)}"}"
   end
 
   def validated(options)
@@ -97,8 +106,9 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
       raise ArgumentError, "discovery::endpoints: an absent instance is never passing: remove the option 'passing' or 'include_absent'"
     end
 
+    given['passing'] = false if given['include_absent']
     # The timeout covers a restart of the agent on a saturated host, and an election.
-    { 'passing' => !given['include_absent'], 'on_error' => given.key?('default') ? 'default' : 'fail', 'datacenter' => given['dc'],
+    { 'on_error' => given.key?('default') ? 'default' : 'fail', 'datacenter' => given['dc'],
       'timeout' => 30, 'address' => '127.0.0.1', 'port' => given['tls'] ? 8501 : 8500 }.merge(given)
   end
 
@@ -145,30 +155,30 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
   end
 
   def path(name, settings)
-    flags = { 'passing' => settings['passing'], 'include-absent' => settings['include_absent'], 'cached' => settings['datacenter'] }
-    library::Lookup.health_path(name, settings['datacenter'], settings['tag'], flags.select { |_flag, set| set }.keys)
+    library::Lookup.health_path(name, *settings.values_at('datacenter', 'tag', 'passing', 'include_absent'))
   end
 
-  def warn_of_doubts(name, answer)
-    if answer.head['X-Consul-KnownLeader'] == 'false'
-      Puppet.warning("discovery::endpoints('#{name}'): the datacenter is unreachable or has no leader, so the endpoints are those of " \
-                     "#{answer.head['X-Consul-LastContact'].to_i / 1000} s ago: run 'discovery operator datacenters'")
-    end
-    return unless answer.hidden?
-
-    # No failure, because the empty list is right if the service does not exist, or is hidden on purpose.
-    Puppet.warning("discovery::endpoints('#{name}'): the agent denied access, so the list is empty: " \
-                   "grant read access to the service and its nodes in a policy, or set the option 'token'")
-  end
-
-  def failed(name, settings, problem, remedy = nil)
-    agent = "the agent at #{settings['address']}:#{settings['port']} #{problem}"
+  def failed(name, settings, result)
+    invalid(name, settings, result.problem) if result.kind == :invalid
+    remedy = "grant read access to the service and its nodes in a policy, or set the option 'token'" if result.kind == :denied
     # An empty list that nobody asked for must not replace a pool that has a minimum.
     if settings['on_error'] == 'fail' || (settings.key?('min') && !settings.key?('default'))
-      raise Puppet::Error, "discovery::endpoints('#{name}'): #{agent}, so the endpoints are unknown: " \
-                           "#{remedy || "run 'discovery info' on its machine, or set the option 'default'"}"
+      refuse(name, settings, result.problem, remedy || "run 'discovery info' on its machine, or set the option 'default'")
     end
-    Puppet.warning("discovery::endpoints('#{name}'): #{agent}; the default is used#{": #{remedy}" if remedy}")
+    Puppet.warning("#{agent(name, settings)} #{result.problem}; the default is used#{": #{remedy}" if remedy}")
     settings.fetch('default', [])
+  end
+
+  # The default is for an outage, which ends. Here it would replace the endpoints in every catalog.
+  def invalid(name, settings, problem)
+    refuse(name, settings, problem, 'check the name and the options, and that an agent of the current version has this address')
+  end
+
+  def refuse(name, settings, problem, remedy)
+    raise Puppet::Error, "#{agent(name, settings)} #{problem}, so the endpoints are unknown: #{remedy}"
+  end
+
+  def agent(name, settings)
+    "discovery::endpoints('#{name}'): the agent at #{settings['address']}:#{settings['port']}"
   end
 end

@@ -31,7 +31,7 @@ class DeferredTest {
   /** A run waits this long for a leader; enough for one attempt on a busy machine. */
   private static final String RETRY_TIMEOUT = "timeout => 3";
 
-  private static final String PATH = "/v1/health/service/db?passing";
+  private static final String PATH = "/v1/health/service/db?passing&in-dns&brief";
   private static final String ONE =
       """
       [{"Node":{"Node":"web1","Address":"192.0.2.1","Datacenter":"home"},

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tokens and denied access in the Hiera level and in {@code discovery::endpoints}. */
 class DeniedLookupTest extends HieraSpec {
+  private static final String REGISTERED = APP + "?brief";
   private static final String OPTIONS = LONG_TIMEOUT + "\n      ";
 
   @AutoClose private final FakeAgent agent = FakeAgent.answering();
@@ -27,7 +28,7 @@ class DeniedLookupTest extends HieraSpec {
 
   @Test
   void aLookupNamesTheMachineOfItsCatalog() throws IOException {
-    agent.with(COMMON, "a: b").with(APP, ONE);
+    agent.with(COMMON, "a: b").with(REGISTERED, ONE);
     assertEquals("b", level(PuppetVersion.PUPPET_8, agent.port(), OPTIONS).lookup("'a'"));
     puppet.compile(endpoints(""));
     List<String> sent = agent.userAgents();
@@ -37,7 +38,7 @@ class DeniedLookupTest extends HieraSpec {
   @Test
   void aTokenIsSentOnlyIfItIsConfigured(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("token"), "filed\r\n");
-    agent.with(COMMON, "a: b").with(APP, ONE);
+    agent.with(COMMON, "a: b").with(REGISTERED, ONE);
     for (String option : List.of("", "token: local", "token_file: " + file)) {
       assertEquals(
           "b", level(PuppetVersion.PUPPET_8, agent.port(), OPTIONS + option).lookup("'a'"));
@@ -60,7 +61,7 @@ class DeniedLookupTest extends HieraSpec {
   @ParameterizedTest
   @ValueSource(ints = {200, 403, 404})
   void aDeniedOrFilteredAnswerFailsTheCatalogWithTheRemedy(int status) {
-    for (String path : List.of(NODE, APP)) {
+    for (String path : List.of(NODE, REGISTERED)) {
       var _ =
           status == 403
               ? agent.with(path, status, "Permission denied")
@@ -71,6 +72,18 @@ class DeniedLookupTest extends HieraSpec {
     for (String message : List.of(ofFunction, refusal("a"))) {
       assertContains(message, "denied access", ": grant ");
     }
+  }
+
+  @Test
+  void anAnswerThatPermissionsEmptyIsDeniedToo() {
+    String folder = "/v1/kv/all/?recurse";
+    for (String path : List.of(folder, REGISTERED)) {
+      agent.with(path, 404, "").withHeaders(path, "X-Discovery-Hidden-By-ACLs: true");
+    }
+    levelWith(PuppetVersion.PUPPET_8, agent.port(), "uri: 'kv:all/', options: { port: %d }");
+    assertContains(refusal("a"), "denied access, so the document kv:all/", ": grant ");
+    puppet.useHiera(null);
+    assertContains(puppet.refuse(endpoints("")), "denied access, so the endpoints", ": grant ");
   }
 
   @OnEachPuppet

@@ -103,7 +103,7 @@ class DocumentationTest {
       }
     }
     // Without an agent, the example of discovery::endpoints would wait for its whole timeout.
-    String path = "/v1/health/service/db?tag=primary&passing";
+    String path = "/v1/health/service/db?tag=primary&passing&in-dns&brief";
     try (FakeAgent agent = FakeAgent.answering().with(path, "[]")) {
       expressions.replaceAll(
           each -> each.replace("'default' => []", "'default' => [], 'port' => " + agent.port()));

@@ -43,7 +43,7 @@ class EndpointsTest {
 
   @OnEachPuppet
   void endpointsAreSortedAndHaveTheAddressOfTheInstanceOrItsNode(PuppetVersion version) {
-    agent.with("/v1/health/service/db?passing", THREE);
+    agent.with("/v1/health/service/db?passing&in-dns&brief", THREE);
     Outcome.Compiled compiled =
         compileNotify(
             Puppet.server(version),
@@ -62,13 +62,15 @@ class EndpointsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "'db' | '' | /v1/health/service/db?passing",
-        "'db' | 'passing => false' | /v1/health/service/db",
-        "'db' | 'include_absent => true' | /v1/health/service/db?include-absent",
-        "'db' | 'tag => \"a b\"' | /v1/health/service/db?tag=a%20b&passing",
-        "'db' | 'datacenter => away, passing => false' | /v1/health/service/db?dc=away&cached",
-        "'db' | 'dc => away' | /v1/health/service/db?dc=away&passing&cached",
-        "'a/b?c ü' | '' | /v1/health/service/a%2Fb%3Fc%20%C3%BC?passing",
+        "'db' | '' | /v1/health/service/db?passing&in-dns&brief",
+        "'db' | 'passing => false' | /v1/health/service/db?brief",
+        "'db' | 'passing => true' | /v1/health/service/db?passing&brief",
+        "'db' | 'include_absent => true' | /v1/health/service/db?include-absent&brief",
+        "'db' | 'tag => \"a b\"' | /v1/health/service/db?tag=a%20b&passing&in-dns&brief",
+        "'db' | 'datacenter => away, passing => false' |"
+            + " /v1/health/service/db?dc=away&brief&cached",
+        "'db' | 'dc => away' | /v1/health/service/db?dc=away&passing&in-dns&brief&cached",
+        "'a/b?c ü' | '' | /v1/health/service/a%2Fb%3Fc%20%C3%BC?passing&in-dns&brief",
       })
   void optionsBecomeParametersOfTheRequest(String name, String options, String path) {
     agent.with(path, "[]");
@@ -108,7 +110,7 @@ class EndpointsTest {
     boolean down = behavior.equals("DOWN");
     try (FakeAgent other =
         FakeAgent.of(down ? FakeAgent.Behavior.ANSWERS : FakeAgent.Behavior.valueOf(behavior))
-            .with("/v1/health/service/db?passing", "[]")) {
+            .with("/v1/health/service/db?passing&in-dns&brief", "[]")) {
       int port = down ? FakeAgent.closedPort() : other.port();
       String call =
           "discovery::endpoints('db', { port => %d, %s, %s })"
@@ -176,35 +178,16 @@ class EndpointsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "TOO_LONG | sent more than 4194304 bytes",
         "NOT_HTTP | did not answer (wrong status line",
         "INCOMPLETE | did not answer (the response is incomplete)",
       })
-  void anInvalidResponseIsAFailure(FakeAgent.Behavior behavior, String part) {
+  void aBrokenResponseIsAnOutage(FakeAgent.Behavior behavior, String part) {
     try (FakeAgent other = FakeAgent.of(behavior)) {
       String timeout = behavior == FakeAgent.Behavior.INCOMPLETE ? RETRY_TIMEOUT : LONG_TIMEOUT;
       String call = "notice(discovery::endpoints('db', { " + timeout + ", port => " + other.port();
       assertContains(Puppet.server().refuse(call + " }))"), part);
       assertEquals(1, Puppet.server().compile(call + ", default => [] }))").warnings().size());
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "200 | '{' | sent a response that is not JSON",
-        "200 | '{}' | sent an unexpected response",
-        "200 | '[{\"Node\":1}]' | sent an unexpected response",
-        "404 | 'nothing here' | answered with status 404 (nothing here)",
-        "500 | 'No cluster leader' | answered with status 500 (No cluster leader)",
-      })
-  void aResponseWithoutAListOfInstancesIsAFailure(int status, String body, String part) {
-    agent.with("/v1/health/service/db?passing", status, body);
-    String timeout = status == 500 ? RETRY_TIMEOUT : LONG_TIMEOUT;
-    String call = "notice(discovery::endpoints('db', { " + timeout + ", port => " + agent.port();
-    assertContains(Puppet.server().refuse(call + " }))"), part);
-    assertEquals(1, Puppet.server().compile(call + ", default => [] }))").warnings().size());
   }
 
   @ParameterizedTest

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,17 +48,28 @@ final class FakeAgent implements AutoCloseable {
     INCOMPLETE
   }
 
-  private record Reply(int status, String body) {}
+  private record Reply(int status, String text, Charset encoding) {
+    Reply(int status, String text) {
+      this(status, text, StandardCharsets.UTF_8);
+    }
+
+    byte[] body() {
+      return text.getBytes(encoding);
+    }
+  }
 
   /** In place of a status: the connection is closed, as by an agent that stops. */
   static final int NO_RESPONSE = 0;
+
+  /** In place of a status: the request stays unanswered. */
+  static final int HELD = 1;
 
   private static final String TOKEN = "X-Consul-Token: ";
   private static final String USER_AGENT = "User-Agent: ";
   private static final String LENGTH = "Content-Length: ";
 
   private static final int BYTE_INTERVAL_MILLIS = 20;
-  private static final int TOO_LONG_BYTES = 5 * 1024 * 1024;
+  private static final int TOO_LONG_BYTES = 33 * 1024 * 1024;
 
   private final ServerSocket listener;
   private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
@@ -70,6 +82,7 @@ final class FakeAgent implements AutoCloseable {
   private final List<String> bodies = new CopyOnWriteArrayList<>();
   private final Map<String, String> headers = new ConcurrentHashMap<>();
   private final Behavior behavior;
+  private volatile String version = "X-Consul-Index: 7\r\n";
   private volatile @Nullable String leaderPath;
 
   private FakeAgent(Behavior behavior, ServerSocketFactory sockets) {
@@ -111,6 +124,25 @@ final class FakeAgent implements AutoCloseable {
 
   FakeAgent with(String path, int status, String body) {
     replies.put(path, new Reply(status, body));
+    return this;
+  }
+
+  FakeAgent with(String path, String body, Charset encoding) {
+    replies.put(path, new Reply(200, body, encoding));
+    return this;
+  }
+
+  /** Sets the index of all responses, and their cluster unless that is null. */
+  FakeAgent at(long index, @Nullable String cluster) {
+    version =
+        "X-Consul-Index: %d\r\n%s"
+            .formatted(index, cluster == null ? "" : "X-Discovery-Cluster: " + cluster + "\r\n");
+    return this;
+  }
+
+  /** Sends no index, as a web server that is no agent. */
+  FakeAgent withoutIndex() {
+    version = "";
     return this;
   }
 
@@ -164,6 +196,7 @@ final class FakeAgent implements AutoCloseable {
     try {
       while (true) {
         Socket socket = listener.accept();
+        socket.setTcpNoDelay(true);
         open.add(socket);
         Thread.ofVirtual().start(() -> serve(socket));
       }
@@ -221,8 +254,11 @@ final class FakeAgent implements AutoCloseable {
           out.close();
           return;
         }
-        String head = head(reply.status(), length(reply.body()));
-        write(out, head.replaceFirst("\r\n", headers.getOrDefault(path, "\r\n")) + reply.body());
+        if (reply.status() != HELD) {
+          String head = head(reply.status(), reply.body().length);
+          write(out, head.replaceFirst("\r\n", headers.getOrDefault(path, "\r\n")));
+          out.write(reply.body());
+        }
       }
       case SILENT -> {}
       case SLOW_HEADERS -> sendSlowly(out, "HTTP/1.1 200 OK\r\nX-Long: ");
@@ -243,16 +279,8 @@ final class FakeAgent implements AutoCloseable {
         : new Reply(500, "No cluster leader");
   }
 
-  private static int length(String body) {
-    return body.getBytes(StandardCharsets.UTF_8).length;
-  }
-
-  private static String head(int status, int length) {
-    return "HTTP/1.1 "
-        + status
-        + " So\r\nX-Consul-Index: 7\r\nContent-Length: "
-        + length
-        + "\r\n\r\n";
+  private String head(int status, int length) {
+    return "HTTP/1.1 %d So\r\n%sContent-Length: %d\r\n\r\n".formatted(status, version, length);
   }
 
   private static void write(OutputStream out, String text) throws IOException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys that name a service themselves, so that {@code hiera.yaml} need not list it. */
 class HieraServiceKeyTest extends HieraSpec {
-  private static final String DB = "/v1/health/service/db?passing";
+  private static final String DB = "/v1/health/service/db?passing&in-dns&brief";
 
   private static final String THREE =
       """
@@ -52,10 +52,11 @@ class HieraServiceKeyTest extends HieraSpec {
   @CsvSource(
       delimiter = '|',
       value = {
-        "db?passing=false&min=0 | db?include-absent",
-        "db?tag=a%20b&datacenter=away | db?dc=away&tag=a%20b&passing",
-        "a%2Eb | a.b?passing",
-        "a::b | a%3A%3Ab?passing",
+        "db?passing=false&min=0 | db?include-absent&brief",
+        "db?passing=true | db?passing&brief",
+        "db?tag=a%20b&datacenter=away | db?dc=away&tag=a%20b&passing&in-dns&brief&cached",
+        "a%2Eb | a.b?passing&in-dns&brief",
+        "a::b | a%3A%3Ab?passing&in-dns&brief",
       })
   void optionsInTheKeyBecomeParametersOfTheRequest(String key, String request) {
     agent.with("/v1/health/service/" + request, ONE);
@@ -84,10 +85,28 @@ class HieraServiceKeyTest extends HieraSpec {
   void anInvalidKeyOrTooFewEndpointsFailTheCatalogWhateverThePolicy(String key, String part) {
     agent
         .with(DB, THREE)
-        .with("/v1/health/service/a%3Bb?passing", "[]")
-        .with("/v1/health/service/portless?passing", ONE.replace(":80", ":0"));
+        .with("/v1/health/service/a%3Bb?passing&in-dns&brief", "[]")
+        .with("/v1/health/service/portless?passing&in-dns&brief", ONE.replace(":80", ":0"));
     withoutDocuments(agent.port(), "on_error: default");
     assertContains(refusal("discovery::" + key), "the key 'discovery::" + key + "'", part);
+  }
+
+  @OnEachPuppet
+  void aDotInANameOrTagIsRefused_butAnIndexSelectsAnElement(PuppetVersion version) {
+    for (String tag : List.of("a", "v1", "v1.2")) {
+      agent.with(APP + "?tag=" + tag + "&passing&in-dns&brief", ONE);
+    }
+    agent.with(ALL_OF_APP, ONE.replace("\"a\"", "\"A.7.1\""));
+    agent.with(COMMON, "pool: \"%{alias('discovery::host_ports::app?tag=v1.2')}\"");
+    level(version, agent.port(), "on_error: default");
+    String prefix = "discovery::host_ports::app";
+    for (String rest : List.of(".example", "?tag=v1.x", "?tag=v1.2&min=1", "?tag=a.7.1")) {
+      assertContains(refusal(prefix + rest), "the key '" + prefix + rest + "' has a dot", "%2E");
+    }
+    assertContains(puppet.refuse("lookup('" + prefix + "?tag=v1') lookup('pool')"), "%2E");
+    for (String key : List.of("%s?tag=a.0", "\"%s?tag=v1\".0", "%s?tag=v1%%2E2&min=1.0")) {
+      assertEquals("192.0.2.1:80", lookup("'" + key.formatted(prefix) + "'"));
+    }
   }
 
   @Test

@@ -21,7 +21,8 @@ abstract class HieraSpec {
   static final String NODE = "/v1/kv/hiera/nodes/puppetmaster.example.lan?raw";
   static final String COMMON = "/v1/kv/hiera/common?raw";
   static final String APP = "/v1/health/service/app";
-  static final String ALL_OF_APP = APP + "?include-absent";
+  static final String ALL_OF_APP = APP + "?include-absent&brief";
+  static final String APP_IN_DNS = APP + "?passing&in-dns&brief";
 
   static final String ONE =
       """

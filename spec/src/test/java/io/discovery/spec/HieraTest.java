@@ -33,9 +33,10 @@ class HieraTest extends HieraSpec {
 
   @ParameterizedTest
   @CsvSource({
-    "'passing: true', /v1/health/service/app?passing",
-    "'tag: a b', /v1/health/service/app?tag=a%20b&passing",
-    "'datacenter: away, passing: false', /v1/health/service/app?dc=away&include-absent",
+    "'passing: true', /v1/health/service/app?passing&brief",
+    "'tag: a b', /v1/health/service/app?tag=a%20b&passing&in-dns&brief",
+    "'datacenter: away, passing: false',"
+        + " /v1/health/service/app?dc=away&include-absent&brief&cached",
   })
   void optionsOfAServiceBecomeParametersOfTheRequest(String options, String path) {
     agent.with(path, ONE);

@@ -99,7 +99,7 @@ class HieraWithoutAgentTest extends HieraSpec {
     try (FakeAgent agent =
         FakeAgent.answering()
             .with("/v1/kv/" + key + "?raw", "a: grün")
-            .with("/v1/health/service/" + service + "?passing", ONE)) {
+            .with("/v1/health/service/" + service + "?passing&in-dns&brief", ONE)) {
       port = agent.port();
       hiera(version, text.formatted(key, port, service));
       assertEquals("grün 80", value(puppet.compile("notify { 'n': message => " + lookups + " }")));

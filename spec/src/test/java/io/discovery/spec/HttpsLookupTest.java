@@ -27,7 +27,7 @@ class HttpsLookupTest extends HieraSpec {
   HttpsLookupTest() throws IOException, InterruptedException {}
 
   private FakeAgent agent() throws Exception {
-    return FakeAgent.answering(authority.agent()).with(APP + "?passing", ONE);
+    return FakeAgent.answering(authority.agent()).with(APP_IN_DNS, ONE);
   }
 
   /** Returns valid options with one change; an empty value removes the option. */

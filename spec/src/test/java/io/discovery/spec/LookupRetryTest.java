@@ -1,5 +1,6 @@
 package io.discovery.spec;
 
+import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The Hiera level and {@code discovery::endpoints} while the agent restarts or stays down. */
 @Tag("slow")
 class LookupRetryTest extends HieraSpec {
-  private static final String PATH = APP + "?passing";
+  private static final String PATH = APP_IN_DNS;
 
   @AutoClose private final FakeAgent agent = FakeAgent.answering();
 
@@ -89,20 +90,20 @@ class LookupRetryTest extends HieraSpec {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void anAnswerThatPermissionsEmptyCompilesWithAWarning(boolean hiera) {
-    agent.with(PATH, "[]").withHeaders(PATH, "X-Discovery-Hidden-By-ACLs: true");
-    String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "");
-    Outcome.Compiled compiled = puppet.compile(manifest);
-    assertEquals(0L, value(compiled));
-    assertTrue(compiled.warnings().getFirst().contains("denied access"));
+  void laterCatalogsNameTheCauseOfASlowOutage(boolean hiera) {
+    // As an agent that waits for a leader: it refuses one request, and holds the next ones.
+    agent.first(500, "No cluster leader").with(PATH, FakeAgent.HELD, "");
+    String manifest = call(PuppetVersion.PUPPET_8, hiera, agent.port(), "timeout: 2.5");
+    assertContains(puppet.refuse(manifest), "(No cluster leader), so");
+    assertContains(puppet.refuse(manifest), "(No cluster leader) less than a minute ago");
   }
 
   @Test
   void theFailureOfADatacenterOrOfOneRequestHidesNothingElse() {
-    String remote = APP + "?dc=paris&passing";
+    String remote = APP + "?dc=paris&passing&in-dns&brief&cached";
     agent
         .with(remote, 500, "No path to datacenter: server a")
-        .with(APP + "?tag=x&passing", 400, "Bad request")
+        .with(APP + "?tag=x&passing&in-dns&brief", 403, "Permission denied")
         .with(PATH, ONE);
     String local =
         call(PuppetVersion.PUPPET_8, true, agent.port(), "timeout: 3, on_error: default");
@@ -120,14 +121,19 @@ class LookupRetryTest extends HieraSpec {
     assertEquals(before + 3, agent.requests().size(), "the same outage is not awaited again");
   }
 
-  @Test
-  void theLastKnownEndpointsComeWithTheirAge() {
-    String remote = APP + "?dc=paris&passing&cached";
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theLastKnownEndpointsComeWithTheirAge(boolean hiera) {
+    String remote = APP + "?dc=paris&passing&in-dns&brief&cached";
     agent
         .with(remote, ONE)
         .withHeaders(remote, "X-Consul-Knownleader: false", "X-Consul-Lastcontact: 90000");
-    String manifest = call(PuppetVersion.PUPPET_8, false, agent.port(), "dc: paris");
-    Outcome.Compiled compiled = puppet.compile(manifest);
+    levelWith(PuppetVersion.PUPPET_8, agent.port(), "options: { port: %d }");
+    String list =
+        hiera
+            ? "lookup('discovery::endpoints::app?datacenter=paris')"
+            : "discovery::endpoints(app, { port => %d, dc => paris })".formatted(agent.port());
+    Outcome.Compiled compiled = puppet.compile("notify { 'n': message => " + list + ".size }");
     assertEquals(1L, value(compiled));
     assertTrue(compiled.warnings().getFirst().contains("90 s ago"));
   }

@@ -128,7 +128,9 @@ final class TlsServer implements AutoCloseable {
     // Some clients compare the name only after the handshake, but before they send anything.
     if (protocol == Protocol.HANDSHAKE || tls.getInputStream().read(new byte[1 << 14]) > 0) {
       trusted = true;
-      say(tls, "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n");
+      // Without an index, Puppet's lookups would refuse the answer as that of another program.
+      String head = "HTTP/1.1 404 Not Found\r\nX-Consul-Index: 1\r\n";
+      say(tls, head + "Content-Length: 0\r\nConnection: close\r\n");
     }
   }
 
