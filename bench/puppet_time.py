@@ -26,6 +26,7 @@ from agents import Agent  # noqa: E402
 ROOT = Path(__file__).resolve().parent.parent
 SERVICES = 50
 LOOKUPS = 20
+INSTANCES = 5000
 MODULES = {"discovery": "puppet-module", "discovery_hiera": "hiera-backend"}
 
 
@@ -84,22 +85,47 @@ class Puppet:
         """Finds all services, or all plain files, as they should be."""
         return self.services(True) if ours else self.files()
 
-    def lookups(self, ours: bool) -> Times:
-        """Looks up different services, from the agent or from a file."""
-        values = {f"discovery::host_ports::web{n}": ["127.0.0.1:80"] for n in range(LOOKUPS)}
+    def hiera(self, ours: bool, values: dict[str, list[str]]) -> str:
+        """Returns the option for a hierarchy that has the agent, or a file with these values."""
         (self.home / "common.yaml").write_text(json.dumps(values))
         agent = {"name": "agent", "lookup_key": "discovery_hiera", "options": {"port": self.port}}
         file = {"name": "file", "data_hash": "yaml_data", "datadir": ".", "path": "common.yaml"}
         (self.home / "hiera.yaml").write_text(json.dumps({"version": 5, "hierarchy": [agent if ours else file]}))
+        return f"--hiera_config={self.home}/hiera.yaml"
+
+    def lookups(self, ours: bool) -> Times:
+        """Looks up different services, from the agent or from a file."""
+        values = {f"discovery::host_ports::web{n}": ["127.0.0.1:80"] for n in range(LOOKUPS)}
         return self.apply(f'{LOOKUPS}.each |$n| {{ lookup("discovery::host_ports::web${{n}}", Array[String, 1]) }}',
-                          f"--hiera_config={self.home}/hiera.yaml")
+                          self.hiera(ours, values))
+
+    def large_lookup(self, ours: bool) -> Times:
+        """Looks up the large service in Hiera, or an empty list in a file."""
+        key = "discovery::endpoints::large"
+        return self.apply(f"lookup('{key}', Array[Hash, {INSTANCES if ours else 0}])", self.hiera(ours, {key: []}))
+
+    def large_call(self, ours: bool) -> Times:
+        """Asks the function for the large service, or does nothing."""
+        call = f"discovery::endpoints(large, {{ port => {self.port}, min => {INSTANCES} }})"
+        return self.apply(f"$found = {call if ours else '[]'}")
 
 
 ROWS = {
     f"validation in the first run with {SERVICES} services": Puppet.first_run,
     f"an unchanged run with {SERVICES} services": Puppet.unchanged_run,
     f"a catalog with {LOOKUPS} lookups": Puppet.lookups,
+    f"{INSTANCES} instances in Hiera": Puppet.large_lookup,
+    f"{INSTANCES} instances in the function": Puppet.large_call,
 }
+
+
+def register_large(agent: Agent) -> None:
+    """Registers a service on many machines. Each check has the longest output, as that of a web page does."""
+    check = {"Name": "page", "ServiceID": "large", "Status": "passing", "Output": "x" * 4096}
+    for number in range(INSTANCES):
+        node = {"Node": f"host{number}.example.lan", "Address": f"127.1.{number // 250}.{number % 250 + 1}"}
+        agent.put("/v1/catalog/register",
+                  json.dumps(node | {"Service": {"Service": "large", "Port": 80, "Tags": ["a"]}, "Check": check}))
 
 
 def export(commit: str, tree: Path) -> Path:
@@ -140,6 +166,7 @@ def main() -> None:
         agent.ready()
         for number in range(LOOKUPS):
             agent.put("/v1/agent/service/register", json.dumps({"Name": f"web{number}", "Port": 80}))
+        register_large(agent)
         with tempfile.TemporaryDirectory(prefix="puppet-time-") as home:
             trees = {"ours": ROOT} | ({"peer": export(options.peer, Path(home, "tree"))} if options.peer else {})
             puppets = {name: Puppet(Path(home, name), tree, options.ours, agent.ports["http"])
