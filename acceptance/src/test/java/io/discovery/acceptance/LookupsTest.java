@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real Puppet looks up in real agents. */
@@ -115,6 +116,7 @@ class LookupsTest {
   }
 
   @Test
+  @Tag("release")
   void aDocumentThatTheServersHaveLostFailsTheCatalog_butADeletedOneDoesNot() throws IOException {
     String lookup = "notice('value', lookup(a, undef, undef, lower))";
     try (Servers servers = new Servers("lookups-rebuilt", 1, 1)) {

@@ -195,10 +195,12 @@ final class OpenApiDocument {
     }
     for (var each : responses.properties()) {
       // Answers that are only text are errors, which may come before any data is read.
+      // The 404 of a brief read is the exception: the data says that the service is unknown.
       JsonNode content = each.getValue().path("content");
       if (!headers.isEmpty()
           && (each.getKey().equals("200")
               || content.has("application/json")
+              || (each.getKey().equals("404") && entry.path("query").has("brief"))
               || (content.isEmpty() && row.action() instanceof Route.Action.Read))) {
         ((ObjectNode) each.getValue()).set("headers", headers.deepCopy());
       }
