@@ -81,6 +81,13 @@ function discovery::check_definition(
     fail("discovery: ${what} sets '${key}', which does not apply to a check with '${kind}': remove '${key}' or use 'http'")
   }
 
+  if 'failures_before_warning' in $check {
+    $critical = Integer($check.get('failures_before_critical', 0))
+    if Integer($check['failures_before_warning']) > $critical {
+      fail("discovery: ${what} has more failures_before_warning than failures_before_critical (${critical}): raise the latter")
+    }
+  }
+
   if 'token' in $check {
     discovery::warn("discovery: ${what} has a token, which Puppet leaves out because a definition in a file needs no token")
   }

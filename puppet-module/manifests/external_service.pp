@@ -71,7 +71,9 @@ define discovery::external_service (
     }
     $parameters = { 'name' => $service_name } + discovery::parameters(Discovery::Service_definition)
     $placement = { 'node' => $node, 'run_on' => $run_on, 'confirm' => $confirm }.filter |$_key, $value| { $value and $value != [] }
-    $content = discovery::content({ 'external_services' => [discovery::service_definition($parameters, $what) + $placement] })
+    $service = discovery::service_definition($parameters, $what) + $placement
+    discovery::declare('external', "${node}/${id}", $service)
+    $content = discovery::content({ 'external_services' => [$service] })
   }
 
   discovery::definition { "external service ${title}":

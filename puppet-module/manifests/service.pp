@@ -79,7 +79,7 @@
 #   When a new service first appears in DNS: `after_run` or `at_once`. Default: `announce` of the class
 #   `discovery`.
 # @param service_config_hash
-#   Keys of the definition; they override the parameters.
+#   Keys of the definition; they override the parameters. Only one of the two may have `checks`.
 # @param token
 #   Ignored with a warning, because definitions in files need no token. Accepted for compatibility with existing
 #   code.
@@ -109,6 +109,9 @@ define discovery::service (
 
   $given = $service_config_hash.unwrap.discovery::without_undef
   if $ensure == 'present' {
+    if 'checks' in $given and ! $checks.empty {
+      fail("discovery: Discovery::Service['${title}'] has checks, which those in service_config_hash would replace: list all in one place")
+    }
     $parameters = { 'name' => $service_name, 'announce' => $discovery::announce } + discovery::parameters(Discovery::Service_definition)
     # Agents of all versions accept it as metadata.
     $role = $rolling['primary_only'] ? {

@@ -41,6 +41,7 @@ describe 'discovery' do
     include_examples 'a file with a secret', file
   end
 
+  external = "discovery::external_service { default: node => 'x', run_on => ['a'];"
   {
     "discovery::service { 'blue': service_name => 'web' } discovery::check { 'c': ttl => 1, service_id => 'web' }" =>
       "Discovery::Check['c'] has service_id => 'web', but no discovery::service has that id, so 'blue' would be in DNS without",
@@ -50,6 +51,10 @@ describe 'discovery' do
       "Discovery::Service['a'] and Discovery::Service['b'] both use the check id 'port'",
     "discovery::service { 'a': checks => [{ id => 'port', ttl => 1 }, { id => 'port', ttl => 2 }] }" => 'has two checks with the check id',
     "discovery::service { 'a': checks => [{ ttl => 1 }] } discovery::check { 'service:a': ttl => 1 }" => "the check id 'service:a'",
+    "discovery::service { 'a': checks => [{ ttl => 1 }], service_config_hash => { checks => [] } }" => 'list all in one place',
+    "#{external} 'db': } discovery::check { 'c': ttl => 1, service_id => 'db' }" => "move it into the parameter 'checks'",
+    "#{external} ['a', 'b']: service_name => 'db' }" => "External_service['b'] both use the external id 'x/db'",
+    "#{external} ['a', 'b']: checks => [{ id => 'c', tcp => 'x:1', interval => 1 }] }" => "both use the check id 'c'",
     "discovery::check { ['a', 'b']: id => 'c', ttl => 1 }" => "Discovery::Check['a'] and Discovery::Check['b'] both use the check id 'c'"
   }.each do |code, part|
     with_code(code) { it { is_expected.to compile.and_raise_error(containing(part)) } }

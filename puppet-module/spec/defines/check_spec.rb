@@ -86,6 +86,7 @@ describe 'discovery::check' do
       { id: 'serfHealth', ttl: 10 } => "has the id serfHealth, which is reserved for the cluster's own check: choose another id",
       { puppet: { age: 1 }, interval: 1 } => "parameter 'puppet' unrecognized key 'age'",
       { puppet: {} } => 'has puppet and no interval',
+      { ttl: 1, failures_before_warning: 3, failures_before_critical: 2 } => 'more failures_before_warning',
       { puppet: {}, interval: 1 } => 'has puppet and no service_id',
       { puppet: {}, ttl: 10 } => 'has ttl and puppet: declare one check',
       { tcp: 'localhost', interval: 1 } => "parameter 'tcp' expects",

@@ -7,7 +7,7 @@ require_relative 'definitions/order'
 module PuppetX
   module Discovery
     # Makes a run that fails halfway leave the last whole declaration of each service. The file of a service waits for
-    # what its changed checks require, and a file is removed only after the files that replace it are written.
+    # what its changed checks require, and a service or check leaves its file only after its successor is written.
     #
     # The catalog cannot have these relationships: a purged file is not in it, and a manifest may order a check and its
     # service either way.
@@ -31,20 +31,20 @@ module PuppetX
       def before(resource)
         return unless resource.equal?(@directory)
 
-        removed, kept = files.map { |file| DefinitionFile.new(file) }.partition { |file| file.resource.deleting? }
-        removed.select!(&:exists?)
-        await_successors(removed, kept.select(&:changes?)) if removed.any?
+        await_successors(files.map { |file| DefinitionFile.new(file) }.select(&:changes?))
       end
 
       # Why a file must stay as it is, although nothing has failed; else nil.
       #
       # @yield whether tags or a schedule leave a resource out
       def obstacle(file)
-        if (check = @checks[file]&.find { |one| one.noop? || yield(one) })
-          "this run leaves out its changed check #{File.basename(check[:path])}" unless file.noop?
-        elsif (successor = @successors[file]&.find { |one| one.noop? || @transaction.resource_status(one).skipped })
-          "it is replaced by #{File.basename(successor[:path])}, which this run has not changed" unless file.noop?
-        end
+        return if !(@checks.key?(file) || @successors.key?(file)) || file.noop?
+
+        id, = @checks[file]&.find { |_, one| one.noop? || yield(one) }
+        return "this run leaves out its changed check '#{id}'" if id
+
+        successor = @successors[file]&.find { |one| one.noop? || @transaction.resource_status(one).skipped }
+        "what it declares may move to #{File.basename(successor[:path])}, which this run has not changed" if successor
       end
 
       private
@@ -53,14 +53,14 @@ module PuppetX
         file = DefinitionFile.new(@catalog.resource(:file, parts[:name]))
         return unless file.changes?
 
-        changed = parts[:files].filter_map { |id, path| @catalog.resource(:file, path) if file.changes_check?(id) }
-        changed.each { |check| @order.stand_in(file.resource, check) }
+        changed = parts[:files].select { |id, _| file.changes_check?(id) }.transform_values { |path| @catalog.resource(:file, path) }
+        changed.each_value { |check| @order.stand_in(file.resource, check) }
         @checks[file.resource] = changed
       end
 
-      def await_successors(removed, written)
-        removed.each do |file|
-          successors = (written.select { |other| other.replaces?(file) } + removed.select { |other| other.needs?(file) }).map(&:resource)
+      def await_successors(changing)
+        changing.select(&:loses?).each do |file|
+          successors = changing.select { |other| !other.equal?(file) && file.waits_for?(other) }.map(&:resource)
           # All definitions and the agent's service come after the purge, and need not wait for it.
           @order.release(file.resource) if successors.any? && !@declared.include?(file.resource)
           successors.each { |successor| @order.follow(file.resource, successor) }

@@ -12,13 +12,13 @@ require 'rubygems/text' unless defined?(Gem::Text)
 # @api private
 Puppet::Functions.create_function(:'discovery::declare', Puppet::Functions::InternalFunction) do
   # @param kind the type of the calling resource
-  # @param id the id of the service or check
+  # @param id the id of the service or check; for an external service, NODE/ID
   # @param definition its keys as the agent reads them; undef if it is absent
   # @param service_id the service of a check
   # @return [Undef]
   dispatch :declare do
     scope_param
-    param 'Enum[service, check]', :kind
+    param 'Enum[service, check, external]', :kind
     param 'String[1]', :id
     param 'Optional[Hash]', :definition
     optional_param 'Optional[String[1]]', :service_id
@@ -38,20 +38,26 @@ Puppet::Functions.create_function(:'discovery::declare', Puppet::Functions::Inte
   # Only a validator runs after all resources, also after the virtual and the collected ones.
   def declarations(compiler)
     compiler.instance_variable_get(:@discovery_declarations) || begin
-      all = { 'service' => {}, 'check' => {} }
+      all = { 'service' => {}, 'check' => {}, 'external' => {} }
       function = self
       validator = Class.new(Puppet::Parser::Compiler::CatalogValidator) do
-        define_method(:validate) { function.conclude(catalog, all['service'].select { |_, one| one[:keys] }, all['check'].values) }
+        define_method(:validate) { function.conclude(catalog, all) }
       end
       compiler.add_catalog_validator(validator)
       compiler.instance_variable_set(:@discovery_declarations, all)
     end
   end
 
-  def conclude(catalog, services, checks)
+  def conclude(catalog, all)
+    services = all['service'].select { |_, one| one[:keys] }
+    checks = all['check'].values
     present = checks.select { |check| check[:keys] }
     refuse_shared_check_ids(services.values, present)
-    present.each { |check| examine_foreign(check, services, present) if check[:service_id] && !services.key?(check[:service_id]) }
+    all['external'].values.group_by { |one| one[:keys]['node'] }.each_value { |of_node| refuse_shared_check_ids(of_node, []) }
+    present.select { |check| check[:service_id] && !services.key?(check[:service_id]) }.each do |check|
+      refuse_external(check, all['external'].values)
+      examine_foreign(check, services, present)
+    end
     checks.group_by { |check| check[:service_id] }.each do |id, own|
       combine(catalog, services[id], own.sort_by { |check| check[:id] }) if services.key?(id)
     end
@@ -62,7 +68,7 @@ Puppet::Functions.create_function(:'discovery::declare', Puppet::Functions::Inte
     services.each do |service|
       inner = service[:keys].fetch('checks', [])
       inner.each.with_index(1) do |check, number|
-        id = check['id'] || ['service', service[:id], *(number if inner.size > 1)].join(':')
+        id = check['id'] || ['service', service[:keys]['id'], *(number if inner.size > 1)].join(':')
         refuse_duplicate('check', id, users[id], service[:resource]) if users.key?(id)
         users[id] = service[:resource]
       end
@@ -72,6 +78,14 @@ Puppet::Functions.create_function(:'discovery::declare', Puppet::Functions::Inte
   def refuse_duplicate(kind, id, first, second)
     users = first.equal?(second) ? "#{name_of(first)} has two checks with" : "#{name_of(first)} and #{name_of(second)} both use"
     refuse(second, "#{users} the #{kind} id '#{id}', which must be unique on its node: give one of them another id")
+  end
+
+  def refuse_external(check, externals)
+    named = externals.find { |one| [*one[:keys].values_at('id', 'name'), one[:resource].title].include?(check[:service_id]) }
+    return unless named
+
+    refuse(check[:resource], "#{name_of(check[:resource])} applies to this node, so it would never run for " \
+                             "#{name_of(named[:resource])}: move it into the parameter 'checks' of that resource")
   end
 
   # Its service may come from `conf.d` or from the API.

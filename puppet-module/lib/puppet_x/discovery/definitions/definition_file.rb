@@ -22,10 +22,14 @@ module PuppetX
             new([], [])
           end
 
-          # What a declaration keeps when it gets another title.
+          # What a service keeps when it gets another title.
           def marks
-            @marks ||= services.flat_map { |one| one.slice('name', 'port').map { |mark| [one['node'], *mark] } } +
-                       checks.filter_map { |check| check['id'] }
+            @marks ||= services.flat_map { |one| one.slice('name', 'port').map { |mark| [one['node'], *mark] } }
+          end
+
+          # The id of each check, with that of its service; a check of the node has nil there.
+          def places
+            @places ||= checks.map { |check| [check['id'] || check, check['service_id']] }
           end
         end
 
@@ -35,64 +39,84 @@ module PuppetX
           @resource = resource
         end
 
-        def exists?
-          !old_text.nil?
-        end
-
         def changes?
-          deferred? || new_text.b != old_text
+          resource.deleting? ? !old_text.nil? : deferred? || new_text.b != old_text
         end
 
         def changes_check?(id)
           deferred? || [before, after].map { |content| content.checks.find { |check| check['id'] == id } }.uniq.size > 1
         end
 
-        # Whether this file may take over a service or a check from one that is removed.
-        def replaces?(removed)
-          return !exists? || removed.before.services.empty? if deferred?
-
-          ((after.marks - before.marks) & removed.before.marks).any? || (checked_by(after) & removed.checked).any?
+        # Whether the change removes a service or a check.
+        def loses?
+          resource.deleting? || lost.any?
         end
 
-        # Whether the other file has a check of the service in this one.
-        def needs?(other)
-          before.services.any? { |service| other.checked.include?(service['id']) }
+        # Whether a service could be lost, or lack a check, if this file changed and the other one did not.
+        def waits_for?(other)
+          return other.services.intersection(separately_checked).any? if other.resource.deleting?
+          return other.old_text.nil? || !service_removed? if other.deferred?
+          return (other.new_marks & before.marks).any? || (other.gained.map(&:first) & lost.map(&:first)).any? if service_removed?
+
+          other.services.intersection(separately_checked).any? || lost.product(other.gained).any? { |old, new| replaces?(new, old) }
         end
 
         protected
 
-        def before
-          @before ||= Content.parse(old_text)
+        # Their ids.
+        def services
+          (before.services + after.services).map { |service| service['id'] }
         end
 
-        # The service of a file that has only a check; nil stands for the node.
-        def checked
-          before.services.empty? ? checked_by(before) : []
+        def new_marks
+          after.marks - before.marks
         end
 
-        private
-
-        def checked_by(content)
-          content.checks.map { |check| check['service_id'] }
-        end
-
-        def after
-          @after ||= Content.parse(new_text)
+        def gained
+          @gained ||= after.places - before.places
         end
 
         # Puppet computes such a content only when it reaches the file.
         def deferred?
-          !new_text.is_a?(String)
-        end
-
-        def new_text
-          resource.parameter(:content)&.actual_content
+          !resource.deleting? && !new_text.is_a?(String)
         end
 
         def old_text
           @old_text ||= File.binread(resource[:path]) if File.file?(resource[:path])
         rescue SystemCallError
           nil
+        end
+
+        private
+
+        def lost
+          @lost ||= deferred? ? [] : before.places - after.places
+        end
+
+        # Two checks have the same id, or apply to the same service.
+        def replaces?((id, service), (old_id, old_service))
+          id == old_id || service == old_service || service.nil? || old_service.nil?
+        end
+
+        def service_removed?
+          resource.deleting? && before.services.any?
+        end
+
+        # The services of other files that lose a check of this one.
+        def separately_checked
+          before.services.empty? ? lost.map(&:last) : []
+        end
+
+        def before
+          @before ||= Content.parse(old_text)
+        end
+
+        def after
+          @after ||= Content.parse(new_text)
+        end
+
+        def new_text
+          resource.parameter(:content)&.actual_content unless resource.deleting?
         end
       end
     end

@@ -2,9 +2,13 @@ package io.discovery.spec;
 
 import static io.discovery.fixtures.Texts.assertContains;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * After every resource of a run, the files hold whole declarations: generated roles, commits and
@@ -24,6 +28,31 @@ class DeclarationsTest {
       Ruby cases = Ruby.withModules(version, home, "declarations/cases.rb", "" + seed, "1");
       assertContains(cases.run().expectSuccess().output(), "1 cases keep the rule");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', web", "web, ''"})
+  void aCheckThatMovesBetweenTheNodeAndAServiceStaysIfItsSuccessorIsSkipped(
+      String from, String to, @TempDir Path home) throws IOException {
+    String site =
+        """
+        class { 'discovery': install_method => 'none', config_dir => '%s', validate => false }
+        discovery::service { 'web': }
+        %s discovery::check { '%s': ttl => 1, service_id => %s }
+        """;
+    Path etc = home.resolve("etc");
+    Ruby run = Ruby.withModules(PuppetVersion.oldest(), home, "agent.rb", "true");
+    run.reading(site.formatted(etc, "", "old", from.isEmpty() ? "undef" : from))
+        .run()
+        .expectSuccess();
+    String failure = "file { '/missing/file': ensure => file } ->";
+    String output =
+        run.reading(site.formatted(etc, failure, "new", to.isEmpty() ? "undef" : to))
+            .run()
+            .output();
+    assertContains(output, "Skipping because of failed dependencies");
+    String file = from.isEmpty() ? "check_old.json" : "service_web.json";
+    assertContains(Files.readString(etc.resolve("puppet.d").resolve(file)), "\"old\"");
   }
 
   @OnEachPuppet

@@ -11,6 +11,7 @@ class Agent
 
   def initialize(launcher, node, ports)
     @node = node
+    @known = []
     @http, @dns, server, gossip = ports
     settings = { server: true, bootstrap_expect: 1, node_name: 'n1', bind_addr: '127.0.0.1', data_dir: node.path('data'),
                  ports: { http: @http, dns: @dns, server: server, serf_lan: gossip } }
@@ -32,6 +33,7 @@ class Agent
   # @return the ids of the instances in effect
   def await(declared)
     deadline = Time.now + PATIENCE
+    @known = declared | @known
     loop do
       found = in_effect(declared)
       return found.map(&:id).sort if found && answered == healthy(found)
@@ -43,13 +45,15 @@ class Agent
 
   private
 
-  # Of two instances with the same check id, only one can be in effect.
+  # While two files have the same check id, one of them stays at an earlier version.
   def in_effect(declared)
     services, checks = %w[services checks].map { |kind| get("agent/#{kind}") }
     return unless services && checks
 
-    found = services.values.map { |service| declared.find { |one| same?(one, service, checks.values) } }
-    found if found.all? && (declared - found).all? { |one| found.any? { |other| (other.checks.keys & one.checks.keys).any? } }
+    found = services.values.map { |service| @known.find { |one| same?(one, service, checks.values) } }
+    return unless found.all? && (found.map(&:id) - declared.map(&:id)).empty?
+
+    found if (declared - found).all? { |one| found.any? { |other| other.id != one.id && (other.checks.keys & one.checks.keys).any? } }
   end
 
   def same?(instance, service, checks)

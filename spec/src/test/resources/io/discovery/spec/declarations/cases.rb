@@ -59,7 +59,7 @@ class Case
   def apply(faults, interruption = {})
     before = @node.instances
     @node.allowed = before + declared
-    @node.kept = before.map(&:name) & declared.map(&:name)
+    @node.kept = Node.names(before) & Node.names(declared)
     manifest = @role.manifest(faults)
     journal = @node.apply(Machine.compile(manifest), [], **interruption)
     problems = journal.grep(/\A(breach|error)/).grep_v(%r{/missing/fault}).uniq + [@node.breach].compact

@@ -7,8 +7,12 @@ class Node < Machine
   # A declaration as it is compared: the checks are commands by id.
   Instance = Struct.new(:name, :id, :tag, :checks)
 
-  # The instances that a run may leave, and the names that it must not lose.
+  # The instances that a run may leave, and the names of services and ids of checks that it must not lose.
   attr_accessor :allowed, :kept
+
+  def self.names(instances)
+    instances.flat_map { |one| [one.name, *one.checks.keys] }
+  end
 
   def instances
     documents = Dir.glob('puppet.d/*.json', base: home).map { |name| JSON.parse(read(name)) }
@@ -28,7 +32,7 @@ class Node < Machine
     early = found.flat_map { |one| one.checks.values }.find { |command| !File.exist?(command.last[/-e (\S+)/, 1]) }
     return "#{early} runs before its plugin is installed" if early
 
-    lost = kept - found.map(&:name)
+    lost = kept - Node.names(found)
     "#{lost} is lost" if lost.any?
   end
 

@@ -50,12 +50,13 @@ class Role
     return @services << Service.new(name, name, fresh('v'), Array.new(@random.rand(3)) { new_check }) unless service
 
     check = service.checks.sample(random: @random)
-    case @random.rand(8)
+    case @random.rand(10)
     when 0 then @services.delete(service)
     when 1, 2 then service.id = fresh("#{name}-")
     when 3 then service.tag = fresh('v')
     when 4 then service.checks.delete(check)
     when 5 then check&.id = fresh('check')
+    when 6, 7 then @services.sample(random: @random).checks.push(*[service.checks.delete(check)].compact)
     else service.checks = service.checks - [check].sample(@random.rand(2), random: @random) + [new_check]
     end
   end

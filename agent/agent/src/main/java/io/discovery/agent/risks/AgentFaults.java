@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -62,11 +61,11 @@ public record AgentFaults(
   }
 
   /**
-   * A check may wait for a service that a program registers, so it counts only beside a service of
-   * a file that has no check. The names of files need the permission for diagnostics.
+   * A check may wait for a service that a program registers, so it counts only beside a service
+   * that has no check. The names of files need the permission for diagnostics.
    */
   static Fault definitions(boolean refused, LocalView view) {
-    Set<String> unchecked = new HashSet<>(Objects.requireNonNullElse(view.fromFiles(), Set.of()));
+    Set<String> unchecked = new HashSet<>(view.services().keySet());
     view.definitions().values().forEach(check -> unchecked.remove(check.serviceId()));
     boolean stray =
         !unchecked.isEmpty() && !view.definitions().keySet().containsAll(view.pending().keySet());

@@ -6,6 +6,7 @@ import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
 import io.discovery.federation.Reachability;
 import io.discovery.localstate.LocalView;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,14 +71,16 @@ class LastingFaultsTest {
   }
 
   private static LocalView stray(String... unchecked) {
+    SortedMap<String, Service> services = new TreeMap<>();
+    List.of(unchecked).forEach(id -> services.put(id, Service.of(id, id, 80)));
     return new LocalView(
-        new TreeMap<>(),
+        services,
         new TreeMap<>(),
         new TreeMap<>(Map.of("port", "nginx")),
         List.of(),
         Set.of(),
         Map.of(),
-        Set.of(unchecked),
+        Set.of(),
         false,
         "");
   }

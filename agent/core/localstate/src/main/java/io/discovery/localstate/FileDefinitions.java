@@ -74,9 +74,4 @@ final class FileDefinitions {
     FileService service = services.get(id);
     return service == null ? null : service.definition();
   }
-
-  @Nullable CheckDefinition check(String id) {
-    FileCheck check = checks.get(id);
-    return check == null ? null : check.definition();
-  }
 }

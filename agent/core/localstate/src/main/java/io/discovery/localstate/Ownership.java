@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An API client cannot register an id that a file declares; the refusal names the file. If a
  * file declares an id that was registered over the API, the registration is deleted, so that it
- * does not reappear when the file is removed. As in Consul, an API client can remove a service or
- * check that a file declares. The removal lasts until the definition changes, a reload, or a
- * restart.
+ * does not reappear when the file is removed. As in Consul, an API client can remove a service that
+ * a file declares, until the definition changes, a reload, or a restart. It cannot remove the check
+ * of a file, because a dead instance would then look healthy.
  */
 final class Ownership {
   private static final String OWN_ID = "the agent itself uses that id; choose another id";
@@ -35,10 +35,8 @@ final class Ownership {
   private final Map<String, CheckDefinition> ownChecks = new HashMap<>();
   private final ApiRegistrations api = new ApiRegistrations();
 
-  /** Services and checks that were removed over the API although a file declares them. */
+  /** Services that were removed although a file declares them. */
   private final Set<String> hiddenServices = new HashSet<>();
-
-  private final Set<String> hiddenChecks = new HashSet<>();
 
   /** Of those services, the ones that a critical check has removed, each with that check's id. */
   private final Map<String, String> failedServices = new HashMap<>();
@@ -123,9 +121,7 @@ final class Ownership {
     }
     FileDefinitions.FileCheck file = files.checks.get(id);
     if (file != null) {
-      boolean hidden =
-          hiddenChecks.contains(id)
-              || (hiddenServices.contains(file.inside()) && !hasFailed(file.inside()));
+      boolean hidden = hiddenServices.contains(file.inside()) && !hasFailed(file.inside());
       return hidden ? null : new Owned<>(file.definition(), new Owner.File(file.path()));
     }
     CheckDefinition registered = api.check(id);
@@ -148,14 +144,8 @@ final class Ownership {
     }
     Set<String> checks = new TreeSet<>(old.checks.keySet());
     checks.addAll(files.checks.keySet());
-    for (String id : checks) {
-      CheckDefinition now = files.check(id);
-      if (now == null || !now.equals(old.check(id))) {
-        hiddenChecks.remove(id);
-      }
-      // Marked even if it is equal, because it may have moved out of a removed service.
-      step.touchedChecks.add(id);
-    }
+    // Even those that are equal, because they may have moved out of a removed service.
+    step.touchedChecks.addAll(checks);
     takeOver(step);
   }
 
@@ -196,10 +186,8 @@ final class Ownership {
         }
       });
     }
-    step.touchedChecks.addAll(hiddenChecks);
     hiddenServices.clear();
     failedServices.clear();
-    hiddenChecks.clear();
   }
 
   /** Registers a service with its checks; refuses it if one of the ids has another owner. */
@@ -265,7 +253,7 @@ final class Ownership {
       hiddenServices.add(id);
       step.touchedServices.add(id);
       file.definition().checks().forEach(check -> step.touchedChecks.add(check.id()));
-      step.notice(hidden("service", id, file.path()));
+      step.notice(hidden(id, file.path()));
     }
     if (!step.refused()) {
       api.deregisterService(id, true, step);
@@ -334,9 +322,13 @@ final class Ownership {
     } else if (check(id) == null) {
       step.refuse(true, "Unknown check \"" + id + "\"; /v1/agent/checks lists the known ids");
     } else if (file != null) {
-      hiddenChecks.add(id);
-      step.touchedChecks.add(id);
-      step.notice(hidden("check", id, file.path()));
+      refuse(
+          "check",
+          id,
+          "is declared by "
+              + file.path()
+              + ", so it cannot be deregistered over the API; remove it from that file",
+          step);
     } else {
       api.deregisterCheck(id, step);
     }
@@ -350,9 +342,8 @@ final class Ownership {
         + "\"; /v1/agent/services lists the known ids";
   }
 
-  private static String hidden(String what, String id, String path) {
-    return what
-        + " "
+  private static String hidden(String id, String path) {
+    return "service "
         + id
         + " was deregistered, but "
         + path

@@ -102,11 +102,10 @@ class ApiRegistrationsTest {
   }
 
   @Test
-  void aDeregisteredCheckOfAFileReturnsAfterAReload() {
+  void theCheckOfAFileCannotBeDeregistered() {
     m.file("job.json", declares(ttl("job", "")));
     m.take(new Input.DeregisterCheck(m.ticket(), "job"));
-    assertEquals(1, m.logged("check job was deregistered, but job.json still declares it").size());
-    m.take(new Input.Reloaded());
+    assertFalse(requireNonNull(m.refusal).unknown());
     assertEquals(Set.of("job"), m.view.checks().keySet());
   }
 

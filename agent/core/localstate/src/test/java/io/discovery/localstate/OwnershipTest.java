@@ -85,7 +85,7 @@ class OwnershipTest {
     m.handle(new Input.Reloaded());
     assertTrue(m.hasService("web"));
     assertNotNull(m.status("web_tcp"));
-    m.handle(new Input.DeregisterCheck(m.ticket(), "web_tcp"));
+    m.handle(new Input.DeregisterService(m.ticket(), "web"));
     assertNull(m.status("web_tcp"));
     m.declare("web.json", declares(service("web", ttl("web_tcp", "web"))));
     assertNotNull(m.status("web_tcp"));

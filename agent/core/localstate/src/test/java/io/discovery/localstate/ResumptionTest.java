@@ -168,7 +168,6 @@ class ResumptionTest {
 
   @Test
   void aReportThatARestartMayHaveLostIsNoFailure() {
-    m.take(new Input.DeregisterCheck(m.ticket(), "port"));
     m.pass(TTL.toNanos() - 16 * SECOND);
     comesBackFrom(End.RESTART);
     assertEquals(CRITICAL, status("backup"));

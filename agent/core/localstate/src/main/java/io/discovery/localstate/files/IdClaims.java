@@ -36,7 +36,7 @@ final class IdClaims {
   /** The paths that have had a version in effect as a whole. */
   private final Set<String> whole = new HashSet<>();
 
-  private long nextSequence;
+  private long claimsMade;
   private boolean changed;
 
   /**
@@ -57,7 +57,11 @@ final class IdClaims {
     for (IdClaim.Item item : IdClaim.itemsOf(declaration)) {
       IdClaim claim = own.get(item.id());
       if (claim == null) {
-        claim = new IdClaim(path, item.id(), nextSequence++, item);
+        // The definition of a renamed file comes before those that have waited for its ids.
+        IdClaim holder = holders.get(item.id());
+        long number = ++claimsMade;
+        boolean moved = holder != null && item.equals(holder.inEffect);
+        claim = new IdClaim(path, item.id(), moved ? -number : number, item);
         own.put(item.id(), claim);
         bySequence.put(claim.sequence, claim);
       }

@@ -48,6 +48,14 @@ class WholeDeclarationsTest {
   }
 
   @Test
+  void theOwnerOfAnIdKeepsItIfItsFileIsRenamed() {
+    write("web.json", service("web", "port"));
+    write("admin.json", service("admin", "port"));
+    write("www.json", service("web", "port"));
+    assertEquals(Map.of("web", List.of("port")), checks(write("web.json", "")));
+  }
+
+  @Test
   void twoServicesCanExchangeTheIdsOfTheirChecks() {
     write("a.json", service("a", "one"));
     write("b.json", service("b", "two"));
