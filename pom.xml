@@ -44,7 +44,7 @@
     <msgpack.version>0.9.15</msgpack.version>
     <jmustache.version>1.17</jmustache.version>
     <netty.version>4.2.22.Final</netty.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- 10.26.5 to 10.28.1 have CVE-2026-22028, and no later one is a WebJar yet. -->
     <preact.version>10.26.4</preact.version>
@@ -52,7 +52,7 @@
     <re2j.version>1.9</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <sshd.version>2.20.1</sshd.version>
+    <sshd.version>2.21.0</sshd.version>
     <uplot.version>1.6.30</uplot.version>
     <vertx.version>5.2.5</vertx.version>
 
@@ -65,7 +65,7 @@
     <grpc.version>1.86.0</grpc.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
-    <jruby.version>10.1.2.0</jruby.version>
+    <jruby.version>10.1.3.1</jruby.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.5</junit.version>
     <nullaway.version>0.14.4</nullaway.version>
