@@ -147,8 +147,14 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
            note || "lower 'min', or find the cause with: discovery why #{Shellwords.escape(service['service'])}")
   end
 
+  # The module `discovery` repeats a warning in the node's run, but this module also works without it.
+  def log(warning)
+    text = "discovery_hiera: #{warning}"
+    loader.load(:function, 'discovery::warn') ? call_function('discovery::warn', text) : Puppet.warning(text)
+  end
+
   def warn_once(requests, subject, warning)
-    Puppet.warning("discovery_hiera: #{warning}") unless requests[:warned][subject]
+    log(warning) unless requests[:warned][subject]
     requests[:warned][subject] = true
   end
 
@@ -235,7 +241,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     text = answer.body unless answer.missing?
     refuse(what, 'is not valid UTF-8', 'store it in that encoding') unless text.nil? || text.valid_encoding?
     age = library::Lookup.age(answer)
-    Puppet.warning("discovery_hiera: #{what}: #{age}") if age
+    log("#{what}: #{age}") if age
     memory(options).store_answer(path, text) if options['on_error'] == 'stale'
     [text, (answer.excerpt if answer.missing?)]
   end

@@ -71,7 +71,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
 
     answer = result.response
     age = library::Lookup.age(answer)
-    Puppet.warning("discovery::endpoints('#{name}'): #{age}") if age
+    log("discovery::endpoints('#{name}'): #{age}") if age
     return unknown(name, settings, answer.excerpt) if answer.missing?
 
     found = library::Lookup.endpoints(JSON.parse(answer.body))
@@ -82,7 +82,11 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
 
   # No failure, because the service may be declared on a machine that has not had its first run yet.
   def unknown(name, settings, note)
-    at_least(name, settings, [], note).tap { Puppet.warning("discovery::endpoints('#{name}'): the list is empty. #{note}") }
+    at_least(name, settings, [], note).tap { log("discovery::endpoints('#{name}'): the list is empty. #{note}") }
+  end
+
+  def log(warning)
+    call_function('discovery::warn', warning)
   end
 
   def at_least(name, settings, found, note = nil)
@@ -165,7 +169,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     if settings['on_error'] == 'fail' || (settings.key?('min') && !settings.key?('default'))
       refuse(name, settings, result.problem, remedy || "run 'discovery info' on its machine, or set the option 'default'")
     end
-    Puppet.warning("#{agent(name, settings)} #{result.problem}; the default is used#{": #{remedy}" if remedy}")
+    log("#{agent(name, settings)} #{result.problem}; the default is used#{": #{remedy}" if remedy}")
     settings.fetch('default', [])
   end
 

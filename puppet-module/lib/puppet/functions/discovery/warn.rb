@@ -16,10 +16,15 @@ Puppet::Functions.create_function(:'discovery::warn') do
 
   def warn_of(message)
     title = Digest::SHA256.hexdigest(message)[0, 16]
-    return if closure_scope.catalog.resource('Discovery_warning', title)
-
-    call_function('warning', message)
-    call_function('create_resources', 'discovery_warning', title => { 'message' => message })
+    Puppet.warning(message)
+    if compiling? && !closure_scope.catalog.resource('Discovery_warning', title)
+      call_function('create_resources', 'discovery_warning', title => { 'message' => message })
+    end
     nil
+  end
+
+  # False in a Deferred call, which the node makes itself.
+  def compiling?
+    closure_scope.respond_to?(:compiler) && closure_scope.compiler.respond_to?(:add_resource)
   end
 end

@@ -1,6 +1,7 @@
 package io.discovery.spec;
 
 import static io.discovery.fixtures.Texts.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,9 +62,8 @@ class DeclarationsTest {
         "class { 'discovery': install_method => 'none', config_dir => '%s', validate => false, config_hash => { recusors => ['192.0.2.1'] } }"
             .formatted(home.resolve("etc"));
     Ruby run = Ruby.withModules(version, home, "agent.rb", "true").reading(site);
-    // That of the compilation has the scope before the text.
-    assertContains(
-        run.run().expectSuccess().output(),
-        "Warning: discovery: the configuration has the unknown key 'recusors'");
+    String output = run.run().expectSuccess().output();
+    long lines = output.lines().filter(it -> it.contains("the unknown key 'recusors'")).count();
+    assertEquals(2, lines, "the server's and the node's: " + output);
   }
 }
