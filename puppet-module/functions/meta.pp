@@ -12,6 +12,6 @@
 #   discovery::meta({ 'release' => 42, 'colour' => undef }) # => { 'release' => '42' }
 function discovery::meta(Discovery::Meta $values) >> Hash[String[1], String] {
   $defined = $values.discovery::without_undef
-  # String() would write 8.2 as 8.200000.
-  Hash($defined.map |$name, $value| { [$name, "${value}"] }) # lint:ignore:only_variable_string
+  # The default format would write 8.2 as 8.200000.
+  Hash($defined.map |$name, $value| { [$name, String($value, '%s')] })
 }

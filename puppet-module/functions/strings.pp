@@ -16,7 +16,7 @@ function discovery::strings(
   $strings = $words.unwrap.map |$word| {
     $word ? {
       Variant[Sensitive, Deferred] => $word,
-      default                      => "${word}", # lint:ignore:only_variable_string
+      default                      => String($word, '%s'),
     }
   }
   $words ? {

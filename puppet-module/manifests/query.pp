@@ -99,8 +99,8 @@ define discovery::query (
       'tags'             => $tags,
       'only_passing'     => $only_passing,
       'ignore_check_ids' => $ignore_check_ids,
-      'node_meta'        => Hash($node_meta.map |$key, $value| { [$key, "${value}"] }), # lint:ignore:only_variable_string
-      'service_meta'     => Hash($service_meta.map |$key, $value| { [$key, "${value}"] }), # lint:ignore:only_variable_string
+      'node_meta'        => Hash($node_meta.map |$key, $value| { [$key, String($value, '%s')] }),
+      'service_meta'     => Hash($service_meta.map |$key, $value| { [$key, String($value, '%s')] }),
       'near'             => $near,
       'failover'         => $given['failover'],
     }.filter |$_key, $value| { $value and $value !~ Discovery::Nothing }

@@ -10,6 +10,9 @@ require 'rubygems/text' unless defined?(Gem::Text)
 # part of a declaration.
 #
 # @api private
+#
+# @example
+#   discovery::declare('check', 'disk', { 'id' => 'disk', 'ttl' => '1m' }) # => undef
 Puppet::Functions.create_function(:'discovery::declare', Puppet::Functions::InternalFunction) do
   # @param kind the type of the calling resource
   # @param id the id of the service or check; for an external service, NODE/ID
@@ -26,12 +29,9 @@ Puppet::Functions.create_function(:'discovery::declare', Puppet::Functions::Inte
   end
 
   def declare(scope, kind, id, definition, service_id = nil)
-    return if scope['discovery::ensure'] == 'absent'
-
     of_kind = declarations(scope.compiler).fetch(kind)
     refuse_duplicate(kind, id, of_kind[id][:resource], scope.resource) if of_kind.key?(id)
-    of_kind[id] = { kind: kind, id: id, keys: definition, service_id: service_id, resource: scope.resource,
-                    directory: "#{scope['discovery::config_dir']}/puppet.d" }
+    of_kind[id] = { kind: kind, id: id, keys: definition, service_id: service_id, resource: scope.resource }
     nil
   end
 
@@ -49,6 +49,8 @@ Puppet::Functions.create_function(:'discovery::declare', Puppet::Functions::Inte
   end
 
   def conclude(catalog, all)
+    return if call_function('getvar', 'discovery::ensure') == 'absent'
+
     services = all['service'].select { |_, one| one[:keys] }
     checks = all['check'].values
     present = checks.select { |check| check[:keys] }
@@ -133,7 +135,7 @@ Puppet::Functions.create_function(:'discovery::declare', Puppet::Functions::Inte
   end
 
   def path(part)
-    "#{part[:directory]}/#{part[:kind]}_#{call_function('discovery::file_name', part[:id])}.json"
+    "#{closure_scope['discovery::config_dir']}/puppet.d/#{part[:kind]}_#{call_function('discovery::file_name', part[:id])}.json"
   end
 
   def ids(services)

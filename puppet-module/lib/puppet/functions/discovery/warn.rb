@@ -6,6 +6,9 @@ require 'digest' unless defined?(Digest)
 # @summary Logs a warning in the compilation and in the node's run. `warning` reaches only the Puppet server's log.
 #
 # @api private
+#
+# @example
+#   discovery::warn('discovery: the key ui_content_path has no effect') # => undef
 Puppet::Functions.create_function(:'discovery::warn') do
   # @param message the text, which becomes part of the catalog
   # @return [Undef]
