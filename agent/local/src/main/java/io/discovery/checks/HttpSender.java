@@ -155,6 +155,7 @@ final class HttpSender {
         () -> failed("context deadline exceeded (Client.Timeout exceeded while awaiting headers)"));
     noteAddress(request.connection());
     request.authority(authority());
+    HttpAnswerDecoder.install(request);
     Future<HttpClientResponse> answer =
         body.isEmpty() ? request.send() : request.send(Buffer.buffer(body.reveal()));
     answer

@@ -13,8 +13,8 @@
  * script may be declared, which depends on the owner of the definition, and TTL checks, for which
  * nothing runs and whose clock is in the core.
  *
- * <p>{@code HttpSender} sends the requests of checks, watches and channels. {@code OutgoingProxy}
- * chooses their proxy, and that of Git.
+ * <p>{@code HttpSender} sends the requests of checks, watches and channels, and {@code
+ * HttpAnswerDecoder} reads the answers. {@code OutgoingProxy} chooses their proxy, and that of Git.
  */
 @NullMarked
 package io.discovery.checks;

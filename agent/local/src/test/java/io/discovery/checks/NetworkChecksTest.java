@@ -18,6 +18,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.NetServer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -267,9 +268,25 @@ class NetworkChecksTest {
     try (LogLines log = new LogLines("io.vertx.core.net.impl.ConnectionBase")) {
       String url = "http://127.0.0.1:" + other.actualPort() + "/";
       assertEquals(
-          CheckResult.critical("Get \"" + url + "\": invalid version format: NONSENSE"),
+          CheckResult.critical("Get \"" + url + "\": malformed HTTP response \"nonsense\""),
           run.of(get(url)));
       assertEquals(List.of(), log.lines());
+    }
+  }
+
+  /** As a script behind inetd does. Its answer may arrive before the request has left. */
+  @Test
+  void aServerMayAnswerAndCloseWithoutReadingTheRequest() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      for (int i = 0; i < 200; i++) {
+        var result =
+            run.start(get("http://127.0.0.1:" + server.getLocalPort()), Duration.ofSeconds(40));
+        try (Socket client = server.accept()) {
+          client.getOutputStream().write("HTTP/1.1 200 OK\n\nup".getBytes(StandardCharsets.UTF_8));
+        }
+        CheckResult got = result.get(60, TimeUnit.SECONDS);
+        assertEquals(CheckStatus.PASSING, got.status(), got.output());
+      }
     }
   }
 

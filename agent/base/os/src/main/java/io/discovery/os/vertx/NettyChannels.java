@@ -7,7 +7,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.impl.HttpClientConnection;
 import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -16,8 +18,8 @@ import java.util.function.Consumer;
 
 /**
  * Gives access to the Netty channel of a Vert.x socket. Vert.x has no public API to close a socket
- * with unsent data, to pause a listener, to change the event loop, or to start TLS with a given
- * engine.
+ * with unsent data, to pause a listener, to change the event loop, to start TLS with a given
+ * engine, or to replace the decoder of a client.
  */
 public final class NettyChannels {
   private NettyChannels() {}
@@ -30,6 +32,11 @@ public final class NettyChannels {
   /** Returns the channel of a connection to an HTTP server. */
   public static Channel of(HttpConnection connection) {
     return ((HttpServerConnection) connection).channelHandlerContext().channel();
+  }
+
+  /** Returns the channel of a request to another server. */
+  public static Channel of(HttpClientRequest request) {
+    return ((HttpClientConnection) request.connection()).channelHandlerContext().channel();
   }
 
   /**
