@@ -74,7 +74,7 @@ class LifecycleTest {
   void thePidIsTheRuntimeItself() throws Exception {
     try (Agent agent = Agent.server("pid")) {
       Path image = Path.of("/proc", "" + agent.process().pid(), "exe").toRealPath();
-      assertEquals("java", image.getFileName().toString());
+      assertEquals(Distribution.BUILT.home().resolve("runtime/bin/discovery").toRealPath(), image);
       assertEquals(0, agent.process().children().count());
     }
   }

@@ -46,7 +46,7 @@ class HostPoliciesTest {
                 bzcat root/usr/share/selinux/default/base.pp.bz2 | /usr/libexec/selinux/hll/pp |
                   grep -v '^(selinuxuser' >base.cil
                 secilc --mls true --disable-neverallow -o policy -f contexts base.cil "$2"
-                for file in bin/discovery runtime/bin/java runtime/lib/libjava.so; do
+                for file in bin/discovery runtime/bin/discovery runtime/lib/libjava.so; do
                   matchpathcon -n -f contexts /usr/lib/discovery/$file
                 done
                 checkpolicy -b -M -F -o policy.conf policy >/dev/null 2>&1

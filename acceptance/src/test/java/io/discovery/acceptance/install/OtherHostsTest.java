@@ -85,7 +85,7 @@ class OtherHostsTest {
         dpkg-deb --extract published/apt/pool/*_arm64.deb root
         ln -s usr/lib root/lib
         sed -i '1a unset DISCOVERY_JAVA_OPTS' root/usr/lib/discovery/bin/discovery
-        java=$PWD/root/usr/lib/discovery/runtime/bin/java
+        java=$PWD/root/usr/lib/discovery/runtime/bin/discovery
         mv "$java" "$java.arm64"
         cat >"$java" <<T
         #!/bin/sh

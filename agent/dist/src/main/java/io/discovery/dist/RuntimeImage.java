@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -101,6 +102,11 @@ final class RuntimeImage {
     if (status != 0) {
       throw new IOException("jlink failed with status " + status + ": " + output);
     }
+    // Linux names a process after its file. The JVM itself starts bin/java to write a start cache.
+    Files.copy(
+        image.resolve("bin/java"),
+        image.resolve("bin/discovery"),
+        StandardCopyOption.COPY_ATTRIBUTES);
     if (HAS_OBJCOPY) {
       stripSymbols(image.resolve("lib/server/libjvm.so"));
     } else {

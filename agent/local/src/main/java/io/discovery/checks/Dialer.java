@@ -3,6 +3,8 @@ package io.discovery.checks;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.os.ConnectAttempts;
 import io.discovery.os.HostPort;
+import io.discovery.os.vertx.NettyChannels;
+import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -20,6 +22,7 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.SocketAddress;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.EnumMap;
@@ -81,7 +84,25 @@ final class Dialer {
                     new ConnectOptions(options)
                         .setRemoteAddress(SocketAddress.inetSocketAddress(address))
                         .setTimeout(timeout))
+                .compose(Dialer::withOtherEnd)
                 .onSuccess(connected));
+  }
+
+  /**
+   * If nothing listens at a local port, Linux may choose it as the source port, too. The socket is
+   * then connected to itself, which Go's dialer also takes for a failure.
+   */
+  private static Future<NetSocket> withOtherEnd(NetSocket socket) {
+    if (!isConnectedToItself(NettyChannels.of(socket))) {
+      return Future.succeededFuture(socket);
+    }
+    var _ = socket.close();
+    return Future.failedFuture(new ConnectException("Connection refused"));
+  }
+
+  static boolean isConnectedToItself(Channel channel) {
+    return channel.localAddress() instanceof InetSocketAddress own
+        && own.equals(channel.remoteAddress());
   }
 
   /**

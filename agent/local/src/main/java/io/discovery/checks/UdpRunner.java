@@ -113,6 +113,11 @@ final class UdpRunner {
         refused(channel, connected.cause());
         return;
       }
+      if (Dialer.isConnectedToItself(channel)) {
+        // It has got the port because nothing listens there, and would answer itself.
+        refused(channel, new PortUnreachableException());
+        return;
+      }
       var _ =
           channel
               .writeAndFlush(Unpooled.wrappedBuffer(text))
