@@ -2,6 +2,8 @@
 
 require 'ipaddr'
 require 'json'
+require 'net/http'
+require 'socket'
 require 'timeout'
 
 # The agent on this host. The fact `discovery` contains only values that change with the configuration, because
@@ -11,6 +13,7 @@ require 'timeout'
 #   { running => false }                     the agent is installed, and nothing listens at its address
 #   { running => true, timed_out => true }   the agent accepts the connection and does not answer in time
 #   { running => true, denied => true }      the agent denies access
+#   { running => true }                      the agent serves only HTTPS
 #   { running => true, version, node, datacenter, role => server | client, quarantined => [files],
 #     joined, servers => [names], datacenters => [names], services => [names] }
 #
@@ -22,12 +25,13 @@ require 'timeout'
 # The fact `discovery_status` has the values that change often. It exists only with the parameter status_fact
 # of the class discovery: { leader, members => { alive, failed }, services => { name => status } }.
 #
-# The requests go to the address in DISCOVERY_HTTP_ADDR, as those of the agent's command, or else to the one in
-# the agent's configuration. They have the token in DISCOVERY_HTTP_TOKEN, or else the pseudo token `local`,
+# The requests go to the address in DISCOVERY_HTTP_ADDR, as those of the agent's command, or else to the one that
+# the agent has published. They have the token in DISCOVERY_HTTP_TOKEN, or else the pseudo token `local`,
 # with which the agent judges the local user.
 
 programs = ['/usr/bin/discovery', '/usr/lib/discovery/bin/discovery']
 configuration = '/etc/discovery/agent.json'
+address_file = '/run/discovery-agent/http-address'
 self_test = '/etc/discovery/puppet.d/service_discovery-resolver.json'
 status_switch = '/etc/discovery/status-fact'
 variable = 'DISCOVERY_HTTP_ADDR'
@@ -41,35 +45,53 @@ longest = 1024 * 1024
 library = File.expand_path('../puppet_x/discovery_facts/http.rb', __dir__)
 client = Module.new.tap { |root| root.module_eval(File.read(library, encoding: 'UTF-8'), library, 1) }::PuppetX::Discovery::Http
 
-# Returns the first IP address, or else 127.0.0.1. Names are not resolved, and the wildcard addresses
+# Net::HTTP opens only TCP connections.
+unix_http = Class.new(Net::HTTP) do
+  define_method(:connect) { @socket = Net::BufferedIO.new(UNIXSocket.new(address)) }
+end
+unix_client = Class.new(client) do
+  define_method(:connect) { |_seconds| unix_http.new(@address, nil, nil).start }
+end
+
+# Returns the IP address, or else 127.0.0.1. Names are not resolved, and the wildcard addresses
 # 0.0.0.0 and :: are replaced by loopback addresses.
-reachable = lambda do |words|
-  found = words.flat_map { |word| word.to_s.split }.map do |word|
-    literal = begin
-      word.include?('/') ? nil : IPAddr.new(word).to_s
-    rescue IPAddr::Error
-      nil
-    end
-    { '0.0.0.0' => '127.0.0.1', '::' => '::1' }.fetch(literal, literal)
-  end
-  found.compact.first || '127.0.0.1'
+reachable = lambda do |host|
+  literal = IPAddr.new(host.to_s).to_s
+  { '0.0.0.0' => '127.0.0.1', '::' => '::1' }.fetch(literal, literal)
+rescue IPAddr::Error
+  '127.0.0.1'
 end
 
+# The URL that the running agent has written. Its user may have put a link or a pipe there.
+published = lambda do
+  File.open(address_file, File::RDONLY | File::NOFOLLOW | File::NONBLOCK) { |file| file.read(1024).to_s[/\A[[:print:]]+/n] }
+rescue SystemCallError
+  nil
+end
+
+# An agent before 0.7.0 writes no URL.
 configured = lambda do
-  settings = begin
-    JSON.parse(File.read(configuration))
-  rescue SystemCallError, JSON::ParserError
-    {}
-  end
-  settings = {} unless settings.is_a?(Hash)
-  section = ->(name) { settings[name].is_a?(Hash) ? settings[name]['http'] : nil }
-  port = Integer(section.call('ports') || 8500, exception: false) || 8500
-  [reachable.call([section.call('addresses') || settings['client_addr']].flatten), port]
+  settings = JSON.parse(File.read(configuration))
+  hosts = settings.dig('addresses', 'http') || settings['client_addr']
+  [reachable.call(hosts.to_s.split.grep_v(/\Aunix:/).first), Integer(settings.dig('ports', 'http') || 8500)]
+rescue SystemCallError, JSON::ParserError, NoMethodError, TypeError, ArgumentError
+  ['127.0.0.1', 8500]
 end
 
+# Returns the scheme, the IP address or path, and the port.
 address = lambda do
   host, port = client.server(ENV[variable].to_s.strip)
-  host ? [reachable.call([host]), port] : configured.call
+  next ['http', reachable.call(host), port] if host
+
+  scheme, rest = published.call&.split('://', 2)
+  next [scheme, rest] if scheme == 'unix' && rest
+
+  host, port = client.server(rest.to_s)
+  next ['http', *configured.call] unless host
+
+  # This fails for the address of another host, which must get no token. A killed agent leaves its file behind.
+  Addrinfo.udp(reachable.call(host), 0).bind.close
+  [scheme, reachable.call(host), port]
 end
 
 get = lambda do |http, path|
@@ -96,7 +118,11 @@ end
 # Gives the block a function that sends a request, and returns whether the agent was too slow for all of them together.
 too_slow = lambda do |&requests|
   deadline = Process.clock_gettime(Process::CLOCK_MONOTONIC) + time_limit
-  http = client.new(*address.call, { 'X-Consul-Token' => ENV['DISCOVERY_HTTP_TOKEN'].to_s[/\S+/] || 'local' })
+  scheme, host, port = address.call
+  next false if scheme == 'https'
+
+  token = ENV['DISCOVERY_HTTP_TOKEN'].to_s[/\S+/] || 'local'
+  http = (scheme == 'unix' ? unix_client : client).new(host, port, { 'X-Consul-Token' => token })
   requests.call(lambda do |path|
     left = deadline - Process.clock_gettime(Process::CLOCK_MONOTONIC)
     (http.fetch('GET', path, left, limit: longest) if left.positive?) || raise(Timeout::Error)
@@ -107,6 +133,14 @@ rescue Timeout::Error
   http.connected
 rescue *client::ERRORS, JSON::ParserError => e
   Facter.debug("discovery: the agent did not answer: #{e.is_a?(client::TooLong) ? 'the response is too long' : e.message}")
+  false
+end
+
+# The fact has no certificate for HTTPS, so it only finds out whether the port is open.
+serves_https = lambda do
+  scheme, host, port = address.call
+  scheme == 'https' && Socket.tcp(host, port, connect_timeout: time_limit) { true }
+rescue *client::ERRORS
   false
 end
 
@@ -126,7 +160,7 @@ describe = lambda do
   next { 'running' => true, 'timed_out' => true } if timed_out && agent.nil?
 
   own = agent.is_a?(Hash) ? agent['Config'] : nil
-  next { 'running' => false } unless own.is_a?(Hash)
+  next { 'running' => serves_https.call } unless own.is_a?(Hash)
 
   fact = {
     'running' => true,

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require 'json'
 require 'openssl'
 
 # What the class `discovery` must know about a node to give Puppet's certificate and state to the agent.
@@ -10,7 +11,7 @@ require 'openssl'
 #   crl_url     where the authority publishes its revocation lists; absent if Puppet does not use
 #               them, or finds the authority by SRV records
 #   crl_urls    that address and its alternatives from server_list; absent if it has none
-#   own_tls     whether a file in conf.d configures certificates
+#   own_tls     whether a file in conf.d configures or demands certificates
 #   tls_copies  true if the class has asked the package for copies of Puppet's certificate; otherwise absent
 #   features    the features of the installed package; absent if it is not installed
 #   yumrepo     whether Puppet has that resource type; absent without dnf's directory of repositories
@@ -21,7 +22,12 @@ Facter.add(:discovery_host) do
   ssl_directories = ['/var/lib/puppet/ssl', '/etc/puppetlabs/puppet/ssl']
   program = '/usr/lib/discovery/bin/discovery'
   feature_list = '/usr/share/discovery/features'
-  own_files = '/etc/discovery/conf.d/*.{json,yaml,yml}'
+  copies = '/etc/discovery/tls/certname'
+  own_directory = '/etc/discovery/conf.d'
+  # Files without these words configure no TLS in any format, so most hosts start no program.
+  tls_words = /(ca|cert|key).?file|ca.?path|verify.?(incoming|outgoing|server)/i
+  # The limit for the agent's verdict, in seconds. It needs less than one.
+  time_limit = 10
   # The limit for one file, in bytes; the agent reads no longer one.
   longest = 1024 * 1024
 
@@ -63,13 +69,22 @@ Facter.add(:discovery_host) do
     files.map { |setting| File.dirname(Puppet[setting]) }.uniq
   end
 
-  # Checks name certificates, too, but only the agent's configuration has a key that begins with verify_,
-  # or certificates without a check.
+  # Returns the verdict of the installed agent; nil if it gives none in time, as before 0.7.0, or cannot read a file.
+  configures_tls = lambda do
+    next unless File.exist?(program)
+
+    verdict = JSON.parse(Facter::Core::Execution.execute("#{program} validate -format=json #{own_directory}", timeout: time_limit))
+    verdict['Tls'] if verdict['Tls'] || verdict['Valid']
+  rescue Facter::Core::Execution::ExecutionFailure, JSON::ParserError
+    nil
+  end
+
+  # Without a verdict, an agent that lacks Puppet's key does not get it, and one that has it is not reconfigured.
   own_tls = lambda do
-    Dir.glob(own_files).map(&read).any? do |text|
-      text.match?(/\bverify_(incoming|outgoing|server_hostname)/) ||
-        (text.match?(/\b(cert_file|ca_file|ca_path)\b/) && !text.match?(/\bchecks?["']?\s*:/))
-    end
+    next false if Dir.glob("#{own_directory}/*").none? { |path| read.call(path).match?(tls_words) }
+
+    verdict = configures_tls.call
+    verdict.nil? ? !File.exist?(copies) : verdict
   end
 
   setcode do
@@ -84,7 +99,7 @@ Facter.add(:discovery_host) do
       'crl_url' => urls.first,
       'crl_urls' => (urls if urls.size > 1),
       'own_tls' => own_tls.call,
-      'tls_copies' => (true if File.exist?('/etc/discovery/tls/certname')),
+      'tls_copies' => (true if File.exist?(copies)),
       'yumrepo' => (!Puppet::Type.type(:yumrepo).nil? if File.directory?('/etc/yum.repos.d')),
       'features' => features,
     }.compact

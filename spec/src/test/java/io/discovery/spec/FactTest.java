@@ -6,6 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,6 +50,13 @@ class FactTest {
     Files.writeString(etc.resolve("agent.json"), text);
   }
 
+  /** Writes the file in which an agent says where it listens. */
+  private Path published(String url) throws IOException {
+    configured("{\"client_addr\": \"{{ GetPrivateIP }}\"}");
+    Path run = Files.createDirectories(home.resolve("run/discovery-agent"));
+    return Files.writeString(run.resolve("http-address"), url + "\n");
+  }
+
   /** Returns the fact with a longer time limit, because the machine may be busy. */
   private String factOfAnsweringAgent(PuppetVersion version) throws IOException {
     return fact(version, "time_limit = 20");
@@ -58,6 +72,7 @@ class FactTest {
         SpecPaths.read(SpecPaths.FACTS.resolve("lib/facter/discovery.rb"))
             .replace("'/etc/", "'" + home + "/etc/")
             .replace("'/usr/", "'" + home + "/usr/")
+            .replace("'/run/", "'" + home + "/run/")
             .replace("8500", "" + FakeAgent.closedPort())
             .replace(TIME_LIMIT, timeLimit);
     assertFalse(
@@ -94,7 +109,7 @@ class FactTest {
             "/v1/agent/definitions",
             "{\"InForce\":3,\"Quarantined\":[{\"File\":\"b.json\",\"Problems\":[\"x\"]},"
                 + "{\"File\":\"a.json\",\"Problems\":[]}]}");
-    configured("{\"ports\": {\"http\": " + agent.port() + "}, \"client_addr\": \"0.0.0.0\"}");
+    published("http://127.0.0.1:" + agent.port());
     assertEquals(
         "{\"datacenter\":\"home\",\"node\":\"web1\",\"quarantined\":[\"a.json\",\"b.json\"],"
             + "\"role\":\"server\",\"running\":true,\"version\":\"0.1.0\"}",
@@ -107,6 +122,44 @@ class FactTest {
     agent.with("/v1/agent/self", self(true));
     address = url.formatted(agent.port());
     assertContains(factOfAnsweringAgent(PuppetVersion.oldest()), "\"running\":true");
+  }
+
+  @Test
+  void anAgentMayListenOnlyOnAUnixSocket() throws IOException {
+    Path path = home.resolve("http");
+    try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      server.bind(UnixDomainSocketAddress.of(path));
+      Thread.ofVirtual().start(() -> answerOnce(server, self(false)));
+      published("unix://" + path);
+      assertContains(factOfAnsweringAgent(PuppetVersion.oldest()), "\"node\":\"web1\"");
+    }
+  }
+
+  private static void answerOnce(ServerSocketChannel server, String body) {
+    try (server;
+        SocketChannel client = server.accept()) {
+      client.read(ByteBuffer.allocate(4096));
+      client.write(StandardCharsets.UTF_8.encode("HTTP/1.0 200 OK\r\n\r\n" + body));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void anAgentThatServesOnlyHttpsIsRunningWhileItsPortIsOpen() throws IOException {
+    published("https://127.0.0.1:" + agent.port());
+    assertEquals("{\"running\":true}", fact(PuppetVersion.oldest()));
+    assertEquals(List.of(), agent.tokens());
+    published("https://127.0.0.1:" + FakeAgent.closedPort());
+    assertEquals("{\"running\":false}", fact(PuppetVersion.oldest()));
+  }
+
+  @Test
+  void aLinkInPlaceOfThePublishedAddressIsNotFollowed() throws IOException {
+    agent.with("/v1/agent/self", self(false));
+    Path file = published("http://127.0.0.1:" + agent.port());
+    Files.createSymbolicLink(file, Files.move(file, home.resolve("elsewhere")));
+    assertEquals("{\"running\":false}", fact(PuppetVersion.oldest()));
   }
 
   @OnEachPuppet

@@ -3,12 +3,14 @@ package io.discovery.spec;
 import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,17 +88,14 @@ class HostFactTest {
   }
 
   @Test
-  void theFactDescribesTheInstalledPackageAndItsOwnFiles() throws IOException {
+  void theFactDescribesTheInstalledPackage() throws IOException {
     write("usr/lib/discovery/bin/discovery", "");
-    write("etc/discovery/conf.d/web.json", "{\"check\": {\"ca_file\": \"/ca.pem\"}}");
     Map<?, ?> older = fact(PuppetVersion.PUPPET_8, "missing", "");
     assertEquals(List.of(), older.get("features"));
-    assertEquals(false, older.get("own_tls"));
 
     write(
         "usr/share/discovery/features",
         SpecPaths.read(SpecPaths.MODULE.resolveSibling("agent/dist/src/main/deb/features")));
-    write("etc/discovery/conf.d/tls.yaml", "cert_file: /cert.pem");
     Map<?, ?> present = fact(PuppetVersion.PUPPET_8, "missing", "");
     assertEquals(
         List.of(
@@ -107,6 +106,33 @@ class HostFactTest {
             "protected_key",
             "resolver_check"),
         present.get("features"));
-    assertEquals(true, present.get("own_tls"));
+  }
+
+  /** {@code ValidateTest} has the verdicts of the real program. An older one gives none. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ca_file | {"Valid": false, "Tls": true}  | true  | true
+          ca_file | {"Valid": true, "Tls": false}  | false | false
+          ca_file | {"Valid": false, "Tls": false} | false | true
+          ca_file | {"Valid": true}                | true  | false
+          ca_file | not JSON                       | false | true
+          ca_file |                                | false | true
+          service |                                | false | false
+          """)
+  void theAgentSaysWhetherItHasOwnTls_orElseItGetsNoNewKey(
+      String text, @Nullable String verdict, boolean hasKey, boolean own) throws IOException {
+    write("etc/discovery/conf.d/site.hcl", text);
+    if (verdict != null) {
+      String program = "usr/lib/discovery/bin/discovery";
+      write(program, "#!/bin/sh\necho '" + verdict + "'\nexit 1\n");
+      assertTrue(home.resolve(program).toFile().setExecutable(true));
+    }
+    if (hasKey) {
+      write("etc/discovery/tls/certname", "a.lan");
+    }
+    assertEquals(own, fact(PuppetVersion.PUPPET_8, "missing", "").get("own_tls"));
   }
 }

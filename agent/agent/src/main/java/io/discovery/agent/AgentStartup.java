@@ -387,6 +387,7 @@ final class AgentStartup implements AutoCloseable {
       metrics.add(dns);
     }
     host.backend().listen(api, members);
+    AddressFile.OF_HOST.publish(config, parts);
     return new Feature.Serving(api, api.loop(), api::reads, dns == null ? _ -> {} : dns);
   }
 

@@ -43,6 +43,29 @@ class ValidateTest {
     return Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
   }
 
+  /** The fact {@code discovery_host} reads this. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a.hcl  | cert_file = "/c.pem"                                  | true
+          a.hcl  | tls { https { ca_path = "/ca" } }                     | true
+          a.yaml | {tls: {internal_rpc: {verify_server_hostname: true}}} | true
+          a.json | {"verify_incoming_rpc": true}                         | true
+          a.json | {"ca_file": "/ca.pem", "check": {"name": "a", "ttl": "1m"}} | true
+          a.json | {"verify_incoming": false, "tls_min_version": "TLSv1_3"} | false
+          a.hcl  | log_level = "info" # verify_incoming = true           | false
+          a.json | {"service": {"name": "a", "meta": {"ca_file": "x"}}}  | false
+          a.bak  | {"verify_outgoing": true}                             | false
+          """)
+  void theResultSaysWhetherADirectoryConfiguresTls(String name, String text, boolean tls)
+      throws IOException {
+    file(name, text);
+    validate("-format=json", directory.toString());
+    assertContains(out.toString().replaceAll("\\s", ""), "\"Tls\":" + tls);
+  }
+
   private record Example(String as, String text, int status, String expected) {}
 
   private static List<Example> cases() {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusals of the values that result from all sources
  * @param notices keys and values that are ignored
  * @param configured whether any file has a key of the configuration, and not only definitions
+ * @param hasTls whether certificates are configured or demanded
  * @param config null if a refusal is not {@link ConfigException.Kind#CONDITIONAL}; with one that
  *     is, the node's name and advertised address may be missing
  */
@@ -22,6 +23,7 @@ public record ConfigFindings(
     List<Problem> notices,
     boolean configured,
     boolean hasDataDirectory,
+    boolean hasTls,
     @Nullable AgentConfig config) {
 
   /** The problems, and the refusals up to that kind, one line each. */

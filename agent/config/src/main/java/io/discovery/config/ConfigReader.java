@@ -5,6 +5,7 @@ import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.keys.ServerKeys;
+import io.discovery.config.keys.TlsKeys;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.config.schema.ConfigSchema;
@@ -226,6 +227,7 @@ public final class ConfigReader {
         List.copyOf(notices),
         configured,
         !values.get(NodeKeys.DATA_DIR).isEmpty(),
+        TlsKeys.isConfigured(values),
         config);
   }
 

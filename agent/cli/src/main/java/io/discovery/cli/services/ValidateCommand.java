@@ -83,6 +83,9 @@ public final class ValidateCommand extends Verb {
   private int services;
   private int checks;
 
+  /** The fact {@code discovery_host} reads it, to keep Puppet's key from such an agent. */
+  private boolean tls;
+
   @Override
   protected void run() {
     if (asDefinition && asConfiguration) {
@@ -101,8 +104,14 @@ public final class ValidateCommand extends Verb {
       add(ConfigReader.inspect(AgentSchema.ALL, paths, format.get()), definitions);
     }
     record Result(
-        boolean valid, List<String> errors, List<String> warnings, int services, int checks) {}
-    output.print(new Result(errors.isEmpty(), errors, warnings, services, checks), this::report);
+        boolean valid,
+        List<String> errors,
+        List<String> warnings,
+        int services,
+        int checks,
+        boolean tls) {}
+    output.print(
+        new Result(errors.isEmpty(), errors, warnings, services, checks, tls), this::report);
     failIf(!errors.isEmpty());
   }
 
@@ -125,6 +134,7 @@ public final class ValidateCommand extends Verb {
   }
 
   private void add(ConfigFindings found, Validator.Verdict definitions) {
+    tls |= found.hasTls();
     found.problems().stream()
         // Both readers refuse a file that is no document, or that has only unknown keys.
         .filter(

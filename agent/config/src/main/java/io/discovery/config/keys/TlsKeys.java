@@ -157,6 +157,17 @@ public final class TlsKeys {
 
   private TlsKeys() {}
 
+  /** Whether a port has a certificate or an authority, or demands one. It may be incomplete. */
+  public static boolean isConfigured(ConfigValues config) {
+    return config.get(VERIFY_SERVER_NAME)
+        || Stream.of(Port.values())
+            .anyMatch(port ->
+                Stream.of(CA_FILE, CA_PATH, CERT_FILE, KEY_FILE)
+                        .anyMatch(path -> !path.get(config, port).isEmpty())
+                    || INCOMING.get(config, port)
+                    || OUTGOING.get(config, port));
+  }
+
   /** A key that is pasted in place of its path must not reach the log. */
   private static ByPort<String> path(String name, String doc) {
     ConfigKey.Reader<String> reader =
