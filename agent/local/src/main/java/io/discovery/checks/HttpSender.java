@@ -191,7 +191,8 @@ final class HttpSender {
   private void receive(HttpClientResponse response) {
     String location = response.getHeader("Location");
     if (location != null && follows(response.statusCode())) {
-      // The rest of the body is not needed.
+      // The rest of the body is not needed. Vert.x would log its loss as an error.
+      response.exceptionHandler(_ -> {});
       probe.releaseAtEnd(() -> {});
       var _ = response.request().connection().close();
       redirect(response.statusCode(), location);

@@ -274,6 +274,20 @@ class NetworkChecksTest {
     }
   }
 
+  @Test
+  void theUnreadBodyOfARedirectIsNotLogged() throws Exception {
+    String target = "http://127.0.0.1:" + run.serve(request -> request.response().end());
+    int port =
+        run.serve(request -> {
+          request.response().setStatusCode(302).putHeader("Location", target);
+          var _ = request.response().setChunked(true).write("endless");
+        });
+    try (LogLines log = new LogLines("io.vertx.core.http.impl.HttpClientResponseImpl")) {
+      assertEquals(CheckStatus.PASSING, run.of(get("http://127.0.0.1:" + port)).status());
+      assertEquals(List.of(), log.lines());
+    }
+  }
+
   /** As a script behind inetd does. Its answer may arrive before the request has left. */
   @Test
   void aServerMayAnswerAndCloseWithoutReadingTheRequest() throws Exception {
