@@ -61,7 +61,7 @@ final class IdClaims {
         IdClaim holder = holders.get(item.id());
         long number = ++claimsMade;
         boolean moved = holder != null && item.equals(holder.inEffect);
-        claim = new IdClaim(path, item.id(), moved ? -number : number, item);
+        claim = new IdClaim(path, item.id(), moved ? Long.MIN_VALUE + number : number, item);
         own.put(item.id(), claim);
         bySequence.put(claim.sequence, claim);
       }
