@@ -13,7 +13,7 @@ require 'timeout'
 #   { running => false }                     the agent is installed, and nothing listens at its address
 #   { running => true, timed_out => true }   the agent accepts the connection and does not answer in time
 #   { running => true, denied => true }      the agent denies access
-#   { running => true }                      the agent serves only HTTPS
+#   { running => true }                      the agent serves only HTTPS, or no API
 #   { running => true, version, node, datacenter, role => server | client, quarantined => [files],
 #     joined, servers => [names], datacenters => [names], services => [names] }
 #
@@ -84,7 +84,7 @@ address = lambda do
   next ['http', reachable.call(host), port] if host
 
   scheme, rest = published.call&.split('://', 2)
-  next [scheme, rest] if scheme == 'unix' && rest
+  next [scheme, rest] if %w[unix file].include?(scheme) && rest
 
   host, port = client.server(rest.to_s)
   next ['http', *configured.call] unless host
@@ -119,7 +119,7 @@ end
 too_slow = lambda do |&requests|
   deadline = Process.clock_gettime(Process::CLOCK_MONOTONIC) + time_limit
   scheme, host, port = address.call
-  next false if scheme == 'https'
+  next false if %w[https file].include?(scheme)
 
   token = ENV['DISCOVERY_HTTP_TOKEN'].to_s[/\S+/] || 'local'
   http = (scheme == 'unix' ? unix_client : client).new(host, port, { 'X-Consul-Token' => token })
@@ -136,9 +136,12 @@ rescue *client::ERRORS, JSON::ParserError => e
   false
 end
 
-# The fact has no certificate for HTTPS, so it only finds out whether the port is open.
-serves_https = lambda do
+# The fact has no certificate for HTTPS, so it only finds out whether the port is open. An agent without an API names
+# its process.
+runs_without_http = lambda do
   scheme, host, port = address.call
+  next File.exist?(host) if scheme == 'file'
+
   scheme == 'https' && Socket.tcp(host, port, connect_timeout: time_limit) { true }
 rescue *client::ERRORS
   false
@@ -160,7 +163,7 @@ describe = lambda do
   next { 'running' => true, 'timed_out' => true } if timed_out && agent.nil?
 
   own = agent.is_a?(Hash) ? agent['Config'] : nil
-  next { 'running' => serves_https.call } unless own.is_a?(Hash)
+  next { 'running' => runs_without_http.call } unless own.is_a?(Hash)
 
   fact = {
     'running' => true,

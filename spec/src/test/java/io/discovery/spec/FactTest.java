@@ -146,6 +146,14 @@ class FactTest {
   }
 
   @Test
+  void anAgentWithoutAnApiIsRunningWhileItsProcessExists() throws IOException {
+    published("file:///proc/" + ProcessHandle.current().pid());
+    assertEquals("{\"running\":true}", fact(PuppetVersion.oldest()));
+    published("file:///proc/0");
+    assertEquals("{\"running\":false}", fact(PuppetVersion.oldest()));
+  }
+
+  @Test
   void anAgentThatServesOnlyHttpsIsRunningWhileItsPortIsOpen() throws IOException {
     published("https://127.0.0.1:" + agent.port());
     assertEquals("{\"running\":true}", fact(PuppetVersion.oldest()));

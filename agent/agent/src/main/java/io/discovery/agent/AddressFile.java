@@ -40,8 +40,11 @@ final class AddressFile {
   /** Writes the file until the agent stops. The agent also works without it. */
   void publish(AgentConfig config, ShutdownStack parts) throws IOException {
     List<String> http = config.get(ListenerKeys.ADDRESSES);
-    Optional<String> url = url(http, config.get(ListenerKeys.HTTPS_ADDRESSES));
-    if (url.isPresent() && write(config.sources(), url.get())) {
+    // Without an API, only its process shows that the agent runs.
+    String url =
+        url(http, config.get(ListenerKeys.HTTPS_ADDRESSES))
+            .orElseGet(() -> "file:///proc/" + ProcessHandle.current().pid());
+    if (write(config.sources(), url)) {
       parts.started(() -> Files.deleteIfExists(file));
     }
   }
