@@ -1,6 +1,6 @@
 # Uses each resource type and each client of the agent that the modules have in the version $facts['version'].
 
-class { 'discovery': }
+class { 'discovery': retry_join => ['server.example.lan'] }
 discovery::service { 'db': port => 5432, checks => [{ 'tcp' => '127.0.0.1:5432', 'interval' => '10s' }] }
 notify { 'hiera': message => lookup('greeting') }
 notify { 'endpoints': message => discovery::endpoints('db', { 'port' => $facts['port'], 'timeout' => 30 })[0]['port'] }

@@ -17,11 +17,11 @@ class LookupsTest {
   private final Puppet puppet = new Puppet(home);
 
   private Command.Finished run(Agent agent, String manifest) {
-    String level = "{name: a, lookup_key: discovery_hiera, uri: 'kv:common', options: {port: %d}}";
+    String level =
+        "{name: a, lookup_key: discovery_hiera, uri: 'kv:common', options: {port: %d}}"
+            .formatted(agent.httpPort());
     Path hiera =
-        TextFiles.write(
-            home.resolve("hiera.yaml"),
-            "{version: 5, hierarchy: [" + level.formatted(agent.httpPort()) + "]}");
+        TextFiles.write(home.resolve("hiera.yaml"), "{version: 5, hierarchy: [" + level + "]}");
     return puppet.run(manifest, "--hiera_config=" + hiera, "--color=false");
   }
 
@@ -32,11 +32,9 @@ class LookupsTest {
         """
         {'Node': 'n%2$d', 'Address': '192.0.2.%2$d',
          'Service': {'Service': '%1$s', 'Port': %2$d, %3$s}, 'Check': {'Name': 'c', %4$s}}
-        """;
-    server
-        .http()
-        .put("/v1/catalog/register", body.formatted(name, port, more, check).replace('\'', '"'))
-        .requireSuccess();
+        """
+            .formatted(name, port, more, check);
+    server.http().put("/v1/catalog/register", body.replace('\'', '"')).requireSuccess();
   }
 
   private static void registerEachState(Agent server, Agent client) throws IOException {

@@ -41,8 +41,9 @@ class LookupFailureTest extends HieraSpec {
 
   private void assertNoDefaultHides(FakeAgent broken, String part) {
     levelWith(PuppetVersion.PUPPET_8, broken.port(), "options: { port: %d, on_error: default }");
-    String call = "discovery::endpoints(app, { port => %d, default => [] })";
-    assertContains(puppet.refuse(call.formatted(broken.port())), part);
+    String call =
+        "discovery::endpoints(app, { port => %d, default => [] })".formatted(broken.port());
+    assertContains(puppet.refuse(call), part);
     assertContains(puppet.refuse("lookup('discovery::endpoints::app', undef, undef, [])"), part);
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.differential;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,13 +61,15 @@ class HttpAnswersTest {
       List<String> wrong = new ArrayList<>();
       int accepted = 0;
       for (long seed : answers.keySet()) {
-        String theirs = consul.get(seed).get("Status").text();
+        Json ofConsul = requireNonNull(consul.get(seed));
+        Json own = requireNonNull(ours.get(seed));
+        String theirs = ofConsul.get("Status").text();
         boolean both = curl.get((int) (seed - FIRST)).equals("0") && !theirs.equals("critical");
         // A failure that the server reports must not be lost either.
-        boolean failure = consul.get(seed).get("Output").text().contains(": 503");
+        boolean failure = ofConsul.get("Output").text().contains(": 503");
         accepted += both ? 1 : 0;
-        if ((both || failure) && !ours.get(seed).get("Status").text().equals(theirs)) {
-          wrong.add(describe(seed, theirs, ours.get(seed)));
+        if ((both || failure) && !own.get("Status").text().equals(theirs)) {
+          wrong.add(describe(seed, theirs, own));
         }
       }
       assertEquals("", String.join("\n", wrong));
@@ -104,7 +107,7 @@ class HttpAnswersTest {
       Matcher seed = SEED.matcher(head.collect(Collectors.joining()));
       String bytes =
           seed.lookingAt()
-              ? answers.get(Long.parseLong(seed.group(1))).bytes()
+              ? requireNonNull(answers.get(Long.parseLong(seed.group(1)))).bytes()
               : "HTTP/1.0 200 OK\r\n\r\n" + HttpAnswers.BODY;
       client.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
     } catch (IOException | UncheckedIOException e) {
@@ -123,7 +126,7 @@ class HttpAnswersTest {
                     .formatted(
                         seed,
                         urls.get(seed),
-                        expectsBody && answers.get(seed).hasBody()
+                        expectsBody && requireNonNull(answers.get(seed)).hasBody()
                             ? ", \"expect_body\": \"" + HttpAnswers.BODY + "\""
                             : ""))
             .collect(Collectors.joining(",\n", "{\"checks\": [", "]}"));

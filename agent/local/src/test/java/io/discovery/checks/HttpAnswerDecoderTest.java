@@ -26,7 +26,7 @@ class HttpAnswerDecoderTest {
   /**
    * @param read the status in brackets, the body, and a dot if it is whole or the error after a "!"
    */
-  private record Example(String sent, String read) {}
+  record Example(String sent, String read) {}
 
   static List<Example> examples() {
     return List.of(
