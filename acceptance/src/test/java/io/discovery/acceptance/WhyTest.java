@@ -214,7 +214,7 @@ class WhyTest extends Scenario {
   @Order(2)
   void aServiceDeregisteredOverTheApiIsMissingUntilAReload() throws IOException {
     first.http().put("/v1/agent/service/deregister/gone", "").requireSuccess();
-    explained("gone", "definition", "it was deregistered (over the API, or by", "discovery reload");
+    explained("gone", "definition", "it was deregistered over the API", "discovery reload");
     // Other files of this agent are refused.
     assertEquals(500, first.http().put("/v1/agent/reload", "").status());
     Eventually.awaitTrue("the service is in DNS again", () -> dig("gone").equals(List.of("1")));
