@@ -32,7 +32,11 @@ class Node < Machine
     early = found.flat_map { |one| one.checks.values }.find { |command| !File.exist?(command.last[/-e (\S+)/, 1]) }
     return "#{early} runs before its plugin is installed" if early
 
-    lost = kept - Node.names(found)
+    # A check with a file of its own may outlast its service.
+    lost = (kept - Node.names(found)).reject { |id| read("puppet.d/check_#{id}.json") }
+    # Of two services that exchange checks, one is written first. The agent refuses that file until the other one follows.
+    shared = found.flat_map { |one| one.checks.keys }.tally.values.any? { |files| files > 1 }
+    lost &= Role::PORTS.keys if shared
     "#{lost} is lost" if lost.any?
   end
 
