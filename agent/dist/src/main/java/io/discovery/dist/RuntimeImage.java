@@ -88,11 +88,12 @@ final class RuntimeImage {
     Folders.delete(image);
     ToolProvider jlink =
         ToolProvider.findFirst("jlink")
-            .orElseThrow(() ->
-                new IOException(
-                    "no jlink in "
-                        + System.getProperty("java.home")
-                        + ": this is a runtime without development tools; install a JDK 25"));
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "no jlink in "
+                            + System.getProperty("java.home")
+                            + ": this is a runtime without development tools; install a JDK 25"));
     StringWriter output = new StringWriter();
     PrintWriter out = new PrintWriter(output);
     List<String> args = options();
@@ -112,8 +113,17 @@ final class RuntimeImage {
     } else {
       System.err.println("The runtime keeps its symbols, because objcopy (binutils) is missing.");
     }
+    allowRsaKeyExchange(image.resolve("conf/security/java.security"));
     module.writeNotices(image.resolve("legal").resolve(ModuleMerger.NAME));
     Files.writeString(stamp, inputs());
+  }
+
+  /**
+   * Old appliances offer nothing else, and curl and Consul accept them, so a check must, too. Such
+   * a suite is a client's last choice. The agent's own ports do not offer it.
+   */
+  private static void allowRsaKeyExchange(Path properties) throws IOException {
+    Files.writeString(properties, Files.readString(properties).replace(" TLS_RSA_*,", ""));
   }
 
   /**

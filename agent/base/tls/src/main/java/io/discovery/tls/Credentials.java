@@ -305,6 +305,12 @@ public final class Credentials {
       List<String> suites = new ArrayList<>(TLS_1_3_SUITES);
       suites.addAll(settings.cipherSuites());
       parameters.setCipherSuites(suites.toArray(String[]::new));
+    } else {
+      // The runtime allows RSA key exchange for checks. It has no forward secrecy.
+      parameters.setCipherSuites(
+          Stream.of(parameters.getCipherSuites())
+              .filter(suite -> !suite.startsWith("TLS_RSA_"))
+              .toArray(String[]::new));
     }
     if (client && settings.protocols().contains("TLSv1.3")) {
       // The peer is an agent, and prefers the same group, X25519. The JDK would also offer a key
@@ -344,12 +350,13 @@ public final class Credentials {
       revocations.stream()
           .filter(
               list -> list.getIssuerX500Principal().equals(issuer) && list.getNextUpdate() != null)
-          .map(list ->
-              new Expiry(
-                  Expiry.Kind.REVOCATION_LIST,
-                  issuer.getName(),
-                  list.getThisUpdate().toInstant(),
-                  list.getNextUpdate().toInstant()))
+          .map(
+              list ->
+                  new Expiry(
+                      Expiry.Kind.REVOCATION_LIST,
+                      issuer.getName(),
+                      list.getThisUpdate().toInstant(),
+                      list.getNextUpdate().toInstant()))
           .max(Comparator.comparing(Expiry::until))
           .ifPresent(found::add);
       // A renewed authority may be listed beside the old one.
