@@ -215,20 +215,24 @@ public final class Validator {
   /** No problem, because a program may register the service. */
   private static List<Problem> checksWithoutService(SortedMap<String, Declaration> byPath) {
     Set<String> ids = new HashSet<>(Set.of(""));
-    byPath.values().forEach(it -> it.services().forEach(each -> ids.add(each.service().id())));
+    // A name in place of the id is reported as a problem.
+    byPath.values().stream()
+        .flatMap(it -> it.services().stream())
+        .forEach(each -> ids.addAll(List.of(each.service().id(), each.service().name())));
     List<Problem> notices = new ArrayList<>();
-    byPath.forEach((path, declaration) -> {
-      for (CheckDefinition check : declaration.checks()) {
-        if (!ids.contains(check.serviceId())) {
-          notices.add(
-              FileProbe.problem(
-                  Path.of(path),
-                  "the check %s has the service_id \"%s\", which none of these files declares"
-                      .formatted(check.id(), check.serviceId()),
-                  "correct it, unless another file or a program registers that service"));
-        }
-      }
-    });
+    byPath.forEach(
+        (path, declaration) -> {
+          for (CheckDefinition check : declaration.checks()) {
+            if (!ids.contains(check.serviceId())) {
+              notices.add(
+                  FileProbe.problem(
+                      Path.of(path),
+                      "the check %s has the service_id \"%s\", which none of these files declares"
+                          .formatted(check.id(), check.serviceId()),
+                      "correct it, unless another file or a program registers that service"));
+            }
+          }
+        });
     return notices;
   }
 

@@ -3,6 +3,7 @@ package io.discovery.localstate;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.ServiceDefinition;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +38,10 @@ final class ApiRegistrations {
       }
     }
     return null;
+  }
+
+  Collection<ServiceDefinition> services() {
+    return services.values();
   }
 
   Set<String> serviceIds() {

@@ -34,6 +34,7 @@ final class Ownership {
   private final Map<String, Service> ownServices = new HashMap<>();
   private final Map<String, CheckDefinition> ownChecks = new HashMap<>();
   private final ApiRegistrations api = new ApiRegistrations();
+  private final ChecksByName byName = new ChecksByName();
 
   /** Services that were removed although a file declares them. */
   private final Set<String> hiddenServices = new HashSet<>();
@@ -119,7 +120,7 @@ final class Ownership {
     if (own != null) {
       return new Owned<>(own, new Owner.Agent());
     }
-    FileDefinitions.FileCheck file = files.checks.get(id);
+    FileDefinitions.FileCheck file = byName.resolve(id, files.checks.get(id));
     if (file != null) {
       boolean hidden = hiddenServices.contains(file.inside()) && !hasFailed(file.inside());
       return hidden ? null : new Owned<>(file.definition(), new Owner.File(file.path()));
@@ -147,6 +148,8 @@ final class Ownership {
     // Even those that are equal, because they may have moved out of a removed service.
     step.touchedChecks.addAll(checks);
     takeOver(step);
+    byName.filesChanged(files);
+    byName.update(files, api, step);
   }
 
   private void takeOver(StepContext step) {
@@ -180,11 +183,12 @@ final class Ownership {
   void reloaded(StepContext step) {
     for (String id : hiddenServices) {
       step.touchedServices.add(id);
-      files.checks.forEach((checkId, check) -> {
-        if (check.inside().equals(id)) {
-          step.touchedChecks.add(checkId);
-        }
-      });
+      files.checks.forEach(
+          (checkId, check) -> {
+            if (check.inside().equals(id)) {
+              step.touchedChecks.add(checkId);
+            }
+          });
     }
     hiddenServices.clear();
     failedServices.clear();
@@ -196,6 +200,7 @@ final class Ownership {
     given.checks().forEach(check -> refuseTakenCheck(check.id(), step));
     if (!step.refused()) {
       api.register(given, replaceChecks, step);
+      byName.update(files, api, step);
     }
   }
 
@@ -216,8 +221,12 @@ final class Ownership {
     }
   }
 
+  private FileDefinitions.@Nullable FileCheck fileCheck(String id) {
+    return files.checks.getOrDefault(id, byName.resolve(id, null));
+  }
+
   private void refuseTakenCheck(String id, StepContext step) {
-    FileDefinitions.FileCheck file = files.checks.get(id);
+    FileDefinitions.FileCheck file = fileCheck(id);
     String reserved = BuiltInChecks.reserved(id);
     if (reserved != null) {
       refuse("check", id, "cannot be registered: " + reserved, step);
@@ -257,6 +266,7 @@ final class Ownership {
     }
     if (!step.refused()) {
       api.deregisterService(id, true, step);
+      byName.update(files, api, step);
     }
   }
 
@@ -286,22 +296,23 @@ final class Ownership {
   void recover(Predicate<String> isCritical, StepContext step) {
     failedServices
         .entrySet()
-        .removeIf(each -> {
-          Owned<CheckDefinition> check = check(each.getValue());
-          if (check != null
-              && check.value().serviceId().equals(each.getKey())
-              && isCritical.test(each.getValue())) {
-            return false;
-          }
-          hiddenServices.remove(each.getKey());
-          step.touchedServices.add(each.getKey());
-          return true;
-        });
+        .removeIf(
+            each -> {
+              Owned<CheckDefinition> check = check(each.getValue());
+              if (check != null
+                  && check.value().serviceId().equals(each.getKey())
+                  && isCritical.test(each.getValue())) {
+                return false;
+              }
+              hiddenServices.remove(each.getKey());
+              step.touchedServices.add(each.getKey());
+              return true;
+            });
   }
 
   /** Removes a check. */
   void deregisterCheck(String id, StepContext step) {
-    FileDefinitions.FileCheck file = files.checks.get(id);
+    FileDefinitions.FileCheck file = fileCheck(id);
     if (AnnouncePolicy.isCheckId(id)) {
       refuse(
           "check",
@@ -374,5 +385,6 @@ final class Ownership {
     step.touchedServices.addAll(transientStep.touchedServices);
     step.touchedChecks.addAll(transientStep.touchedChecks);
     takeOver(step);
+    byName.update(files, api, step);
   }
 }

@@ -24,7 +24,8 @@ import java.util.function.Function;
  *
  * <p>A check that is in another file than its service must not get lost, because the service would
  * then look healthy. If the id in a new file is taken, a critical check stands in for it. If it has
- * the name of its service in place of the id, it applies to the instances with that name.
+ * the name of its service in place of the id, that is reported here, and the local state applies it
+ * to the instances with that name.
  */
 final class Placement {
   private final Function<String, Declared> declaredIn;
@@ -37,7 +38,7 @@ final class Placement {
   Placement(IdClaims claims, Function<String, Declared> declaredIn) {
     this.declaredIn = declaredIn;
     inEffect = new TreeMap<>(claims.inEffect());
-    applyByName();
+    reportNames();
     claims.conflicts().forEach(each -> refuse(each, claims.isWhole(each.claim().path)));
   }
 
@@ -50,7 +51,7 @@ final class Placement {
     return problems.getOrDefault(path, List.of());
   }
 
-  private void applyByName() {
+  private void reportNames() {
     Set<String> ids = new HashSet<>();
     Map<String, List<String>> idsByName = new HashMap<>();
     for (Declaration each : inEffect.values()) {
@@ -60,21 +61,18 @@ final class Placement {
         idsByName.computeIfAbsent(name, _ -> new ArrayList<>()).add(definition.service().id());
       }
     }
-    inEffect.replaceAll((path, declaration) -> {
-      List<CheckDefinition> checks = new ArrayList<>();
-      for (CheckDefinition check : declaration.checks()) {
-        List<String> named = idsByName.get(FoldedNames.fold(check.serviceId()));
-        checks.addAll(
-            named == null || ids.contains(check.serviceId())
-                ? List.of(check)
-                : applied(path, check, named));
-      }
-      return new Declaration(declaration.services(), checks);
-    });
+    inEffect.forEach(
+        (path, declaration) -> {
+          for (CheckDefinition check : declaration.checks()) {
+            List<String> named = idsByName.get(FoldedNames.fold(check.serviceId()));
+            if (named != null && !ids.contains(check.serviceId())) {
+              reportName(path, check, named);
+            }
+          }
+        });
   }
 
-  private List<CheckDefinition> applied(String path, CheckDefinition check, List<String> services) {
-    List<String> sorted = services.stream().sorted().toList();
+  private void reportName(String path, CheckDefinition check, List<String> services) {
     var _ =
         problem(
             path,
@@ -85,10 +83,7 @@ final class Placement {
                 + check.id()
                 + " has the name of a service in place of its id, so it applies to every instance"
                 + " with that name",
-            "set service_id to " + String.join(" or ", sorted));
-    return sorted.stream()
-        .map(id -> check.movedTo(sorted.size() == 1 ? check.id() : check.id() + ":" + id, id))
-        .toList();
+            "set service_id to " + String.join(" or ", services.stream().sorted().toList()));
   }
 
   private void refuse(IdClaims.Conflict conflict, boolean hasLastGood) {

@@ -78,20 +78,15 @@ class WholeDeclarationsTest {
   }
 
   @Test
-  void aCheckWithTheNameOfItsServiceAppliesToItsInstancesAndIsReported() {
+  void aCheckWithTheNameOfItsServiceIsReported() {
     write("check.json", check("port", "Shop"));
     Output output = write("blue.json", "{'service': {'id': 'blue', 'name': 'shop'}}");
-    assertEquals(Map.of("blue", List.of("port")), checks(output));
     assertEquals(
         "set service_id to blue",
         Objects.requireNonNull(output.quarantined().get("check.json")).getFirst().remedy());
-    assertEquals(
-        Map.of("blue", List.of("port:blue"), "green", List.of("port:green")),
-        checks(write("green.json", "{'service': {'id': 'green', 'name': 'shop'}}")));
 
     output = write("shop.json", "{'service': {'id': 'Shop', 'name': 'shop'}}");
-    assertEquals(
-        Map.of("blue", List.of(), "green", List.of(), "Shop", List.of("port")), checks(output));
+    assertEquals(Map.of("blue", List.of(), "Shop", List.of("port")), checks(output));
     assertEquals(Map.of(), output.quarantined());
   }
 
@@ -153,12 +148,13 @@ class WholeDeclarationsTest {
       each.services().forEach(it -> all.addAll(it.checks()));
       all.addAll(each.checks());
     }
-    found.forEach((id, checks) ->
-        all.stream()
-            .filter(it -> it.serviceId().equals(id))
-            .map(CheckDefinition::id)
-            .sorted()
-            .forEach(checks::add));
+    found.forEach(
+        (id, checks) ->
+            all.stream()
+                .filter(it -> it.serviceId().equals(id))
+                .map(CheckDefinition::id)
+                .sorted()
+                .forEach(checks::add));
     return found;
   }
 
