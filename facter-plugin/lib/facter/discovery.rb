@@ -100,8 +100,10 @@ get = lambda do |http, path|
   next JSON.parse(body) if status == '200'
   next unless status == '403'
 
-  Facter.warn("discovery: the agent denied access to #{path}: run Facter as root, or set DISCOVERY_HTTP_TOKEN to a " \
-              'token with read access to the agent')
+  remedy = 'run Facter as root, or set DISCOVERY_HTTP_TOKEN to a token with read access to the agent'
+  # Consul's words, for which it has no code.
+  remedy = 'remove the path from http_config.block_endpoints' if body.start_with?('Endpoint is blocked')
+  Facter.warn("discovery: the agent denied access to #{path}: #{remedy}")
   :denied
 end
 

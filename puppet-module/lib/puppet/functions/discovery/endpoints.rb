@@ -82,6 +82,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
 
   # No failure, because the service may be declared on a machine that has not had its first run yet.
   def unknown(name, settings, note)
+    note += " For a tag, as in the DNS name TAG.SERVICE, use the option 'tag'." if name.include?('.')
     at_least(name, settings, [], note).tap { log("discovery::endpoints('#{name}'): the list is empty. #{note}") }
   end
 

@@ -61,8 +61,7 @@ public final class BodyProblems {
   public static void requireDatacenter(String requested, String ours) {
     if (!requested.isEmpty() && !requested.equalsIgnoreCase(ours)) {
       throw HttpProblem.bad(
-          ("No path to datacenter \"%s\": write \"%s\" or omit the datacenter. To reach another"
-                  + " datacenter that this cluster knows, use ?dc= in the URL")
+          "No path to datacenter \"%s\": write \"%s\" or omit the datacenter"
               .formatted(requested, ours));
     }
   }

@@ -58,6 +58,8 @@ class MessageMatchingTest {
       Map.of(
           "No path to datacenter",
           CONSUL,
+          "Endpoint is blocked",
+          CONSUL,
           "No node found",
           CONSUL,
           "index is stale",
