@@ -5,13 +5,10 @@ import io.discovery.catalog.values.FoldedNames;
 import io.discovery.localstate.FileDefinitions.FileCheck;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.ServiceDefinition;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class ChecksByName {
   /** The checks for a service id that no file declares. */
   private List<FileCheck> candidates = List.of();
-
-  /**
-   * Of those service ids, the ones that a program has registered. Their checks wait for its return,
-   * and do not move to other instances.
-   */
-  private final Set<String> registered = new HashSet<>();
 
   /** For each id of a check, its copies by id; there are several for several instances. */
   private Map<String, Map<String, FileCheck>> byOrigin = Map.of();
@@ -45,19 +36,12 @@ final class ChecksByName {
         files.checks.values().stream()
             .filter(check -> !target(check).isEmpty() && !files.services.containsKey(target(check)))
             .toList();
-    registered.retainAll(candidates.stream().map(ChecksByName::target).collect(Collectors.toSet()));
   }
 
   /** Follows a change of services, and marks the checks that it affects. */
   void update(FileDefinitions files, ApiRegistrations api, StepContext step) {
-    List<FileCheck> unmatched = new ArrayList<>();
-    for (FileCheck check : candidates) {
-      if (api.service(target(check)) != null) {
-        registered.add(target(check));
-      } else if (!registered.contains(target(check))) {
-        unmatched.add(check);
-      }
-    }
+    List<FileCheck> unmatched =
+        candidates.stream().filter(check -> api.service(target(check)) == null).toList();
     Map<String, List<String>> ids = unmatched.isEmpty() ? Map.of() : idsByName(files, api);
     Map<String, Map<String, FileCheck>> before = byOrigin;
     step.touchedChecks.addAll(before.keySet());

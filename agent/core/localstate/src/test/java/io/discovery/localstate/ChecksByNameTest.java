@@ -46,12 +46,12 @@ class ChecksByNameTest {
   }
 
   @Test
-  void theCheckStaysWithTheInstanceThatHasTheIdAlsoWhileThatOneIsStopped() {
+  void anInstanceWithTheIdHasTheCheckAloneWhileItIsRegistered() {
     register("web-canary");
     register("web");
     assertEquals("web", serviceOf("port"));
     m.handle(new Input.DeregisterService(m.ticket(), "web"));
-    assertNull(m.inCatalog("port"));
+    assertEquals("web-canary", serviceOf("port"));
   }
 
   @Test
