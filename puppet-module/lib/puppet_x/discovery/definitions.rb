@@ -59,7 +59,7 @@ module PuppetX
       end
 
       def await_successors(changing)
-        changing.select(&:loses?).each do |file|
+        changing.select(&:may_wait?).each do |file|
           successors = changing.select { |other| !other.equal?(file) && file.waits_for?(other) }.map(&:resource)
           # All definitions and the agent's service come after the purge, and need not wait for it.
           @order.release(file.resource) if successors.any? && !@declared.include?(file.resource)

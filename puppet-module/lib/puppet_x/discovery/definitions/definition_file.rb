@@ -47,13 +47,14 @@ module PuppetX
           deferred? || [before, after].map { |content| content.checks.find { |check| check['id'] == id } }.uniq.size > 1
         end
 
-        # Whether the change removes a service or a check.
-        def loses?
-          resource.deleting? || lost.any?
+        # Whether the change removes a service or a check, or rewrites a check that is not in the file of its service.
+        def may_wait?
+          loses? || (before.services.empty? && before.checks.any?)
         end
 
         # Whether a service could be lost, or lack a check, if this file changed and the other one did not.
         def waits_for?(other)
+          return (before.places.map(&:last) & other.added.map(&:last)).any? unless loses?
           return other.services.intersection(separately_checked).any? if other.resource.deleting?
           return other.old_text.nil? || !service_removed? if other.deferred?
           return (other.new_marks & before.marks).any? || (other.gained.map(&:first) & lost.map(&:first)).any? if service_removed?
@@ -76,6 +77,11 @@ module PuppetX
           @gained ||= after.places - before.places
         end
 
+        # The checks of a new file.
+        def added
+          old_text || deferred? ? [] : gained
+        end
+
         # Puppet computes such a content only when it reaches the file.
         def deferred?
           !resource.deleting? && !new_text.is_a?(String)
@@ -88,6 +94,10 @@ module PuppetX
         end
 
         private
+
+        def loses?
+          resource.deleting? || lost.any?
+        end
 
         def lost
           @lost ||= deferred? ? [] : before.places - after.places

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,23 @@ class DeclarationsTest {
     assertContains(output, "Skipping because of failed dependencies");
     String file = from.isEmpty() ? "check_old.json" : "service_web.json";
     assertContains(Files.readString(etc.resolve("puppet.d").resolve(file)), "\"old\"");
+  }
+
+  @Test
+  void aChangedCheckOfAProgramsServiceWaitsForItsNewChecks(@TempDir Path home) throws IOException {
+    String site =
+        """
+        class { 'discovery': install_method => 'none', config_dir => '%s', validate => false }
+        discovery::check { 'old': tcp => 'localhost:%d', interval => 1, service_id => 'app' }
+        """;
+    String skipped =
+        "file { '/missing/file': ensure => file } -> discovery::check { 'new': ttl => 1, service_id => 'app' }";
+    Path etc = home.resolve("etc");
+    Ruby run = Ruby.withModules(PuppetVersion.oldest(), home, "agent.rb", "true");
+    run.reading(site.formatted(etc, 81)).run().expectSuccess();
+    assertContains(
+        run.reading(site.formatted(etc, 82) + skipped).run().output(), "failed dependencies");
+    assertContains(Files.readString(etc.resolve("puppet.d/check_old.json")), "localhost:81");
   }
 
   @OnEachPuppet
