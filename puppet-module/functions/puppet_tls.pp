@@ -16,9 +16,6 @@
 # @param config
 #   The other keys of the configuration.
 #
-# @param stage
-#   The step of enabling TLS in a running cluster.
-#
 # @return [Hash[String[1], Any]]
 #   The configuration with the TLS keys; the keys of `config` have priority.
 #
@@ -28,7 +25,6 @@ function discovery::puppet_tls(
   String[1] $directory,
   String[1] $certname,
   Hash[String[1], Any] $config,
-  Discovery::Tls_stage $stage = 'required',
 ) >> Hash[String[1], Any] {
   if 'server_certnames' in $config {
     $servers = [$config['server_certnames']].flatten
@@ -43,7 +39,6 @@ function discovery::puppet_tls(
     }
     $servers = ([$certname] + $joined).unique
   }
-  # internal_rpc overrides these keys, so verify_incoming applies to HTTPS in every stage.
   $common = {
     'ca_file'         => "${directory}/ca.pem",
     'cert_file'       => "${directory}/cert.pem",
@@ -52,16 +47,6 @@ function discovery::puppet_tls(
     'verify_incoming' => true,
     'verify_outgoing' => true,
   }
-  $between_agents = $stage ? {
-    'certificates_only' => { 'verify_incoming' => false, 'verify_outgoing' => false },
-    'outgoing'          => { 'verify_incoming' => false, 'verify_server_hostname' => true },
-    'required'          => { 'verify_server_hostname' => true },
-  }
-  # The agent refuses server_certnames if it does not verify the names of servers.
-  $names = $stage ? {
-    'certificates_only' => {},
-    default             => { 'server_certnames' => $servers },
-  }
-  $rest = $config.filter |$key, $_value| { $key != 'server_certnames' }
-  discovery::overlay([{ 'tls' => { 'defaults' => $common, 'internal_rpc' => $between_agents } } + $names, $rest])
+  $tls = { 'defaults' => $common, 'internal_rpc' => { 'verify_server_hostname' => true } }
+  discovery::overlay([{ 'tls' => $tls }, $config, { 'server_certnames' => $servers }])
 }

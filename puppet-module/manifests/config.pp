@@ -68,13 +68,6 @@ class discovery::config {
         mode    => '0644',
         content => "While this file exists, only root can read key.pem.\n",
       }
-      # After a downgrade; the script of an older package does not undo the protection.
-      unless 'protected_key' in $discovery::features {
-        file { "${discovery::certificates}/key.pem":
-          group => $chosen['group'],
-          mode  => '0640',
-        }
-      }
     }
   }
 

@@ -68,8 +68,7 @@ class discovery::forwarder (
   discovery_forwarding_undo { $service:
     paths => ["${discovery::config_dir}/puppet.d/service_${service}.json"],
   }
-  # An older package refuses the check; it gets it in the run after its upgrade.
-  $tests = $kind and $self_test and 'resolver_check' in $facts.get('discovery_host.features', ['resolver_check'])
+  $tests = $kind and $self_test
 
   if $kind {
     [$host, $port] = discovery::dns_address($discovery::config)

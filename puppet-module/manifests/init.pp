@@ -194,19 +194,16 @@
 #   The certnames of the servers. Default with `tls => 'puppet'`: the certname of this node and the
 #   host names in `retry_join`.
 # @param tls
-#   With `puppet`, agents authenticate each other with Puppet's certificates, and HTTPS, if `ports`
-#   enables it, requires a client certificate. The package copies the certificates for the agent and
-#   keeps the copies up to date. Alternatively, pass a hash with the agent's TLS settings: `defaults`,
-#   `internal_rpc`, `https`.
+#   A hash with your own TLS settings (`defaults`, `internal_rpc`, `https`), in place of Puppet's certificate.
+#   With `puppet`, the agent uses Puppet's certificate as by default, and HTTPS, if `ports` enables it, also
+#   requires a client certificate.
 # @param tls_stage
-#   Enables `tls => 'puppet'` step by step in a running cluster. Roll out `certificates_only` to all machines,
-#   then `outgoing`, then `required` (the default).
+#   Deprecated. With a stage other than `required`, `tls => 'puppet'` gives the default configuration.
 # @param tls_negotiate
-#   Whether the agent gets Puppet's certificate and uses TLS with every other agent that has a certificate.
-#   Default: true if the node's package supports this, and either `tls` is `puppet` or the node has a Puppet
-#   certificate and no TLS settings of its own.
+#   Whether the agent gets Puppet's certificate, which identifies the machine in the cluster. `false` runs the
+#   agent without it. Default: true if the node has a Puppet certificate and no TLS settings of its own.
 # @param protect_tls_key
-#   Whether only the agent's process gets Puppet's private key, not the programs of checks and watches.
+#   Deprecated, without effect: in the package's unit, only the agent's process gets Puppet's private key.
 # @param crl_url
 #   The URLs from which servers download certificate revocation lists; `false` turns the download off. Default:
 #   the Puppet CA, if the agent uses Puppet's certificates.
@@ -312,7 +309,7 @@ class discovery (
   Optional[Variant[Enum['puppet'], Hash[String[1], Any]]]        $tls                        = undef,
   Discovery::Tls_stage                                           $tls_stage                  = 'required',
   Optional[Boolean]                                              $tls_negotiate              = undef,
-  Boolean                                                        $protect_tls_key            = false,
+  Boolean                                                        $protect_tls_key            = true,
   Optional[Discovery::Crl_url]                                   $crl_url                    = undef,
   Optional[Variant[String[1], Sensitive[String[1]]]]             $proxy                      = undef,
   Array[Pattern[/\A[\w.:\/*-]+\z/]]                              $no_proxy                   = [],
@@ -345,19 +342,26 @@ class discovery (
   $packaged = $install_method != 'none'
   $host = $facts.get('discovery_host', {})
   $certname = $trusted['certname'].lest || { $host.get('certname', $facts.get('networking.fqdn')) }
-  $features = discovery::features($host, $packaged)
   # Only the package's unit copies the certificate before the agent starts.
   $has_unit = $packaged and $service_name == 'discovery'
   $own_tls = $host['own_tls'] or discovery::has_own_tls($merged)
   $has_certificate = $has_unit and 'certname' in $host
-  $negotiates = $tls_negotiate.lest || { 'negotiate' in $features and ($tls == 'puppet' or ($has_certificate and ! $own_tls)) }
-  $uses_puppet_certificate = $tls == 'puppet' or $negotiates
-  $protects_key = discovery::protects_key($protect_tls_key and $uses_puppet_certificate, $has_unit, $features)
-  $revocations = $crl_url.lest || { if $uses_puppet_certificate { discovery::crl_url($host, $features) } }
-  $verifying = if $tls == 'puppet' { discovery::puppet_tls($certificates, $certname, $merged, $tls_stage) } else { $merged }
+  $is_strict = $tls == 'puppet' and $tls_stage == 'required'
+  $negotiates = ($tls == 'puppet' and ! $is_strict) or $tls_negotiate.lest || { $is_strict or ($has_certificate and ! $own_tls) }
+  $uses_puppet_certificate = $is_strict or $negotiates
+  $protects_key = $uses_puppet_certificate and $has_unit
+  # The agent accepts at most 16 addresses.
+  $crl_of_puppet = $host['crl_urls'].then |$urls| { $urls[0, 16] }.lest || { $host['crl_url'] }
+  $revocations = $crl_url.lest || { if $uses_puppet_certificate and ($packaged or 'features' in $host) { $crl_of_puppet } }
+  $verifying = if $is_strict {
+    discovery::puppet_tls($certificates, $certname, $merged)
+  } elsif $tls == 'puppet' {
+    discovery::overlay([{ 'tls' => { 'https' => { 'verify_incoming' => true } } }, $merged - 'server_certnames'])
+  } else {
+    $merged
+  }
   $falls_back = $config_fallback and $merged['config_fallback'] != false
-  # An older package refuses the key, and does not fall back anyway.
-  $no_fallback = if ! $config_fallback and ('config_fallback' in $features or ! $packaged) { { 'config_fallback' => false } } else { {} }
+  $no_fallback = if $config_fallback { {} } else { { 'config_fallback' => false } }
   $config = discovery::agent_config(discovery::tls_defaults($certificates, $verifying, $negotiates, $revocations) + $no_fallback)
   # Where the agent may keep its last good configuration.
   $unit_dir = if $packaged or $config_dir == '/etc/discovery' { '/var/lib/discovery' }

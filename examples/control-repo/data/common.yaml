@@ -11,9 +11,6 @@ discovery::node_name: "%{trusted.certname}"
 discovery::server: true
 discovery::bootstrap_expect: 1
 
-# With Puppet's private key, a plugin could fetch the catalog of its machine and the secrets in it.
-discovery::protect_tls_key: true
-
 # With `discovery::tls: puppet`, a machine may change only its own node, and these policies grant more.
 # Only servers act on this key.
 discovery::policies:

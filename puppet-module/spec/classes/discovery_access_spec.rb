@@ -62,19 +62,19 @@ describe 'discovery' do
       end
     end
 
-    [{ server: true }, { server: true, tls: 'puppet' }].each do |params|
-      with_params(params, discovery_host: signed.merge(features: [])) do
-        it('writes no key that the older package would refuse') { expect(content(config_file)).not_to match(/negotiate|crl_url/) }
+    %w[certificates_only outgoing].each do |stage|
+      with_params({ tls: 'puppet', tls_stage: stage, tls_negotiate: false, retry_join: '192.0.2.1' }, discovery_host: signed) do
+        it 'requires a certificate only for HTTPS' do
+          expect(JSON.parse(content(config_file))['tls'])
+            .to match('defaults' => satisfy { |keys| keys.size == 4 }, 'internal_rpc' => { 'negotiate' => true },
+                      'https' => { 'verify_incoming' => true })
+        end
       end
     end
 
     urls = [url, 'https://second.example.lan:8140/crl']
     with_params({ server: true }, discovery_host: signed.merge(crl_urls: urls)) do
       it('writes every address of the lists') { expect(JSON.parse(content(config_file))).to include('crl_url' => urls) }
-    end
-
-    with_params({ server: true }, discovery_host: signed.merge(crl_urls: urls, features: %w[crl_url negotiate])) do
-      it('writes the one address that the package accepts') { expect(JSON.parse(content(config_file))).to include('crl_url' => url) }
     end
   end
 
@@ -111,25 +111,21 @@ describe 'discovery' do
   end
 
   describe 'protection of the key' do
-    shared_examples 'an unprotected key' do
-      it { is_expected.to contain_file('/etc/discovery/tls/protect-key').with_ensure('absent') }
+    [{}, { protect_tls_key: false }, { tls: 'puppet' }].each do |params|
+      with_params(params, discovery_host: signed) do
+        it { is_expected.to contain_file('/etc/discovery/tls/protect-key').with_ensure('file') }
+        it { is_expected.to contain_file(drop_in('protected-key')).with_ensure('link') }
+      end
+    end
+
+    with_params({ tls_negotiate: false, protect_tls_key: true }, discovery_host: signed) do
       it { is_expected.to contain_file(drop_in('protected-key')).with_ensure('absent') }
     end
 
-    with_params({ protect_tls_key: true }, discovery_host: signed) do
-      it { is_expected.to contain_file('/etc/discovery/tls/protect-key').with_ensure('file') }
-      it { is_expected.to contain_file(drop_in('protected-key')).with_ensure('link') }
+    # Only the package's unit passes the key to the agent.
+    with_params({ tls: 'puppet', service_name: 'own' }, discovery_host: signed) do
+      it { is_expected.to contain_file('/etc/discovery/tls/protect-key').with_ensure('absent') }
     end
-
-    with_params({}, discovery_host: signed) { include_examples 'an unprotected key' }
-
-    with_params({ protect_tls_key: true }, discovery_host: { certname: 'a.lan', features: ['negotiate'] }) do
-      include_examples 'an unprotected key'
-      it { is_expected.to contain_file('/etc/discovery/tls/key.pem').with_mode('0640') }
-      it { expect(warnings).to include(/upgrade the package/) }
-    end
-
-    refuses({ install_method: 'none', tls: 'puppet', protect_tls_key: true } => 'protect_tls_key needs the systemd unit of the package')
   end
 
   describe 'the proxy' do

@@ -141,10 +141,6 @@ describe 'discovery' do
       it { expect(content(config_file)).to include('"config_fallback": false') }
     end
 
-    with_params({ config_fallback: false }, { discovery_host: { features: ['crl_url'] } }) do
-      it('omits the key for an older package') { expect(content(config_file)).not_to include('config_fallback') }
-    end
-
     with_params(restart_on_change: false) { it { is_expected.to contain_discovery_fallback(config_file).without_attempt } }
   end
 

@@ -55,13 +55,6 @@ describe 'discovery::forwarder' do
     it { is_expected.to contain_file(self_test).with_ensure('absent') }
   end
 
-  with_params({ resolver: 'dnsmasq' }, discovery_host: { features: ['crl_url'] }) do
-    it 'gives an older package no check' do
-      is_expected.to contain_file(dnsmasq).with_ensure('file')
-      is_expected.to contain_file(self_test).with_ensure('absent')
-    end
-  end
-
   with_params(resolver: 'bind', bind_options_file: false) do
     it "leaves BIND's options alone" do
       is_expected.to contain_file('/etc/bind/discovery.options').with_ensure('file')

@@ -135,15 +135,6 @@ class PuppetFilesTest extends Scenario {
 
   @Test
   @Order(6)
-  void aCheckReadsTheKeyWithoutItsProtection() {
-    environment.data(NAME, DATA + "discovery::protect_tls_key: false\n");
-    assertTrue(node.puppet().changed());
-    awaitCertificate(node, SSL);
-    assertTrue(readByACheck(node).contains("opened " + KEY), "the check finds what is readable");
-  }
-
-  @Test
-  @Order(7)
   void aHardenedAgentProtectsTheKey() {
     environment.data(NAME, DATA + "discovery::hardened: true\n");
     assertTrue(node.puppet().changed());

@@ -52,7 +52,7 @@ class WrongParameterTest {
       config_hash: {encrypt: 'MDEyMzQ1Njc4OWFiY2RlZg=='}
       acl: {enabled: true, default_policy: deny}
       alt_domain; server_service: other; recursors: [127.0.0.9]; retry_interval: 1h
-      crl_url: 'https://other.example.test/crl'; access: {mode: enforcing}; protect_tls_key: true
+      crl_url: 'https://other.example.test/crl'; access: {mode: enforcing}
       forwarder::resolver: bind
       forwarder::resolver: systemd-resolved
       forwarder::domains: [site]; forwarder::reverse_zones: [10.in-addr.arpa]
