@@ -13,6 +13,6 @@
 #   discovery::has_own_tls({ 'verify_incoming' => false, 'tls_min_version' => 'TLSv1_3' }) # => false
 function discovery::has_own_tls(Hash[String[1], Any] $config) >> Boolean {
   $config.any |$key, $value| {
-    $key =~ /\A(tls|(ca|cert|key|crl)_file|ca_path|verify_.*|server_certnames)\z/ and $value !~ Discovery::Nothing
+    $key =~ /\A(tls|(ca|cert|key|crl)_file|ca_path|verify_.*)\z/ and $value !~ Discovery::Nothing
   }
 }

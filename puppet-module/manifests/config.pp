@@ -22,6 +22,10 @@ class discovery::config {
       recurse => $discovery::purge_config_dir,
       purge   => $discovery::purge_config_dir,
       force   => $discovery::purge_config_dir,
+      # Another Puppet server may have written them; see discovery::puppet_servers.
+      ignore  => if $discovery::admits_puppet_servers and ! $discovery::puppet_servers {
+        "policy_${discovery::puppet_server_policy}*.json"
+      },
       ;
     "${dir}/${discovery::config_name}":
       ensure    => file,

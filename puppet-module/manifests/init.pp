@@ -12,6 +12,11 @@
 # a restart. The package's unit starts the agent with `-config-file CONFIG_DIR/agent.json -config-dir
 # CONFIG_DIR/puppet.d -config-dir CONFIG_DIR/conf.d`.
 #
+# @example Any machine; those in the list become servers
+#   class { 'discovery':
+#     servers => ['a.example.lan', 'b.example.lan', 'c.example.lan'],
+#   }
+#
 # @example A client agent
 #   class { 'discovery':
 #     datacenter => 'home',
@@ -170,6 +175,13 @@
 # @param recursors
 #   The name servers to which the agent forwards queries outside its domains, as IP addresses with or without a
 #   port.
+# @param servers
+#   The certnames of the servers, the same on all machines; they must resolve. The list gives the defaults of
+#   `retry_join`, `server`, `bootstrap_expect` and `server_certnames`.
+# @param puppet_servers
+#   The certnames of all Puppet servers. They may do everything, and `x-puppet*` is reserved for them. Default: each
+#   one that has ever compiled a server's catalog, and the fully qualified names in the servers' Puppet settings
+#   `server_list` or `server`, and `ca_server`.
 # @param server
 #   Whether the agent is a server, which holds the catalog of services. By default it is a client agent, which
 #   sends its requests to the servers.
@@ -191,8 +203,8 @@
 # @param performance
 #   Timeouts between servers. `raft_multiplier` scales Raft's heartbeat interval and election timeout.
 # @param server_certnames
-#   The certnames of the servers. Default with `tls => 'puppet'`: the certname of this node and the
-#   host names in `retry_join`.
+#   The certnames of the servers. No other machine can become one. Default: `servers`; else, with
+#   `tls => 'puppet'`, the certname of this node and the host names in `retry_join`.
 # @param tls
 #   A hash with your own TLS settings (`defaults`, `internal_rpc`, `https`), in place of Puppet's certificate.
 #   With `puppet`, the agent uses Puppet's certificate as by default, and HTTPS, if `ports` enables it, also
@@ -213,8 +225,8 @@
 # @param no_proxy
 #   The domains, addresses and networks that are reached without `proxy`.
 # @param access
-#   The trusted users and addresses, and the `mode` of access control. A cluster upgraded from a version without
-#   access control allows unauthorized requests until you set `mode` to `enforcing`.
+#   The trusted users and addresses, and the `mode` of access control. On a Puppet server, the class adds the
+#   user `puppet`, as which Hiera and the functions run.
 # @param acl
 #   Access control by tokens, as in Consul. Logs and diffs do not show a configuration with tokens.
 # @param audit_log
@@ -326,6 +338,8 @@ class discovery (
   Optional[Boolean]                                              $enable_script_checks       = undef,
   Optional[Boolean]                                              $enable_local_script_checks = undef,
   Boolean                                                        $config_fallback            = true,
+  Optional[Array[Discovery::Certname, 1]]                        $servers                    = undef,
+  Optional[Array[Discovery::Certname]]                           $puppet_servers             = undef,
 ) {
   # A parameter that is named like a key of the configuration sets that key, except for these.
   $indirect = ['acl', 'config_fallback', 'crl_url', 'datacenters', 'policies', 'tls', 'watches']
@@ -336,12 +350,18 @@ class discovery (
   $layers = [$config_defaults, $of_consul.unwrap, $config_hash.unwrap].map |$layer| {
     discovery::known_keys($layer.discovery::without_undef, Discovery::Agent_config)
   }
-  $merged = discovery::overlay($layers + [$parameters])
   # The package copies Puppet's certificates to this directory, whatever config_dir is.
   $certificates = '/etc/discovery/tls'
   $packaged = $install_method != 'none'
   $host = $facts.get('discovery_host', {})
   $certname = $trusted['certname'].lest || { $host.get('certname', $facts.get('networking.fqdn')) }
+  $server_names = $servers.then |$names| { $names.map |$name| { $name.downcase }.unique }
+  $explicit = discovery::overlay([$layers[2], $parameters])
+  $derived = if $servers { discovery::of_servers($server_names, $certname, $explicit) } else { {} }
+  $merged = discovery::overlay([$layers[0], $layers[1], $derived, $explicit])
+  # 0.6.0 accepts server_certnames only with verify_server_hostname. The fact does not tell of a downgrade in this run.
+  $is_pinned_to_old = "${package_ensure} ${package_source}" =~ /\A0\.6\.|discovery[_-]0\.6\.[^\/]*\z/
+  $knows_certnames = ! $is_pinned_to_old and 'certnames' in $host.get('features', ['certnames'])
   # Only the package's unit copies the certificate before the agent starts.
   $has_unit = $packaged and $service_name == 'discovery'
   $own_tls = $host['own_tls'] or discovery::has_own_tls($merged)
@@ -353,16 +373,32 @@ class discovery (
   # The agent accepts at most 16 addresses.
   $crl_of_puppet = $host['crl_urls'].then |$urls| { $urls[0, 16] }.lest || { $host['crl_url'] }
   $revocations = $crl_url.lest || { if $uses_puppet_certificate and ($packaged or 'features' in $host) { $crl_of_puppet } }
-  $verifying = if $is_strict {
-    discovery::puppet_tls($certificates, $certname, $merged)
-  } elsif $tls == 'puppet' {
-    discovery::overlay([{ 'tls' => { 'https' => { 'verify_incoming' => true } } }, $merged - 'server_certnames'])
+  $takes_certnames = $is_strict or ($negotiates and $knows_certnames)
+  $named = if $takes_certnames {
+    { 'server_certnames' => $server_names }.discovery::without_undef + $merged
+  } elsif $tls == 'puppet' or ($negotiates and ! $own_tls) {
+    $merged - 'server_certnames'
   } else {
     $merged
   }
+  $verifying = if $is_strict {
+    discovery::puppet_tls($certificates, $certname, $named)
+  } elsif $tls == 'puppet' {
+    discovery::overlay([{ 'tls' => { 'https' => { 'verify_incoming' => true } } }, $named])
+  } else {
+    $named
+  }
+  # Not whether this machine has compiled the catalog: with several compilers, that would restart the agent again and again.
+  $is_puppet_server = $facts.get('discovery_puppet.is_server') or $certname in $puppet_servers.lest || { [] }
+  $trusting = if $is_puppet_server {
+    $users = [$merged.get('access.trusted_users', []), 'puppet'].flatten.unique
+    discovery::overlay([$verifying, { 'access' => { 'trusted_users' => $users } }])
+  } else {
+    $verifying
+  }
   $falls_back = $config_fallback and $merged['config_fallback'] != false
   $no_fallback = if $config_fallback { {} } else { { 'config_fallback' => false } }
-  $config = discovery::agent_config(discovery::tls_defaults($certificates, $verifying, $negotiates, $revocations) + $no_fallback)
+  $config = discovery::agent_config(discovery::tls_defaults($certificates, $trusting, $negotiates, $revocations) + $no_fallback)
   # Where the agent may keep its last good configuration.
   $unit_dir = if $packaged or $config_dir == '/etc/discovery' { '/var/lib/discovery' }
   $state_dirs = [$unit_dir, $config['data_dir']].filter |$dir| { $dir =~ NotUndef }.unique
@@ -370,6 +406,10 @@ class discovery (
   $has_unused_certificates = $packaged and 'tls_copies' in $host and !("${certificates}/" in String($content.unwrap))
   # An agent that is installed by other means may be a server by its options.
   $may_be_server = $config.get('server', ! $packaged)
+  # The policies must exist before an upgraded cluster enforces them. A cluster of 0.6.0 that enforces policies already has
+  # its own, and would give the permission to read all keys to every user of a Puppet server.
+  $admits_puppet_servers = $may_be_server and $uses_puppet_certificate and ($knows_certnames or ! $is_strict)
+  $puppet_server_policy = 'discovery-puppet-server-'
 
   $given = {
     'owner'           => $config_owner,
@@ -388,7 +428,7 @@ class discovery (
 
   if $ensure == 'present' {
     if ! $may_be_server and $config.get('retry_join', []).empty and $config.get('start_join', []).empty {
-      $remedy = "set retry_join of the class discovery to the servers' names, or discovery::retry_join in Hiera"
+      $remedy = "set servers of the class discovery to the servers' certnames, or discovery::servers in Hiera"
       discovery::warn("discovery: this client agent is given no server, so it registers and answers nothing until it is joined: ${remedy}")
     }
     contain discovery::install
@@ -404,4 +444,7 @@ class discovery (
     contain discovery::removal
   }
   contain discovery::declarations
+  if $admits_puppet_servers {
+    contain discovery::puppet_servers
+  }
 }

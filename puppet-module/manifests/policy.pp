@@ -7,11 +7,11 @@
 # quotation marks.
 #
 # @example Web servers read their configuration
-#   class { 'discovery': server => true, bootstrap_expect => 1, tls => 'puppet' }
+#   class { 'discovery': server => true, bootstrap_expect => 1 }
 #   discovery::policy { 'web': pp_roles => 'web', read_keys => 'config/web/' }
 #
 # @example Rules in the language of Consul's ACLs
-#   class { 'discovery': server => true, bootstrap_expect => 1, tls => 'puppet' }
+#   class { 'discovery': server => true, bootstrap_expect => 1 }
 #   discovery::policy { 'inventory':
 #     certnames => '*.example.lan',
 #     rules     => 'key_prefix "inventory/${certname}/" { policy = "write" }',

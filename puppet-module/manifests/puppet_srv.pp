@@ -10,8 +10,7 @@
 #   Keep a name of your own DNS there, so that Puppet can repair discovery; the class warns if there is none.
 #   With an answer, Puppet ignores `--server`, unless it also gets `--no-use_srv_records`.
 #
-# Reserve `x-puppet*` for the Puppet servers with a `discovery::policy`. Otherwise any machine can register
-# under its own certname, and serve catalogs to the others.
+# `x-puppet*` is reserved for the Puppet servers that the class `discovery` knows; see its parameter `puppet_servers`.
 #
 # @example Any machine
 #   include discovery::puppet_srv

@@ -2,15 +2,18 @@
 
 require 'openssl'
 
-# What the class `discovery::puppet_srv` and the removal of the agent must know about Puppet on a node.
+# What the classes `discovery` and `discovery::puppet_srv` must know about Puppet on a node.
 #
 #   names       the host names that Puppet's certificate covers; absent without a certificate
 #   authority   the host to which Puppet sends requests for certificates if it uses no SRV records
 #   servers     the hosts that Puppet tries after those of SRV records: server_list, or else server
+#   is_server   true if Puppet Server or OpenVox Server is installed; otherwise absent
 #   config      the path of puppet.conf
 #   settings    those of ca_server, srv_domain and use_srv_records that are set there
 Facter.add(:discovery_puppet) do
   confine kernel: 'Linux'
+
+  server_programs = ['/usr/bin/puppetserver', '/opt/puppetlabs/bin/puppetserver']
 
   # As in TLS clients, the common name counts only if there are no alternative names.
   names = lambda do
@@ -36,6 +39,7 @@ Facter.add(:discovery_puppet) do
       'names' => names.call,
       'authority' => authority.empty? ? nil : authority,
       'servers' => (server_list.empty? ? [agent.interpolate(:server).to_s] : server_list).reject(&:empty?),
+      'is_server' => (true if server_programs.any? { |path| File.exist?(path) }),
       'config' => Puppet[:config],
       'settings' => explicit.to_h { |name| [name.to_s, agent.interpolate(name).to_s] },
     }.compact

@@ -88,6 +88,14 @@ class HostFactTest {
   }
 
   @Test
+  void thePuppetFactTellsOfAnInstalledPuppetServer() throws IOException {
+    PuppetVersion version = PuppetVersion.PUPPET_8;
+    assertFalse(fact("discovery_puppet", version, "missing", "").containsKey("is_server"));
+    write("usr/bin/puppetserver", "");
+    assertEquals(true, fact("discovery_puppet", version, "missing", "").get("is_server"));
+  }
+
+  @Test
   void theFactDescribesTheInstalledPackage() throws IOException {
     write("usr/lib/discovery/bin/discovery", "");
     Map<?, ?> older = fact(PuppetVersion.PUPPET_8, "missing", "");
