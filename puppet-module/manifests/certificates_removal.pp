@@ -6,7 +6,7 @@
 # @api private
 class discovery::certificates_removal {
   $script = @(SHELL)
-    cd "$1" && rm -f ca.pem cert.pem crl.pem key.pem protect-key .copies .next &&
+    cd "$1" && rm -f ca.pem cert.pem crl.pem key.pem protect-key .copies .identity .next &&
     echo "While this file exists, Puppet's certificate and key are not copied here." >no-copies &&
     rm certname && if [ "$(ls -A)" = no-copies ]; then rm no-copies && rmdir "$1"; fi
     |-SHELL

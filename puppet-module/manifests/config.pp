@@ -62,6 +62,8 @@ class discovery::config {
         ensure  => file,
         mode    => '0640',
         content => "${discovery::certname}\n",
+        # A clone's agent starts as soon as this file names its certificate, and must not have the original's node name then.
+        require => File["${dir}/${discovery::config_name}"],
         ;
     }
     if $discovery::packaged {

@@ -107,7 +107,9 @@ class discovery::daemon {
     if $discovery::restart_on_change {
       $package = if $discovery::packaged { Package[$discovery::package_name] }
       $user = if $discovery::extra_groups { User['discovery'] }
-      $inputs = [$unit_files, File[$config_file], $package, $user] - [undef]
+      # With another certname, a client agent starts as a new machine.
+      $certname = if $discovery::uses_puppet_certificate { File["${discovery::certificates}/certname"] }
+      $inputs = [$unit_files, File[$config_file], $package, $user, $certname] - [undef]
       $inputs ~> Service[$discovery::service_name]
     }
   }

@@ -26,9 +26,13 @@ class discovery::puppet_files {
   $reload = 'discovery: the copies follow the directories of Puppet'
   $file = { 'ensure' => 'file', 'owner' => 'root', 'group' => 'root', 'mode' => '0644', 'notify' => Exec[$reload] }
 
+  # There, puppet-certificates deletes what a clone has of its original.
+  $data = [$discovery::config['data_dir']].filter |$dir| { $dir =~ Pattern[/\A[^"$`\\\n]+\z/] and $dir != '/var/lib/discovery' }
+  $lines = ($variables + { 'DISCOVERY_AGENT_DATA' => $data }).filter |$_name, $dirs| { ! $dirs.empty }
+
   # Not in config_dir, which may belong to another user: scripts that run as root get these variables.
   file { '/etc/default/discovery-puppet':
-    content => ([$header] + $variables.map |$name, $dirs| { "${name}=\"${dirs.join(' ')}\"\n" }).join,
+    content => ([$header] + $lines.map |$name, $dirs| { "${name}=\"${dirs.join(' ')}\"\n" }).join,
     *       => $file,
   }
   $watched.each |$unit, $dirs| {

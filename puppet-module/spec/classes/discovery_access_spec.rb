@@ -15,6 +15,10 @@ describe 'discovery' do
           .with_content(json(data_dir: '/var/lib/discovery', tls: { internal_rpc: { negotiate: true }, defaults: files }))
       end
 
+      it 'restarts the agent for another certname, once it has its configuration' do
+        is_expected.to contain_file('/etc/discovery/tls/certname').that_requires("File[#{config_file}]").that_notifies('Service[discovery]')
+      end
+
       context 'when the node is authenticated' do
         let(:node) { 'b.lan' }
 
@@ -98,6 +102,10 @@ describe 'discovery' do
       it 'passes the path of puppet.conf' do
         expect(settings('/etc/default/discovery-puppet')).to include('DISCOVERY_PUPPET_CONF="/srv/puppet.conf"')
       end
+    end
+
+    with_params({ data_dir: '/srv/my data' }, discovery_host: { ssldir: '/srv/ssl' }) do
+      it { expect(settings('/etc/default/discovery-puppet')).to include('DISCOVERY_AGENT_DATA="/srv/my data"') }
     end
 
     ['/srv/my ssl', '/srv/*', '/srv/%h', "/srv\nLD_PRELOAD=/x"].each do |directory|

@@ -40,6 +40,8 @@ class PuppetCertificatesTest {
         Map.of(
             "DISCOVERY_PUPPET_SSL", dir.resolve("missing") + " " + ssl,
             "DISCOVERY_TLS", out.toString(),
+            "STATE_DIRECTORY", dir.resolve("state") + ":" + dir.resolve("snapshots"),
+            "DISCOVERY_AGENT_DATA", dir.resolve("data").toString(),
             "DISCOVERY_GROUP", Command.run("id", "-gn").text().strip());
   }
 
@@ -175,6 +177,110 @@ class PuppetCertificatesTest {
     Files.writeString(out.resolve("certname"), "a.test\n");
     assertTrue(runScript().contains("no certificate of this machine"));
     assertEquals("rw-------", keyMode());
+  }
+
+  private String start() throws IOException, InterruptedException {
+    return Command.run(environment, List.of(SCRIPT.toString(), "--start")).out();
+  }
+
+  /** A machine that has run with the class's defaults, and has stored these files. */
+  private void original(String... stored) throws IOException, InterruptedException {
+    createOutput();
+    pair("a.test");
+    Files.createFile(out.resolve("protect-key"));
+    Files.writeString(out.resolve("certname"), "a.test\n");
+    assertEquals("", start());
+    for (String file : stored) {
+      Files.createDirectories(dir.resolve(file).getParent());
+      Files.createFile(dir.resolve(file));
+    }
+  }
+
+  private void deletePair() throws IOException {
+    Files.delete(ssl.resolve("private_keys/a.test.pem"));
+    Files.delete(ssl.resolve("certs/a.test.pem"));
+  }
+
+  private void rename() throws IOException {
+    pair("clone.test");
+    Files.writeString(out.resolve("certname"), "clone.test\n");
+  }
+
+  @Test
+  void theCopiesOfARemovedCertificateLastUntilTheNextStart() throws Exception {
+    original();
+    deletePair();
+    runScript();
+    assertEquals("key of a.test", Files.readString(out.resolve("key.pem")));
+
+    Files.writeString(ssl.resolve("private_keys/a.test.pem"), "key of a new request");
+    assertContains(start(), "copies deleted");
+    assertEquals("", Files.readString(out.resolve("key.pem")));
+    assertFalse(Files.exists(out.resolve("cert.pem")));
+  }
+
+  @Test
+  void aStartDuringARenewalKeepsTheCopies() throws Exception {
+    original();
+    Files.delete(ssl.resolve("certs/a.test.pem"));
+    start();
+    assertEquals("key of a.test", Files.readString(out.resolve("key.pem")));
+    assertEquals("certificate of a.test", Files.readString(out.resolve("cert.pem")));
+  }
+
+  @Test
+  void aStartKeepsTheFilesOfAnOperator() throws Exception {
+    createOutput();
+    Path own = Files.writeString(out.resolve("key.pem"), "own");
+    start();
+    assertEquals("own", Files.readString(own));
+  }
+
+  @Test
+  void aNewCertificateWithTheSameNameKeepsTheNode() throws Exception {
+    original("data/node-id");
+    deletePair();
+    start();
+    pair("a.test");
+    assertEquals("", start());
+    assertTrue(Files.exists(dir.resolve("data/node-id")));
+    assertEquals("key of a.test", Files.readString(out.resolve("key.pem")));
+  }
+
+  @Test
+  void aClientAgentWithAnotherCertnameStartsAsANewMachine() throws Exception {
+    List<String> gone =
+        List.of(
+            "data/node-id",
+            "data/serf/local.keyring",
+            "data/rolling.json",
+            "state/last-good-configuration.jsonl");
+    original(gone.toArray(String[]::new));
+    Path audit = Files.createFile(dir.resolve("data/audit.log"));
+    // As in an image of 0.6.0.
+    Files.delete(out.resolve(".identity"));
+    deletePair();
+    start();
+    rename();
+    runScript();
+    assertTrue(Files.exists(dir.resolve("data/node-id")), "an agent may be running");
+
+    assertContains(start(), "starts as a new machine certname=clone.test former=a.test");
+    gone.forEach(file -> assertFalse(Files.exists(dir.resolve(file)), file));
+    assertTrue(Files.exists(audit));
+
+    Path id = Files.createFile(dir.resolve("data/node-id"));
+    assertEquals("", start());
+    assertTrue(Files.exists(id));
+  }
+
+  @Test
+  void aServerWithAnotherCertnameKeepsItsData() throws Exception {
+    original("data/raft/log", "data/serf/local.keyring");
+    rename();
+    assertEquals("", start());
+    assertTrue(Files.exists(dir.resolve("data/raft/log")));
+    assertTrue(Files.exists(dir.resolve("data/serf/local.keyring")));
   }
 
   @Test

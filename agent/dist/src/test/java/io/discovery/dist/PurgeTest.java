@@ -19,6 +19,7 @@ class PurgeTest {
           "etc/discovery/agent.json",
           "etc/discovery/puppet.d/datacenter_paris.pem",
           "etc/discovery/puppet.d/service_web.json",
+          "etc/discovery/tls/.identity",
           "etc/discovery/tls/certname",
           "etc/discovery/tls/key.pem",
           "etc/systemd/system/discovery-tls.path.d/puppet.conf",
