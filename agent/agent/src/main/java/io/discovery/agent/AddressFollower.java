@@ -4,6 +4,7 @@ import io.discovery.config.AgentConfig;
 import io.discovery.config.address.OwnAddress;
 import io.discovery.config.keys.AdvertiseKeys;
 import io.discovery.config.keys.ServerKeys;
+import io.discovery.gossip.Member;
 import io.discovery.runtime.Loop;
 import io.discovery.serf.Gossip;
 import java.io.IOException;
@@ -33,7 +34,11 @@ record AddressFollower(String current, OwnAddress.Watch watch, Gossip members, A
 
   @Override
   public Duration run() {
-    boolean joined = DatacenterMembership.living(members.members()).size() > 1;
+    boolean joined =
+        members.members().stream()
+                .filter(each -> each.status() == Member.Status.ALIVE && !each.suspected())
+                .count()
+            > 1;
     try {
       Optional<String> next = watch.look(System.nanoTime(), joined);
       if (next.isPresent()) {

@@ -129,12 +129,12 @@ final class DatacenterMembership {
   }
 
   /**
-   * Returns the addresses of the members that are alive and not suspected, by their folded names.
+   * Returns the addresses of the members that are alive, even if suspected, by their folded names.
    */
   static Map<String, InetAddress> living(List<Member> members) {
     Map<String, InetAddress> living = new HashMap<>();
     for (Member each : members) {
-      if (each.status() == Member.Status.ALIVE && !each.suspected()) {
+      if (each.status() == Member.Status.ALIVE) {
         living.put(FoldedNames.fold(each.name()), each.endpoint().address());
       }
     }

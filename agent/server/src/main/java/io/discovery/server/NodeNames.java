@@ -35,7 +35,7 @@ public final class NodeNames {
     this.clock = clock;
   }
 
-  /** Sets the addresses of the members that are alive and not suspected, by their folded names. */
+  /** Sets the addresses of the members that are alive, even if suspected, by their folded names. */
   public void found(Map<String, InetAddress> members) {
     living = members;
   }

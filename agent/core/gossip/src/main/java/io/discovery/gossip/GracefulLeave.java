@@ -56,7 +56,10 @@ final class GracefulLeave {
   }
 
   void begin() {
-    if (stage == Stage.MEMBER) {
+    if (stage == Stage.MEMBER && swim.isCopy()) {
+      // The others would take the messages for those of the original.
+      enter(Stage.LINGERING, null);
+    } else if (stage == Stage.MEMBER) {
       enter(Stage.ANNOUNCING, intents.leave());
     }
   }

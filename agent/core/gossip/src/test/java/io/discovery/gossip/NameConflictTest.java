@@ -91,4 +91,65 @@ class NameConflictTest {
     assertEquals(1, pool.events("C2", Outvoted.class).size());
     assertEquals(0, pool.events("C", Outvoted.class).size());
   }
+
+  /** Starts "C2" with the name and id of "C". */
+  private static void startFromTheDiskOfC(ScriptedPool pool) {
+    pool.start("C2", "C", Map.of(Member.ID, "id-of-C"), Keyring.NONE, MembershipPolicy.OPEN);
+    pool.join("C2", "A");
+  }
+
+  private static void assertCIsAt(ScriptedPool pool, String machine) {
+    for (String each : List.of("A", "B", "D")) {
+      Member seen = pool.seen(each, "C");
+      assertNotNull(seen);
+      assertEquals(pool.endpoint(machine), seen.endpoint());
+      assertEquals(Status.ALIVE, seen.status());
+    }
+  }
+
+  @Test
+  void aCopyOfTheDiskNeverGetsTheNameWhileTheOriginalRuns_andItsLeaveChangesNothing() {
+    ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
+    startFromTheDiskOfC(pool);
+    for (int i = 0; i < 7_000; i++) {
+      pool.run(0.1);
+      assertCIsAt(pool, "C");
+    }
+    assertContains(
+        pool.events("C2", Noticed.class).getFirst().text(), "a data directory was copied");
+    pool.changes("A", "C");
+    pool.deliver("C2", new Input.Leave());
+    pool.run(10);
+    assertEquals(1, pool.events("C2", Output.Event.Left.class).size());
+    assertEquals(List.of(), pool.changes("A", "C"));
+  }
+
+  @Test
+  void theOriginalKeepsItsNameOverAReboot_andTheCopyGetsItIfTheOriginalStaysAway() {
+    ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
+    startFromTheDiskOfC(pool);
+    pool.run(60);
+    pool.kill("C");
+    pool.run(300);
+    assertEquals(Status.FAILED, pool.status("A", "C"));
+    pool.restart("C");
+    pool.join("C", "A");
+    pool.run(120);
+    assertCIsAt(pool, "C");
+    pool.kill("C");
+    pool.run(700);
+    assertCIsAt(pool, "C2");
+  }
+
+  @Test
+  void aMemberThatChangesItsAddressMovesWithoutAFailure() {
+    ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
+    pool.changes("A", "C");
+    pool.unplug("C", true);
+    startFromTheDiskOfC(pool);
+    pool.run(3);
+    assertCIsAt(pool, "C2");
+    pool.run(30);
+    assertFalse(pool.changes("A", "C").contains(Change.FAILED));
+  }
 }

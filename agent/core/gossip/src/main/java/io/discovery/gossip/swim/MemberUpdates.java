@@ -23,6 +23,8 @@ final class MemberUpdates {
   private final StaleUpdateReplies staleReplies;
   private final NameConflicts conflicts;
   private final PendingJoins pendingJoins;
+  private final AddressChanges addressChanges;
+  private final OriginalMachine original;
 
   MemberUpdates(SwimContext context, Dissemination dissemination, NameConflicts conflicts) {
     this.context = context;
@@ -40,6 +42,16 @@ final class MemberUpdates {
                         over.incarnation,
                         context.members.facts(over.member).node(),
                         context.name())));
+    this.addressChanges = new AddressChanges(context, dissemination, this::moved);
+    this.original = new OriginalMachine(context, dissemination, conflicts::reportConflict);
+  }
+
+  AddressChanges addressChanges() {
+    return addressChanges;
+  }
+
+  OriginalMachine original() {
+    return original;
   }
 
   Suspicions suspicions() {
@@ -80,6 +92,10 @@ final class MemberUpdates {
     if (!isValid(claim) || isRefused(claim)) {
       return false;
     }
+    if (there && !known.endpoint().equals(claim.endpoint())) {
+      addressChanges.hold(known, claim, spread);
+      return false;
+    }
     if (spread && !there && !known.endpoint().equals(claim.endpoint())) {
       // Other members need both claims. Without the first they would protect the name of the dead
       // member against its successor.
@@ -90,6 +106,17 @@ final class MemberUpdates {
       dissemination.broadcast(Kind.CLAIM, claim.node(), claim);
     }
     return true;
+  }
+
+  /** Applies a held claim, unless a newer one has arrived in the meantime. */
+  private void moved(Alive claim) {
+    int member = context.members.find(claim.node());
+    if (member > MemberTable.SELF
+        && isSameMachine(context.members.facts(member), claim)
+        && context.rules.isNewer(context.members.incarnation(member), claim.incarnation())) {
+      accept(member, context.members.facts(member), claim);
+      dissemination.broadcast(Kind.CLAIM, claim.node(), claim);
+    }
   }
 
   private void accept(int member, Alive known, Alive claim) {
@@ -172,9 +199,12 @@ final class MemberUpdates {
     if (context.left || claim.equals(self)) {
       return;
     }
-    if (!self.endpoint().equals(claim.endpoint()) && !isSameMachine(self, claim)) {
-      conflicts.handle(MemberTable.SELF, claim);
-      return;
+    if (!self.endpoint().equals(claim.endpoint())) {
+      if (!isSameMachine(self, claim)) {
+        conflicts.handle(MemberTable.SELF, claim);
+        return;
+      }
+      original.claimed(claim);
     }
     boolean same =
         claim.incarnation() == self.incarnation()
@@ -235,6 +265,10 @@ final class MemberUpdates {
     if (successor != null) {
       alive(successor, true);
     }
+    Alive held = addressChanges.release(claim.node());
+    if (held != null) {
+      alive(held, true);
+    }
   }
 
   /**
@@ -256,7 +290,7 @@ final class MemberUpdates {
 
   /** Refutes an accusation. Being accused is a sign of bad local health (Lifeguard §4.1). */
   private void refute(long accused) {
-    if (context.left) {
+    if (context.left || original.isCopy()) {
       return;
     }
     context.awareness.change(1);

@@ -21,7 +21,7 @@ final class NameConflicts {
   private static final long ANSWER_NANOS = 5_000_000_000L;
 
   /** Interval between two messages to the operator about the same conflict, ns. */
-  private static final long NOTICE_NANOS = 600_000_000_000L;
+  static final long NOTICE_NANOS = 600_000_000_000L;
 
   private final SwimContext context;
   private final Dissemination dissemination;
@@ -97,7 +97,8 @@ final class NameConflicts {
     return claimant != null && claimant.answered ? claimant.claim : null;
   }
 
-  private void reportConflict(Alive other) {
+  /** Reports another running machine with the name of this member. */
+  void reportConflict(Alive other) {
     String id = context.delegate.id(context.self());
     String otherId = context.delegate.id(other);
     if (id == null || otherId == null) {

@@ -115,6 +115,8 @@ public final class Swim {
                 || indirectProbes.acked(ack)
                 || unscheduledProbes.acked(ack)
                 || conflicts.acked(ack)
+                || updates.addressChanges().acked(ack)
+                || updates.original().acked(ack)
                 || updates.pendingJoins().acked(ack)
                 || (pathProbes != null && pathProbes.acked(ack));
       }
@@ -197,6 +199,11 @@ public final class Swim {
     return updates.publish(new Alive(next, self.node(), self.endpoint(), meta, self.versions()));
   }
 
+  /** Whether this member runs on a copy of the disk of another one, which has the name. */
+  public boolean isCopy() {
+    return updates.original().isCopy();
+  }
+
   /** Leaves the pool. Probes of other members are still answered. */
   public Broadcast leave() {
     context.left = true;
@@ -234,7 +241,9 @@ public final class Swim {
    * receives the current data.
    */
   private void pinged(Message.Ping ping, Endpoint from) {
-    if (!isForSelf(ping)) {
+    if (isForSelf(ping)) {
+      updates.original().probed();
+    } else if (!updates.original().answers(ping)) {
       return;
     }
     Endpoint source = ping.source();

@@ -36,6 +36,8 @@
  *       considered dead after 1.5 seconds if no member reaches it ({@code UnscheduledProbes}).
  *   <li>A rebuilt host gets the name of its dead predecessor as soon as that is detected as dead
  *       ({@code NameConflicts}).
+ *   <li>A live member gets a new address only if it no longer answers at the old one ({@code
+ *       AddressChanges}). A copy of its disk refutes nothing ({@code OriginalMachine}).
  *   <li>A member that joins a pool does not send the pool its own members again.
  *   <li>Without updates no gossip packets are sent.
  *   <li>Members that have never answered this one may be invented by an attacker. If there are many
