@@ -3,6 +3,7 @@ package io.discovery.agent;
 import io.discovery.agent.dns.AgentDnsCatalog;
 import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.dns.NodeDistances;
+import io.discovery.agent.dns.RecursionClients;
 import io.discovery.agent.dns.StoredAnswers;
 import io.discovery.agent.dns.UdpSockets;
 import io.discovery.agent.dns.ZoneTransfers;
@@ -12,6 +13,7 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.fleet.LookupSink;
 import io.discovery.config.AgentConfig;
+import io.discovery.config.address.InterfaceAddress;
 import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
 import io.discovery.config.keys.MemberKeys;
@@ -24,6 +26,7 @@ import io.discovery.dns.DnsSettings;
 import io.discovery.dns.ServiceTtls;
 import io.discovery.dns.transfer.TransferSettings;
 import io.discovery.document.Diagnosis;
+import io.discovery.os.AddressRange;
 import io.discovery.os.FileFailure;
 import io.discovery.os.HostPort;
 import io.discovery.os.PortHolder;
@@ -271,6 +274,9 @@ final class ClientListeners {
             answers,
             settings,
             config.get(DnsKeys.RECURSORS));
+    if (!config.get(DnsKeys.RECURSORS).isEmpty()) {
+      server.recurseFor(recursionClients(config, members));
+    }
     TransferSettings transfers = config.get(DnsKeys.TRANSFERS).orElse(null);
     if (transfers != null && config.server()) {
       CatalogAccess whole = backend.catalog();
@@ -284,6 +290,16 @@ final class ClientListeners {
               () -> whole.published().leader().equals(self)));
     }
     return started(server, sockets, config);
+  }
+
+  private static RecursionClients recursionClients(AgentConfig config, Gossip members) {
+    List<AddressRange> networks = new ArrayList<>(config.access().trustedAddresses());
+    // 0.0.0.0/0 only spells out that key's default, and must not open the resolver.
+    config.get(MemberKeys.ALLOWED_NETWORKS).ranges().stream()
+        .filter(each -> each.bits() > 0)
+        .forEach(networks::add);
+    return new RecursionClients(
+        Scheduler.SYSTEM, InterfaceAddress::ofHost, members::members, networks);
   }
 
   private static DnsServer started(DnsServer server, UdpSockets sockets, AgentConfig config)

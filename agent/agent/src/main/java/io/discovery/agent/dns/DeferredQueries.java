@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,15 +43,23 @@ public final class DeferredQueries {
   /** Longest wait for a datacenter that a prepared query can skip, ns. */
   private static final long DISPENSABLE_NANOS = 1_000_000_000L;
 
-  /** A query, and until when it waits, ns. */
+  /** The flag RA, in the fourth byte of a message. */
+  private static final int RECURSION_AVAILABLE = 0x80;
+
+  /**
+   * A query, and until when it waits, ns.
+   *
+   * @param client the sender, or null if the answer is not to depend on it
+   */
   private record Waiting(
       byte[] bytes,
+      InetAddress sender,
       @Nullable InetAddress client,
       Transport transport,
       Consumer<ByteBuffer> send,
       long until) {
     Waiting withoutClient() {
-      return new Waiting(bytes, null, transport, send, until);
+      return new Waiting(bytes, sender, null, transport, send, until);
     }
   }
 
@@ -67,6 +76,8 @@ public final class DeferredQueries {
 
   private final RefusalLog refusals = new RefusalLog(LOG, "signed dns query refused");
   private volatile List<TsigKey> keys = List.of();
+  private final RefusalLog strangers = new RefusalLog(LOG, "recursion refused");
+  private volatile Predicate<InetAddress> mayRecurse = InetAddress::isLoopbackAddress;
 
   /**
    * @param forwarder for names outside of our domains
@@ -98,6 +109,11 @@ public final class DeferredQueries {
     keys = known;
   }
 
+  /** Sets the clients whose queries are forwarded. */
+  void recurseFor(Predicate<InetAddress> clients) {
+    mayRecurse = clients;
+  }
+
   /** Returns whether other name servers are configured. */
   boolean forwards() {
     return forwarder.isOn();
@@ -123,7 +139,8 @@ public final class DeferredQueries {
           send.accept(response);
         };
     Waiting added =
-        new Waiting(copy(query), client, transport, counted, scheduler.nanos() + TIMEOUT_NANOS);
+        new Waiting(
+            copy(query), client, client, transport, counted, scheduler.nanos() + TIMEOUT_NANOS);
     switch (reason) {
       case DnsResponder.FOREIGN -> forward(added);
       case DnsResponder.PARTIAL -> requireNonNull(external).complete(from.partial(), counted);
@@ -155,7 +172,8 @@ public final class DeferredQueries {
           byte[] message = signed.sign(copy(response), truncated, ZoneTransfers.nowSeconds());
           query.send().accept(ByteBuffer.wrap(message));
         };
-    Waiting plain = new Waiting(unsigned, client, query.transport(), signing, query.until());
+    Waiting plain =
+        new Waiting(unsigned, client, client, query.transport(), signing, query.until());
     if (signed.refusal().isEmpty()) {
       if (admit(plain)) {
         fetched(plain, catalog, null, true);
@@ -194,7 +212,23 @@ public final class DeferredQueries {
     return copy;
   }
 
+  private void refuseRecursion(Waiting query) {
+    synchronized (strangers) {
+      strangers.add(
+          query.sender().getHostAddress(),
+          "the client is neither a member nor in a network of this machine; to serve other"
+              + " networks, see docs/integrate/dns.md");
+    }
+    byte[] refusal = withoutRecords(query.bytes(), ResponseCode.REFUSED);
+    refusal[3] = (byte) (refusal[3] & ~RECURSION_AVAILABLE);
+    query.send().accept(ByteBuffer.wrap(refusal));
+  }
+
   private void forward(Waiting query) {
+    if (!mayRecurse.test(query.sender())) {
+      refuseRecursion(query);
+      return;
+    }
     boolean taken =
         forwarder.ask(
             query.bytes(),
@@ -228,20 +262,21 @@ public final class DeferredQueries {
             .orTimeout(
                 catalog.fetch(topic).toCompletableFuture(),
                 Duration.ofNanos(dispensable ? Math.min(left, DISPENSABLE_NANOS) : left))
-            .whenComplete((_, failure) -> {
-              boolean omit = dispensable && source.registry(topic) == null;
-              if (omit && topic instanceof Topic.Remote remote) {
-                fetched(
-                    query,
-                    UnreachableDatacenterSource.of(source, remote.datacenter()),
-                    topic,
-                    true);
-              } else if (omit && topic instanceof Topic.OfAddress) {
-                fetched(query.withoutClient(), source, topic, true);
-              } else {
-                fetched(query, source, topic, failure == null);
-              }
-            });
+            .whenComplete(
+                (_, failure) -> {
+                  boolean omit = dispensable && source.registry(topic) == null;
+                  if (omit && topic instanceof Topic.Remote remote) {
+                    fetched(
+                        query,
+                        UnreachableDatacenterSource.of(source, remote.datacenter()),
+                        topic,
+                        true);
+                  } else if (omit && topic instanceof Topic.OfAddress) {
+                    fetched(query.withoutClient(), source, topic, true);
+                  } else {
+                    fetched(query, source, topic, failure == null);
+                  }
+                });
   }
 
   /**

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,11 @@ public final class DnsServer implements MetricValues.Source, AutoCloseable {
         new DeferredQueries(
             Scheduler.SYSTEM, catalog, settings, counters, new Forwarder(nameServers));
     this.settings = settings;
+  }
+
+  /** Sets the clients whose queries are forwarded; without this call, only those on loopback. */
+  public void recurseFor(Predicate<InetAddress> clients) {
+    deferred.recurseFor(clients);
   }
 
   /** Also serves secondary name servers. Called before {@link #start}. */

@@ -202,4 +202,14 @@ class ForwarderTest {
     }
     assertEquals(REFUSED, code(query(server("alone."), "web.service.corp")));
   }
+
+  @Test
+  void aClientThatMayNotRecurseIsRefused_andStillGetsOurNames() throws Exception {
+    DnsServer local = server("ours.", server("corp.").udpAddresses().getFirst());
+    local.recurseFor(_ -> false);
+    byte[] refusal = query(local, "web.service.corp");
+    assertEquals(REFUSED, code(refusal));
+    assertEquals(0, refusal[3] & RECURSION_AVAILABLE);
+    assertEquals(1, Wire.answers(query(local, "web.service.ours")));
+  }
 }
