@@ -23,7 +23,7 @@
 # @param dial
 #   Set it to `false` if connections can be opened only from the remote side.
 # @param read_only
-#   Whether clients in the remote datacenter have only read access to this one.
+#   Set it to `false` to let clients in the remote datacenter write to this one. Default: they only read.
 # @param tls
 #   Set it to `false` if the remote servers have no certificates.
 #

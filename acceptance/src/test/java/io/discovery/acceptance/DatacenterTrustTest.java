@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** Which servers may connect as another datacenter, and what they may do. One server for each. */
 class DatacenterTrustTest {
+  private static final String MAY_WRITE = ", \"read_only\": false";
+
   private final List<Agent> started = new ArrayList<>();
   private final Map<String, Integer> ports = new HashMap<>();
 
@@ -105,6 +107,7 @@ class DatacenterTrustTest {
     awaitService(rome, "web", "paris");
     awaitService(rome, "web", "oslo");
     awaitService(oslo, "web", "rome");
+    assertContains(rome.http().put("/v1/kv/x?dc=paris", "1").body(), "has read-only access");
     Eventually.await(
         "the instances of all datacenters are counted",
         () -> rome.command("operator", "usage", "instances", "-all-datacenters").run(),
@@ -222,7 +225,7 @@ class DatacenterTrustTest {
   void aSnapshotLargerThanARequestIsRestoredInAnotherDatacenter() throws IOException {
     Agent paris = server("paris", "");
     Agent rome = server("rome", "");
-    declare(paris, "rome", "");
+    declare(paris, "rome", MAY_WRITE);
     declare(rome, "paris", "");
     awaitService(rome, "web", "paris");
     byte[] random = new byte[300_000];
@@ -261,7 +264,7 @@ class DatacenterTrustTest {
         paris,
         "rome",
         trust.formatted(roman.file("ca.pem"), roman.file("crl.pem"), "a.rome.test")
-            + ", \"read_only\": true, \"dial\": false");
+            + ", \"dial\": false");
     declare(rome, "paris", "");
     awaitProblem(rome, "not issued by an authority in ca_file");
     declare(
@@ -272,7 +275,7 @@ class DatacenterTrustTest {
     declare(
         rome,
         "paris",
-        trust.formatted(french.file("ca.pem"), french.file("crl.pem"), "a.paris.test"));
+        trust.formatted(french.file("ca.pem"), french.file("crl.pem"), "a.paris.test") + MAY_WRITE);
     awaitService(rome, "web", "paris");
     awaitService(paris, "web", "rome");
     assertContains(rome.logged(), "datacenter reached name=paris server=a tls=true");
@@ -301,7 +304,7 @@ class DatacenterTrustTest {
             + " {\"initial_management\": \"%s\", \"default\": \"%s\"}}";
     Agent paris = server("paris", acl.formatted("french", ""));
     Agent rome = server("rome", acl.formatted("roman", "roman"));
-    declare(paris, "rome", "");
+    declare(paris, "rome", MAY_WRITE);
     declare(rome, "paris", "");
     started.forEach(Agent::ready);
     Eventually.awaitTrue(

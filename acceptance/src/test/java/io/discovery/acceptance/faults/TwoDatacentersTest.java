@@ -150,9 +150,12 @@ class TwoDatacentersTest extends Scenario {
 
   @Test
   @Order(2)
-  void consulsCommandReadsAndWritesInBothDirections() throws IOException {
-    consul("kv", "put", "-datacenter=paris", "motto", "fluctuat").requireSuccess();
-    paris.getFirst().http().put("/v1/kv/motto?dc=rome", "spqr").requireSuccess();
+  void consulsCommandReadsAJoinedDatacenterButDoesNotWriteThere() throws IOException {
+    paris.getFirst().http().put("/v1/kv/motto", "fluctuat").requireSuccess();
+    consul("kv", "put", "motto", "spqr").requireSuccess();
+    assertContains(
+        consul("kv", "put", "-datacenter=paris", "motto", "x").output(), "has read-only access");
+    assertEquals(403, paris.getFirst().http().put("/v1/kv/motto?dc=rome", "x").status());
     assertEquals("fluctuat\n", consul("kv", "get", "-datacenter=paris", "motto").out());
     assertEquals("spqr\n", consul("kv", "get", "motto").out());
     assertEquals("fluctuat", paris.getLast().http().get("/v1/kv/motto?raw").body());
@@ -193,7 +196,7 @@ class TwoDatacentersTest extends Scenario {
       assertTrue(changed.index() > index);
     }
     for (int i = 0; i < 4; i++) {
-      client().http().put("/v1/kv/long/" + i + "?dc=paris", "x".repeat(400_000)).requireSuccess();
+      paris.getFirst().http().put("/v1/kv/long/" + i, "x".repeat(400_000)).requireSuccess();
     }
     assertEquals(4, client().http().get("/v1/kv/long?recurse&dc=paris").json().elements().size());
   }

@@ -239,8 +239,8 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (caller instanceof Caller.Remote remote) {
       return "run the command as root on a server of "
           + remote.datacenter()
-          + "; even root cannot write if the target datacenter sets read_only for yours in"
-          + " \"datacenters\"";
+          + "; even root can write only if the target datacenter sets read_only to false for"
+          + " yours in \"datacenters\"";
     }
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser

@@ -53,7 +53,8 @@ record DatacenterCalls(
       }
       case FORWARD_HTTP -> {
         DatacenterSettings declared = directory.declared().get(from.datacenter());
-        boolean readOnly = declared != null && declared.readOnly();
+        // A datacenter that has only joined has no entry that could allow writes.
+        boolean readOnly = declared == null || declared.readOnly();
         yield clients.called(
             from.identity(),
             InboundRequests.limit(call, from.datacenter(), directory.own(), readOnly));
@@ -100,10 +101,11 @@ record DatacenterCalls(
         return datacenters
             .changes()
             .apply(call.body())
-            .handle((_, failure) ->
-                failure == null
-                    ? Reply.of(Reply.Status.DONE, "")
-                    : ForwardingCodec.refusal(failure));
+            .handle(
+                (_, failure) ->
+                    failure == null
+                        ? Reply.of(Reply.Status.DONE, "")
+                        : ForwardingCodec.refusal(failure));
       }
       if (call.method() != Call.Method.POLL) {
         throw new IllegalArgumentException(

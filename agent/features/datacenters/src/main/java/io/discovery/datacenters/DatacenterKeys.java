@@ -100,7 +100,7 @@ public final class DatacenterKeys {
         name,
         servers(fields),
         fields.bool("dial", true),
-        fields.bool("read_only", false),
+        fields.bool("read_only", true),
         tls,
         caFile,
         crlFile,

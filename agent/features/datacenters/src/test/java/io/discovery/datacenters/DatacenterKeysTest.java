@@ -59,7 +59,7 @@ class DatacenterKeysTest {
     assertEquals(
         List.of(
             new DatacenterSettings(
-                "paris", List.of("a:8300", "b:9300"), true, false, true, "", "", Set.of())),
+                "paris", List.of("a:8300", "b:9300"), true, true, true, "", "", Set.of())),
         inEffect());
   }
 
@@ -80,7 +80,7 @@ class DatacenterKeysTest {
           'name': 'paris', 'servers': ['a'], 'read_onyl': true                 | read_onyl
           """)
   void aMistakeIsRefused_andTheLastGoodEntryStays(String keys, String reason) {
-    assertEquals(List.of(), declare("{'name': 'paris', 'servers': ['good'], 'read_only': true}"));
+    assertEquals(List.of(), declare("{'name': 'paris', 'servers': ['good'], 'read_only': false}"));
     List<DatacenterSettings> before = inEffect();
     List<Problem> problems = declare("{" + keys + "}");
     assertTrue(problems.size() == 1 && problems.toString().contains(reason), problems::toString);
