@@ -29,9 +29,6 @@ loaders = versions.keys.flat_map { |checkout| Dir["#{checkout}/puppet-module/lib
 warn "isolated.rb has changed: #{rule}" if loaders.uniq { |path| File.readlines(path).grep_v(/\A\s*#/) }.size > 1
 
 fresh[released]['types'].each do |name, interface|
-  # Version 0.4.0 has changed this one.
-  next if version == '0.3.0' && name == 'discovery_rolling_restart'
-
   warn "the type #{name} has changed from #{interface}: #{rule}" unless fresh[current]['types'][name] == interface
 end
 
@@ -47,9 +44,7 @@ versions.keys.permutation do |first, second|
         environments.each do |name, checkout|
           same = server.compile(name, versions[checkout]) == fresh[checkout]['catalog']
           warn "#{versions[checkout]} in #{name} has another catalog after #{versions[first]} was loaded: #{rule}" unless same
-          # Up to version 0.3.0, the second processor needs the first one of its own version.
-          usable = first == current && checkout == released && %w[0.2.0 0.3.0].include?(version) ? processors.take(1) : processors
-          usable.each { |processor| server.clean_node(name, processor) }
+          processors.each { |processor| server.clean_node(name, processor) }
         end
       end
     end
@@ -68,6 +63,6 @@ versions.each do |checkout, number|
       instances.flat_map { |instance| instance.whole_run? ? 'the run' : instance.managed.map(&:ref) }
     end
   end
-  wanted = { '0.3.0' => 'Service[nginx]', '0.4.0' => 'the run' }.select { |since, _| Gem::Version.new(number) >= Gem::Version.new(since) }
-  warn "a catalog of #{number} guards #{guarded}, not #{wanted.values}" unless guarded == wanted.values
+  wanted = ['Service[nginx]', 'the run']
+  warn "a catalog of #{number} guards #{guarded}, not #{wanted}" unless guarded == wanted
 end

@@ -5,21 +5,13 @@ discovery::service { 'db': port => 5432, checks => [{ 'tcp' => '127.0.0.1:5432',
 notify { 'hiera': message => lookup('greeting') }
 notify { 'endpoints': message => discovery::endpoints('db', { 'port' => $facts['port'], 'timeout' => 30 })[0]['port'] }
 
-if versioncmp($facts['version'], '0.3.0') >= 0 {
-  service { 'nginx': }
-  discovery::service { 'web': port => 80, manages => Service['nginx'] }
-  discovery::template { '/etc/pool.json': service => 'db', format => 'json' }
-  discovery_key_value { 'shop/port': value => 80 }
-}
+service { 'nginx': }
+discovery::service { 'web': port => 80, manages => Service['nginx'] }
+discovery::template { '/etc/pool.json': service => 'db', format => 'json' }
+discovery_key_value { 'shop/port': value => 80 }
 
-if versioncmp($facts['version'], '0.4.0') >= 0 {
-  discovery::service { 'shop': port => 81, rolling => { 'whole_run' => true } }
-}
+discovery::service { 'shop': port => 81, rolling => { 'whole_run' => true } }
 
-if versioncmp($facts['version'], '0.5.0') >= 0 {
-  class { 'discovery::forwarder': resolver => 'dnsmasq' }
-}
+class { 'discovery::forwarder': resolver => 'dnsmasq' }
 
-if versioncmp($facts['version'], '0.6.0') >= 0 {
-  discovery::check { 'db_ready': ttl => '1m', service_id => 'db' }
-}
+discovery::check { 'db_ready': ttl => '1m', service_id => 'db' }

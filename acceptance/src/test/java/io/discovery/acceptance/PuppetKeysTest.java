@@ -31,8 +31,7 @@ class PuppetKeysTest {
 
   private final int port = Ports.free();
 
-  private Agent start(Distribution distribution, Path home, String configuration)
-      throws IOException {
+  private Agent start(Path home, String configuration) throws IOException {
     int dns = Ports.free();
     Path file =
         Files.writeString(
@@ -42,7 +41,7 @@ class PuppetKeysTest {
              "data_dir": "%s/data", "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d}, %s}
             """
                 .formatted(home, port, dns, Ports.free(), Ports.free(), configuration));
-    return Agent.of(distribution, home, port, dns, "-config-file=" + file);
+    return Agent.of(Distribution.BUILT, home, port, dns, "-config-file=" + file);
   }
 
   private static String run(Puppet puppet, int status, String manifest, String... options) {
@@ -120,7 +119,7 @@ class PuppetKeysTest {
             () -> run(puppet, CHANGED, manifest, late), task -> Thread.ofVirtual().start(task));
     Eventually.awaitTrue(
         "Puppet starts the service", () -> first.isDone() || Files.exists(home.resolve("started")));
-    try (Agent agent = start(Distribution.BUILT, home, ACL)) {
+    try (Agent agent = start(home, ACL)) {
       assertContains(first.join(), "[app/port]/ensure: created");
       Http http = agent.http().withToken(MANAGEMENT);
       assertEquals("0 /wAK", entry(http, "app/binary"));
@@ -205,14 +204,12 @@ class PuppetKeysTest {
         .formatted(home);
   }
 
-  /** Puppet may get the module before the agents are upgraded, so the agent is a released one. */
   @Test
-  @Tag("released-builds")
   @Tag("release")
   void keysOfGitStay_alsoIfTheTokenMayNotSeeTheirSource() throws IOException {
     Path home = Distribution.directory("puppet-keys-git");
     String configuration = ACL + "," + gitSource(home);
-    try (Agent agent = start(Distribution.released("0.2.0"), home, configuration).ready()) {
+    try (Agent agent = start(home, configuration).ready()) {
       Http http = agent.http().withToken(MANAGEMENT);
       Eventually.awaitTrue("Git's keys", () -> http.get("/v1/kv/all/git/a").status() == 200);
       http.put("/v1/kv/all/stray", "1").requireSuccess();
@@ -244,7 +241,7 @@ class PuppetKeysTest {
   @Test
   void aConcurrentWriteStays_andSoDoAllKeysAfterADeniedOrFilteredRead() throws IOException {
     Path home = Distribution.directory("puppet-keys-refused");
-    try (Agent agent = start(Distribution.BUILT, home, ACL).ready()) {
+    try (Agent agent = start(home, ACL).ready()) {
       Http http = agent.http().withToken(MANAGEMENT);
       Eventually.awaitTrue("the token", () -> http.put("/v1/kv/open/k", "").status() == 200);
       for (String key : List.of("part/stray", "part/hidden", "ro/stray", "race/stray")) {

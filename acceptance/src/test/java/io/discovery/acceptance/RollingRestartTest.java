@@ -1,9 +1,9 @@
 package io.discovery.acceptance;
 
-import static io.discovery.fixtures.Texts.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.values.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,8 @@ class RollingRestartTest extends Scenario {
   /** Longer timeouts avoid elections on a busy machine; this test is not about elections. */
   private static final int RAFT_MULTIPLIER = 3;
 
-  private static final String AUTOPILOT = "/v1/operator/autopilot/configuration";
+  /** Prepared queries stand for a command that the old version lacks. */
+  private static final int OLD_LEVEL = FeatureLevel.QUERIES - 1;
 
   private final Path home = Distribution.directory("older");
   private Servers servers;
@@ -40,7 +41,7 @@ class RollingRestartTest extends Scenario {
     for (String each : List.of("lib", "runtime")) {
       Files.createSymbolicLink(home.resolve(each), Distribution.BUILT.home().resolve(each));
     }
-    install(home, "-Ddiscovery.test.feature-level=0 ");
+    install(home, "-Ddiscovery.test.feature-level=" + OLD_LEVEL + " ");
     servers =
         closeAtEnd(
             new Servers("restart", SERVERS, SERVERS)
@@ -53,7 +54,7 @@ class RollingRestartTest extends Scenario {
   @Test
   @Order(1)
   void aCommandOfAHigherFeatureLevelIsRefused() throws IOException {
-    Http.Reply early = any.http().put(AUTOPILOT, "{}");
+    Http.Reply early = createQuery();
     assertEquals(503, early.status(), early.body());
   }
 
@@ -62,7 +63,7 @@ class RollingRestartTest extends Scenario {
   @Prerequisite
   void simultaneousRequestsRestartServersOneByOne() throws Exception {
     restartAllAtOnce(servers.all());
-    assertEquals(503, any.http().put(AUTOPILOT, "{}").status(), "the older version still runs");
+    assertEquals(503, createQuery().status(), "the older version still runs");
   }
 
   @Test
@@ -71,9 +72,11 @@ class RollingRestartTest extends Scenario {
     install(home, "");
     restartAllAtOnce(servers.all());
     Eventually.awaitTrue(
-        "the cluster has agreed on the higher level",
-        () -> any.http().put(AUTOPILOT, "{\"MinQuorum\": 3}").status() == 200);
-    assertContains(any.command("operator", "autopilot", "get-config").text(), "MinQuorum = 3");
+        "the cluster has agreed on the higher level", () -> createQuery().status() == 200);
+  }
+
+  private Http.Reply createQuery() throws IOException {
+    return any.http().send("POST", "/v1/query", "{\"Service\": {\"Service\": \"web\"}}");
   }
 
   /** Installs a launcher, as a package does, that passes this option to the runtime. */

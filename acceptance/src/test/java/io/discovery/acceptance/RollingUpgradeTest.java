@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A running cluster of each released version is upgraded one agent at a time. */
+/** A running cluster of each release since 0.6.0 is upgraded one agent at a time. */
 @Tag("released-builds")
 class RollingUpgradeTest {
   private static final int SERVERS = 3;

@@ -337,28 +337,4 @@ class RollingTest {
       assertEquals(List.of(), last.http().get("/v1/agent/rolling").json().elements());
     }
   }
-
-  @Test
-  void theVerbSaysThatTheServersAreTooOld() throws IOException {
-    String level = "-Ddiscovery.test.feature-level=9";
-    int http = Ports.free();
-    int dns = Ports.free();
-    Path home = Distribution.directory("rolling-old");
-    try (Agent old =
-        Agent.withJavaOptions(
-                level,
-                home,
-                http,
-                dns,
-                "-dev",
-                "-http-port=" + http,
-                "-dns-port=" + dns,
-                "-server-port=" + Ports.free(),
-                "-serf-lan-port=" + Ports.free())
-            .ready()) {
-      old.http().put("/v1/agent/service/register", "{\"Name\": \"app\"}").requireSuccess();
-      assertSays(POSTPONED, "not all servers support", rolling(old, "-service=app", "true"));
-      assertSays(1, "not all servers support", rolling(old, "pause"));
-    }
-  }
 }

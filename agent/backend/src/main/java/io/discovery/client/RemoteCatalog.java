@@ -95,7 +95,7 @@ public final class RemoteCatalog
             choice::serverIsCurrent,
             follower::refresh);
     access.tokens().onChange(() -> identities.resume(true));
-    contact = new ServerContact(scheduler, thread, servers, choice, follower, polls, identities);
+    contact = new ServerContact(scheduler, thread, servers, choice, follower, identities);
     directory.onChange(contact::askNow);
     contact.askNow();
     fetchOwnNode();
@@ -112,13 +112,14 @@ public final class RemoteCatalog
     var _ =
         follower
             .fetch(own)
-            .whenComplete((_, failure) -> {
-              if (failure == null) {
-                ready.complete(null);
-              } else if (!closed) {
-                scheduler.after(Duration.ofMillis(RETRY_MILLIS), this::fetchOwnNode);
-              }
-            });
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null) {
+                    ready.complete(null);
+                  } else if (!closed) {
+                    scheduler.after(Duration.ofMillis(RETRY_MILLIS), this::fetchOwnNode);
+                  }
+                });
   }
 
   /** Completes when the servers' data about this agent's node is known. */

@@ -34,7 +34,6 @@ public final class ServerContact {
   private final ServerClient servers;
   private final SourceChoice choice;
   private final TopicFollower follower;
-  private final PollSender polls;
   private final RemoteIdentities identities;
   private volatile Contact contact = new Contact(ServerStatus.getDefaultInstance(), null);
   private volatile Consumer<@Nullable List<Reachability>> datacenters = _ -> {};
@@ -60,14 +59,12 @@ public final class ServerContact {
       ServerClient servers,
       SourceChoice choice,
       TopicFollower follower,
-      PollSender polls,
       RemoteIdentities identities) {
     this.scheduler = scheduler;
     this.thread = thread;
     this.servers = servers;
     this.choice = choice;
     this.follower = follower;
-    this.polls = polls;
     this.identities = identities;
     servers.onFailure(
         () -> thread.execute(() -> askAfter(servers.pacing().reconnectMillis(random()))));
@@ -87,11 +84,12 @@ public final class ServerContact {
   public void onDatacenters(Consumer<@Nullable List<Reachability>> listener) {
     datacenters = listener;
     // A server may have answered already.
-    thread.execute(() ->
-        listener.accept(
-            contact.status().equals(ServerStatus.getDefaultInstance())
-                ? null
-                : ForwardingCodec.datacenters(contact.status())));
+    thread.execute(
+        () ->
+            listener.accept(
+                contact.status().equals(ServerStatus.getDefaultInstance())
+                    ? null
+                    : ForwardingCodec.datacenters(contact.status())));
   }
 
   /** Asks at once, unless a request is in progress. */
@@ -168,7 +166,6 @@ public final class ServerContact {
     }
     if (changed) {
       servers.suspend(server);
-      polls.serverChanged();
       follower.forgetSizes();
     }
     identities.resume(changed);

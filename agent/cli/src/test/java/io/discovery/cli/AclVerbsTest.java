@@ -75,13 +75,6 @@ class AclVerbsTest extends FakeAgent {
   }
 
   @Test
-  void aServerThatIgnoresExpandedIsReported() {
-    response = "{\"AccessorID\": \"a\"}";
-    assertEquals(1, run("acl token read -expanded -id=anonymous"));
-    assertContains(output.toString(), "upgrade all servers");
-  }
-
-  @Test
   void disabledAclsAreNamed() {
     status = 401;
     response = "ACL support disabled";

@@ -62,7 +62,7 @@ public record MachineSummary(
   /** The instances on a machine, also the absent ones. */
   public static List<InstanceHealthJson> instances(ApiClient client, String node) {
     String path = PercentEncoding.target(InstanceHealthJson.PATH + "?stale&node={}", node);
-    return client.send("GET", path).okSince("0.6.0").list(InstanceHealthJson.class);
+    return client.send("GET", path).ok().list(InstanceHealthJson.class);
   }
 
   public static MachineSummary read(ApiClient client, Machine machine) {
@@ -72,11 +72,11 @@ public record MachineSummary(
     return new MachineSummary(
         machine,
         part(notes, () -> instances(client, machine.name())),
-        part(notes, () -> client.send("GET", lookups).okSince("0.6.0").as(LookupsJson.class)),
+        part(notes, () -> client.send("GET", lookups).ok().as(LookupsJson.class)),
         part(
             notes,
             () ->
-                client.send("GET", runs).okSince("0.5.0").as(Runs.class).machines().stream()
+                client.send("GET", runs).ok().as(Runs.class).machines().stream()
                     .findAny()
                     .orElse(null)),
         notes);

@@ -35,17 +35,6 @@ public record Response(
     return this;
   }
 
-  /** Like {@link #ok}, for a route that answers 404 only in agents before that release. */
-  public Response okSince(String release) {
-    if (status == 404) {
-      throw new ApiException(
-          "This agent or its server cannot answer, because it is older than "
-              + release
-              + ". Upgrade it; \"discovery members\" lists the agents.");
-    }
-    return ok();
-  }
-
   /** The message for a status that the caller does not expect. */
   public String refusal() {
     if (status == 401 && body.length == 0) {

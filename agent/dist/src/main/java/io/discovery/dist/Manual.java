@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -24,7 +23,6 @@ final class Manual {
   static final Path DIRECTORY = Path.of("share", "discovery", "manual");
 
   private static final Path LIST = Path.of("agent/dist/src/main/sh/manual.txt");
-  private static final Path MOVED = Path.of("agent/dist/src/main/sh/moved-pages.txt");
 
   /** A link to a relative path, with the text and the path as groups. */
   private static final Pattern LINK = Pattern.compile("\\[([^]\\[]*)]\\(([\\w./-]+)(?:#[^)]*)?\\)");
@@ -37,15 +35,15 @@ final class Manual {
   /** Finds the files of the manual below the root directory of the project. */
   Manual(Path project) throws IOException {
     this.project = project;
-    for (String entry : rows(LIST)) {
+    for (String entry : rows()) {
       try (Stream<Path> found = Files.walk(project.resolve(entry))) {
         found.filter(Manual::isShipped).map(project::relativize).forEach(files::add);
       }
     }
   }
 
-  private List<String> rows(Path list) throws IOException {
-    return Files.readAllLines(project.resolve(list)).stream()
+  private List<String> rows() throws IOException {
+    return Files.readAllLines(project.resolve(LIST)).stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .toList();
   }
@@ -66,15 +64,6 @@ final class Manual {
       } else {
         Files.copy(project.resolve(file), copy);
       }
-    }
-    for (String row : rows(MOVED)) {
-      String[] paths = row.split(" ", 2);
-      Path page = directory.resolve(paths[0]);
-      Path folder = Objects.requireNonNull(page.getParent());
-      Path link = folder.relativize(directory.resolve(paths[1]));
-      Files.createDirectories(folder);
-      // A symbolic link would break the relative links of a page in another directory.
-      Files.writeString(page, "See [%s](%s).\n".formatted(paths[1], link));
     }
   }
 

@@ -99,13 +99,6 @@ class PackagedManualTest {
   }
 
   @Test
-  void thePathOfAMovedPageLeadsToItsText() throws IOException {
-    assertEquals(
-        List.of(URI.create("../operate/tls.md")),
-        links(manual.resolve("docs/reference").resolve("tls.md")));
-  }
-
-  @Test
   void theUsualDirectoryOfDocumentationLeadsToIt() throws IOException {
     assertEquals(manual.toRealPath(), root.resolve("usr/share/doc/discovery/manual").toRealPath());
   }

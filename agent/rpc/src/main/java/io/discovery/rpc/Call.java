@@ -63,8 +63,7 @@ public record Call(Method method, String token, int timeoutMillis, byte[] body) 
     FORWARD_HTTP(6, "ask"),
     /** Requests the next part of a response that is too long for one message. */
     NEXT_PART(7, "rest"),
-    /** {@link #POLL_LOCAL} as the versions 0.1.0 and 0.2.0 encode it. */
-    FOLLOW(8, "follow"),
+    // The code 8 was used up to 0.2.0.
     /** Requests the state of a server and the addresses of all servers. */
     SERVER_STATE(9, "standing"),
     /** Requests the permissions of a token, of a certificate, or of the calling agent. */

@@ -1,7 +1,6 @@
 package io.discovery.rpc;
 
 import io.discovery.acl.Caller;
-import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.values.FoldedNames;
 import io.discovery.os.Failures;
 import io.discovery.os.vertx.NettyChannels;
@@ -73,12 +72,13 @@ final class DatacenterHandshake {
   }
 
   private void start() {
-    socket.handler(bytes -> {
-      if (connection != null) {
-        connection.received();
-      }
-      reader.handle(bytes);
-    });
+    socket.handler(
+        bytes -> {
+          if (connection != null) {
+            connection.received();
+          }
+          reader.handle(bytes);
+        });
     socket.closeHandler(_ -> fail("the connection was closed"));
     socket.exceptionHandler(e -> fail(String.valueOf(e.getMessage())));
     long timer =
@@ -102,11 +102,7 @@ final class DatacenterHandshake {
     if (frame.hasHello()) {
       return frame.getHello();
     }
-    String why = frame.getRefusal().getWhy();
-    fail(
-        ReleasedTexts.lacksDatacenters(why)
-            ? "it runs a version of discovery that supports only one datacenter; upgrade it"
-            : "it refused: " + why);
+    fail("it refused: " + frame.getRefusal().getWhy());
     return null;
   }
 
@@ -134,8 +130,8 @@ final class DatacenterHandshake {
     } else if ((hello.getTlsOffer() == TlsOffer.TLS_OFFER_AVAILABLE) != (tls != null)) {
       refuse(
           ("the servers of %1$s expect TLS, but those of %2$s do not. To use TLS, give the servers"
-               + " of %2$s certificates and enable TLS on both sides. To connect without TLS, edit"
-               + " \"datacenters\" on the servers of %1$s and set \"tls\": false for %2$s")
+                  + " of %2$s certificates and enable TLS on both sides. To connect without TLS, edit"
+                  + " \"datacenters\" on the servers of %1$s and set \"tls\": false for %2$s")
               .formatted(
                   tls == null ? datacenter : self.datacenter(),
                   tls == null ? self.datacenter() : datacenter));

@@ -55,7 +55,7 @@ class LongRepliesTest {
       byte[] body = new byte[i % 10 == 0 ? 500_000 : random.nextInt(70_000)];
       random.nextBytes(body);
       sent.add(body);
-      Call call = new Call(Call.Method.FOLLOW, "", 60_000, body);
+      Call call = new Call(Call.Method.POLL_LOCAL, "", 60_000, body);
       answers.add(connections.call("127.0.0.1:" + port, call).toCompletableFuture());
     }
     for (int i = 0; i < sent.size(); i++) {

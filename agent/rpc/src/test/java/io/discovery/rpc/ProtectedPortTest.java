@@ -227,9 +227,9 @@ class ProtectedPortTest extends PortFixture {
     answer = new CompletableFuture<>();
     CompletableFuture<Reply> asked =
         connections
-            .call("127.0.0.1:" + open, new Call(Call.Method.FOLLOW, "", 30_000, new byte[0]))
+            .call("127.0.0.1:" + open, new Call(Call.Method.POLL_LOCAL, "", 30_000, new byte[0]))
             .toCompletableFuture();
-    assertEquals("FOLLOW for pretender", reached.poll(30, TimeUnit.SECONDS));
+    assertEquals("POLL_LOCAL for pretender", reached.poll(30, TimeUnit.SECONDS));
     asked.cancel(false);
     assertThrows(CancellationException.class, () -> answer.get(30, TimeUnit.SECONDS));
     connections.close();

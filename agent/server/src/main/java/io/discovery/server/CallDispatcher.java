@@ -28,7 +28,6 @@ public final class CallDispatcher {
           Call.Method.SUBMIT,
           Call.Method.FORWARD_HTTP,
           Call.Method.NEXT_PART,
-          Call.Method.FOLLOW,
           Call.Method.POLL,
           Call.Method.POLL_LOCAL,
           Call.Method.SERVER_STATE,
@@ -102,7 +101,7 @@ public final class CallDispatcher {
       case BOOTSTRAP_STATUS -> bootstrap.apply(call.body());
       case SUBMIT -> from.client() ? forClient(from, call) : submitted(from, call);
       case RELAY -> submitted(from, call);
-      case FORWARD_HTTP, NEXT_PART, POLL_LOCAL, FOLLOW, SERVER_STATE, AUTHORIZE ->
+      case FORWARD_HTTP, NEXT_PART, POLL_LOCAL, SERVER_STATE, AUTHORIZE ->
           services.clients().called(from, call);
       case INTRODUCE, GOSSIP_KEYS -> gossipKeys(from, call);
       case POLL, ANNOUNCE, CHANGE_DATACENTERS -> services.datacenters().called(from, call);

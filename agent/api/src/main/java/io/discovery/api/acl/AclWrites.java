@@ -259,12 +259,6 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
   }
 
   private void submit(HttpExchange exchange, Command.Acl command, LongConsumer withIndex) {
-    // An older leader would refuse it, too, but without the remedy.
-    String refusal =
-        command.storedGrants().refusalAt(catalog.published().snapshot().featureLevel());
-    if (refusal != null) {
-      throw HttpProblem.asConsul(refusal);
-    }
     exchange.after(
         exchange.submit(catalog, command),
         applied -> {

@@ -7,7 +7,6 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
@@ -70,18 +69,19 @@ public record MembershipEndpoints(AgentParts agent) implements Endpoints {
         .toCompletableFuture()
         .orTimeout(RETIRE_SECONDS, TimeUnit.SECONDS)
         .exceptionally(failure -> notRetired(node, failure))
-        .thenCompose(retired ->
-            retired && member(node).isEmpty() ? prune(node).exceptionally(_ -> null) : prune(node));
+        .thenCompose(
+            retired ->
+                retired && member(node).isEmpty()
+                    ? prune(node).exceptionally(_ -> null)
+                    : prune(node));
   }
 
   private static boolean notRetired(String node, Throwable failure) {
-    if (!CommandFailure.is(failure, CommandFailure.Kind.UNSUPPORTED)) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "the servers may still expect a removed member node="
-              + LogText.value(node)
-              + "; run \"discovery retire\" with its name on a server");
-    }
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "the servers may still expect a removed member node="
+            + LogText.value(node)
+            + "; run \"discovery retire\" with its name on a server");
     return false;
   }
 

@@ -111,7 +111,7 @@ public final class ClientRpcHandler {
                 ? Reply.NO_LEADER.now()
                 : limited(
                     authorization.answer(scheduler, from, call), Function.identity(), _ -> {});
-        case POLL_LOCAL, FOLLOW -> poll(from, call);
+        case POLL_LOCAL -> poll(from, call);
         default ->
             throw new IllegalArgumentException("a client agent may not send this kind of request");
       };
@@ -207,20 +207,22 @@ public final class ClientRpcHandler {
               Reply.Status.BUSY, "the server is handling too many requests from client agents"));
     }
     var _ =
-        answer.whenComplete((_, _) -> {
-          inProgress.decrementAndGet();
-          work.cancel(false);
-        });
+        answer.whenComplete(
+            (_, _) -> {
+              inProgress.decrementAndGet();
+              work.cancel(false);
+            });
     var _ =
-        work.whenComplete((value, failure) -> {
-          if (failure == null) {
-            if (!answer.complete(Reply.done(encoding.apply(value)))) {
-              drop.accept(value);
-            }
-          } else if (!(failure instanceof CancellationException)) {
-            answer.complete(ForwardingCodec.refusal(failure));
-          }
-        });
+        work.whenComplete(
+            (value, failure) -> {
+              if (failure == null) {
+                if (!answer.complete(Reply.done(encoding.apply(value)))) {
+                  drop.accept(value);
+                }
+              } else if (!(failure instanceof CancellationException)) {
+                answer.complete(ForwardingCodec.refusal(failure));
+              }
+            });
     return answer;
   }
 }

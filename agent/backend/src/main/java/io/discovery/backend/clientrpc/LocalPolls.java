@@ -5,7 +5,6 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.backend.topics.CatalogTopics;
-import io.discovery.backend.topics.FollowCodec;
 import io.discovery.backend.topics.HeldPoll;
 import io.discovery.backend.topics.PollCodec;
 import io.discovery.catalog.Snapshot;
@@ -19,9 +18,7 @@ import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Call;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -57,11 +54,8 @@ final class LocalPolls {
   /** Extracts and encodes topics. Its queue is bounded by the number of calls in progress. */
   private final Executor thread;
 
-  /**
-   * The last response of each method. The subscribers of a topic are answered in a row, and share
-   * it.
-   */
-  private final Map<Call.Method, Response> last = new EnumMap<>(Call.Method.class);
+  /** The subscribers of a topic are answered in a row, and share the response. */
+  private @Nullable Response last;
 
   private long owedNanos;
 
@@ -74,8 +68,8 @@ final class LocalPolls {
   }
 
   /**
-   * Completes with the body of the response to POLL_LOCAL or FOLLOW. The caller cancels the result
-   * if it no longer waits for it.
+   * Completes with the body of the response to POLL_LOCAL. The caller cancels the result if it no
+   * longer waits for it.
    *
    * @param permissions returns what the client may read at the time of the response
    * @param tickets keeps the rest of a long response and returns its number
@@ -86,7 +80,6 @@ final class LocalPolls {
       UUID cluster,
       Function<Topic, Permissions> permissions,
       ToLongFunction<ResponsePart.Continuation> tickets) {
-    Call.Method method = call.method();
     Poll poll = decode(call);
     if (poll.topics().size() != 1) {
       throw new IllegalArgumentException(
@@ -98,21 +91,13 @@ final class LocalPolls {
     }
     // A little less than the timeout, so that the response arrives in time.
     Duration hold = Duration.ofMillis(call.timeoutMillis() - call.timeoutMillis() / 10);
-    // The answer to FOLLOW has no epoch, by which it could tell of a revert.
-    HeldPoll.Source source =
-        new Held(poll, Version.epoch(cluster), permissions, method != Call.Method.FOLLOW);
+    HeldPoll.Source source = new Held(poll, Version.epoch(cluster), permissions);
     return HeldPoll.answer(
-        scheduler,
-        thread,
-        source,
-        hold,
-        updates -> paced(encode(method, updates.getFirst(), cluster, tickets)));
+        scheduler, thread, source, hold, updates -> paced(encode(updates.getFirst(), tickets)));
   }
 
   static Poll decode(Call call) {
-    return call.method() == Call.Method.FOLLOW
-        ? FollowCodec.decodePoll(call.body())
-        : PollCodec.decodePoll(call.body(), Scope.LOCAL).poll();
+    return PollCodec.decodePoll(call.body(), Scope.LOCAL).poll();
   }
 
   /** If the subscriber is ahead, the leader decides whether this server lags or was reverted. */
@@ -120,14 +105,12 @@ final class LocalPolls {
     private final Poll poll;
     private final long epoch;
     private final Function<Topic, Permissions> permissions;
-    private final boolean confirms;
     private @Nullable CompletableFuture<?> confirmation;
 
-    Held(Poll poll, long epoch, Function<Topic, Permissions> permissions, boolean confirms) {
+    Held(Poll poll, long epoch, Function<Topic, Permissions> permissions) {
       this.poll = poll;
       this.epoch = epoch;
       this.permissions = permissions;
-      this.confirms = confirms;
     }
 
     @Override
@@ -143,7 +126,7 @@ final class LocalPolls {
               epoch,
               confirmed ? AFTER_ARRIVAL_NANOS : 0,
               () -> permissions.apply(wanted.topic()));
-      boolean ahead = confirms && content.version().precedes(wanted.seen());
+      boolean ahead = content.version().precedes(wanted.seen());
       return new HeldPoll.Attempt(
           Publisher.answer(poll, _ -> content, 0, mayWait),
           wake -> ahead ? confirm(wake) : topics.watch(state, poll, wake));
@@ -168,20 +151,15 @@ final class LocalPolls {
     }
   }
 
-  private byte[] encode(
-      Call.Method method,
-      Update update,
-      UUID cluster,
-      ToLongFunction<ResponsePart.Continuation> tickets) {
-    Response before = last.get(method);
+  private byte[] encode(Update update, ToLongFunction<ResponsePart.Continuation> tickets) {
+    Response before = last;
     if (before != null && before.update().equals(update)) {
       return before.body();
     }
-    boolean older = method == Call.Method.FOLLOW;
-    PollCodec.Answer answer = firstPart(older ? FollowCodec.expressible(update) : update, tickets);
-    byte[] body = older ? FollowCodec.encode(answer, cluster) : PollCodec.encode(answer);
+    PollCodec.Answer answer = firstPart(update, tickets);
+    byte[] body = PollCodec.encode(answer);
     if (update instanceof Update.Changed && answer.rest() == 0) {
-      last.put(method, new Response(update, body));
+      last = new Response(update, body);
     }
     return body;
   }

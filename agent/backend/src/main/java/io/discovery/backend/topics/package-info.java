@@ -10,9 +10,6 @@
  * io.discovery.backend.topics.CatalogTopics}). Neither the consensus thread nor an event loop does
  * this work.
  *
- * <p>Released versions encode the polls within a datacenter differently ({@link
- * io.discovery.backend.topics.FollowCodec}).
- *
  * <p><b>Subscribers.</b>
  *
  * <ul>

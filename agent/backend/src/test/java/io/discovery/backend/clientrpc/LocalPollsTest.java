@@ -1,15 +1,12 @@
 package io.discovery.backend.clientrpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acl.Permissions;
 import io.discovery.backend.LargeCatalog;
-import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.backend.topics.PollCodec;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Topic;
@@ -20,16 +17,10 @@ import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
 import io.discovery.rpc.Call;
-import io.discovery.rpc.Ids;
-import io.discovery.rpc.wire.BodyPart;
-import io.discovery.rpc.wire.Follow;
-import io.discovery.rpc.wire.Followed;
 import io.discovery.runtime.Scheduler;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,33 +30,16 @@ class LocalPollsTest {
 
   private final LargeCatalog catalog = new LargeCatalog();
   private final LocalPolls polls = new LocalPolls(Scheduler.SYSTEM, catalog, () -> {});
-  private final List<ResponsePart.Continuation> rests = new CopyOnWriteArrayList<>();
-
-  private CompletableFuture<byte[]> call(Call.Method method, int millis, byte[] body) {
-    return polls.answer(
-        new Call(method, "", millis, body),
-        CLUSTER,
-        _ -> Permissions.BuiltIn.ALL,
-        rest -> {
-          rests.add(rest);
-          return rests.size();
-        });
-  }
 
   private CompletableFuture<byte[]> poll(String service, Version seen, int millis) {
     Poll poll =
         new Poll(Scope.LOCAL, List.of(new Poll.Wanted(new Topic.OfService(service), seen)), false);
-    return call(Call.Method.POLL_LOCAL, millis, PollCodec.encode("", poll));
+    Call call = new Call(Call.Method.POLL_LOCAL, "", millis, PollCodec.encode("", poll));
+    return polls.answer(call, CLUSTER, _ -> Permissions.BuiltIn.ALL, _ -> 1);
   }
 
   private static Update update(CompletableFuture<byte[]> body) {
     return PollCodec.decodeAnswer(body.join()).updates().getFirst();
-  }
-
-  /** Calls as a released client agent does. */
-  private Followed follow(Follow.Builder request) throws Exception {
-    return Followed.parseFrom(
-        call(Call.Method.FOLLOW, 60_000, request.build().toByteArray()).join());
   }
 
   private void register(String node, String... tags) {
@@ -109,36 +83,10 @@ class LocalPollsTest {
   }
 
   @Test
-  void aReleasedAgentGetsContentsAndConfirmations() throws Exception {
-    register("a");
-    Followed first = follow(Follow.newBuilder().setService("web"));
-    assertEquals(CLUSTER, Ids.decode(first.getCluster()));
-    assertEquals(catalog.published().snapshot().index(), first.getMark());
-    assertTrue(first.hasContent());
-
-    Follow.Builder again =
-        Follow.newBuilder().setService("web").setCluster(first.getCluster()).setAtOnce(true);
-    Followed confirmed = follow(again.setSeen(first.getMark()));
-    assertFalse(confirmed.hasContent());
-    assertEquals(first.getMark(), confirmed.getIndex());
-    assertEquals(0, follow(again.setSeen(first.getMark() + 1)).getIndex(), "the server is behind");
-    assertTrue(
-        follow(again.setCluster(Ids.encode(new UUID(1, 2)))).hasContent(),
-        "the cluster was replaced");
-  }
-
-  @Test
-  void agentsOfAllVersionsLearnThatAContentIsTooLarge() throws Exception {
+  void aSubscriberLearnsThatAContentIsTooLarge() {
     for (int i = 0; i < 9; i++) {
       register("n" + i, "x".repeat(1 << 20));
     }
     assertEquals(new Update.TooLarge(), update(poll("web", Version.NONE, 60_000)));
-
-    BodyPart first = follow(Follow.newBuilder().setService("web")).getContent();
-    ResponsePart part = new ResponsePart(first.getContent().toByteArray(), rests.getLast());
-    CompletionException failure =
-        assertThrows(
-            CompletionException.class, () -> part.whole(8 << 20).toCompletableFuture().join());
-    assertInstanceOf(ResponsePart.TooLong.class, failure.getCause());
   }
 }

@@ -6,7 +6,6 @@ import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
-import io.discovery.command.Response;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -240,12 +239,7 @@ final class AclTokenCommand {
         return;
       }
       String full = self ? AclKind.TOKEN.read(client(), id).as(TokenJson.class).accessorId() : id;
-      Response token = AclKind.TOKEN.readExpanded(client(), full);
-      if (token.as(TokenJson.class).resolvedByAgent().isEmpty()) {
-        throw new ApiException(
-            "The server's version of discovery is too old for -expanded; upgrade all servers.");
-      }
-      output.token(token);
+      output.token(AclKind.TOKEN.readExpanded(client(), full));
     }
   }
 

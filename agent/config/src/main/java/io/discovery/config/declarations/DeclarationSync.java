@@ -4,7 +4,6 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.apply.RequiredLevel;
 import io.discovery.os.Failures;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
@@ -114,8 +113,6 @@ public final class DeclarationSync {
     Command command = declaration.command();
     if (declaration.stored()) {
       problem.clear();
-    } else if (state.featureLevel() < RequiredLevel.of(command)) {
-      retry("some servers may be too old to support them; upgrade discovery on the older servers");
     } else if (!command.equals(applied) || state.indexOf(topic) > appliedAt) {
       pending = true;
       var _ =

@@ -122,14 +122,10 @@ class PolicySyncTest implements CatalogAccess {
   }
 
   @Test
-  void aDeclarationWaitsForTheFeatureLevelAndForALeader() {
-    state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.ACCESS_CONTROL - 1);
+  void aDeclarationWaitsForALeader() {
+    hasLeader = false;
     sync.caughtUp();
     sync.use(files("web"));
-    assertEquals(0, submitted);
-    state = Apply.configured(state, 2, FeatureLevel.ACCESS_CONTROL);
-    hasLeader = false;
-    later.remove().run();
     assertInEffect();
     hasLeader = true;
     later.remove().run();

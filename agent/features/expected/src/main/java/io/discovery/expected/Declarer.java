@@ -31,7 +31,7 @@ final class Declarer {
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
 
-  /** Longest pause after a failure. Older servers refuse every attempt until their upgrade. */
+  /** Longest pause after a failure. */
   private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
   /** How long a command with an unknown result may still be applied, and replace a later one. */
@@ -197,15 +197,16 @@ final class Declarer {
     return agent
         .catalog()
         .submit(new ExpectedCommands.Leave(agent.node()))
-        .whenComplete((_, failure) -> {
-          if (failure != null && !CommandFailure.is(failure, CommandFailure.Kind.UNSUPPORTED)) {
-            LOG.log(
-                System.Logger.Level.WARNING,
-                "the servers may still expect this machine; after it has left, run on another"
-                    + " one: "
-                    + ShellWords.of("discovery", "retire", agent.node()));
-          }
-        });
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the servers may still expect this machine; after it has left, run on another"
+                        + " one: "
+                        + ShellWords.of("discovery", "retire", agent.node()));
+              }
+            });
   }
 
   void close() {

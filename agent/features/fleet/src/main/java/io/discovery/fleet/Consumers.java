@@ -7,7 +7,6 @@ import io.discovery.catalog.alerts.MachineService;
 import io.discovery.catalog.fleet.ServiceLookup;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.values.FoldedNames;
 import io.discovery.catalog.values.Versioned;
 import io.discovery.document.text.Phrases;
@@ -46,17 +45,18 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
     List<ServiceConsumer> found = new ArrayList<>();
     FleetState.in(state)
         .machines()
-        .forEach((node, record) -> {
-          for (LastLookup each : record.lookups().all()) {
-            if (each.lookup().service().equals(folded)
-                && each.lookup().datacenter().equalsIgnoreCase(home)) {
-              ServiceConsumer consumer = consumer(name(node), each);
-              if (shows.test(consumer.node())) {
-                found.add(consumer);
+        .forEach(
+            (node, record) -> {
+              for (LastLookup each : record.lookups().all()) {
+                if (each.lookup().service().equals(folded)
+                    && each.lookup().datacenter().equalsIgnoreCase(home)) {
+                  ServiceConsumer consumer = consumer(name(node), each);
+                  if (shows.test(consumer.node())) {
+                    found.add(consumer);
+                  }
+                }
               }
-            }
-          }
-        });
+            });
     long first =
         FleetState.in(state).machines().values().stream()
             .mapToLong(each -> each.lookups().since())
@@ -72,27 +72,28 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
     List<UsedService> found = new ArrayList<>();
     FleetState.in(state)
         .machines()
-        .forEach((node, record) -> {
-          for (LastLookup each : record.lookups().all()) {
-            ServiceLookup lookup = each.lookup();
-            // Most lookups are an agent's own, and need no search for their client.
-            if (lookup.client().isEmpty() && !node.equalsIgnoreCase(machine)) {
-              continue;
-            }
-            ServiceConsumer consumer = consumer(name(node), each);
-            if (consumer.node().equalsIgnoreCase(machine)
-                && consumer.datacenter().equals(datacenter)
-                && MachineService.of(lookup.service()).isEmpty()
-                && showsService.test(lookup.service())) {
-              found.add(
-                  new UsedService(
-                      lookup.service(),
-                      lookup.datacenter(),
-                      consumer.via().getFirst(),
-                      consumer.last()));
-            }
-          }
-        });
+        .forEach(
+            (node, record) -> {
+              for (LastLookup each : record.lookups().all()) {
+                ServiceLookup lookup = each.lookup();
+                // Most lookups are an agent's own, and need no search for their client.
+                if (lookup.client().isEmpty() && !node.equalsIgnoreCase(machine)) {
+                  continue;
+                }
+                ServiceConsumer consumer = consumer(name(node), each);
+                if (consumer.node().equalsIgnoreCase(machine)
+                    && consumer.datacenter().equals(datacenter)
+                    && MachineService.of(lookup.service()).isEmpty()
+                    && showsService.test(lookup.service())) {
+                  found.add(
+                      new UsedService(
+                          lookup.service(),
+                          lookup.datacenter(),
+                          consumer.via().getFirst(),
+                          consumer.last()));
+                }
+              }
+            });
     found.sort(Comparator.comparing(UsedService::last).reversed());
     return new LookupsJson(FleetState.in(state).of(machine).lookups().since() > 0, found);
   }
@@ -123,9 +124,12 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
     Map<String, ServiceConsumer> machines = new LinkedHashMap<>();
     all.stream()
         .sorted(Comparator.comparing(ServiceConsumer::last).reversed())
-        .forEachOrdered(each ->
-            machines.merge(
-                FoldedNames.fold(each.node() + "/" + each.datacenter()), each, Consumers::both));
+        .forEachOrdered(
+            each ->
+                machines.merge(
+                    FoldedNames.fold(each.node() + "/" + each.datacenter()),
+                    each,
+                    Consumers::both));
     return List.copyOf(machines.values());
   }
 
@@ -137,13 +141,10 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
   }
 
   private List<String> notes(long since) {
-    if (state.featureLevel() < FeatureLevel.FLEET) {
-      return List.of("Nothing is recorded until all servers run 0.5.0 or newer.");
-    }
     long dayLater = since + Duration.ofDays(1).toSeconds();
     return Stream.of(
             note(
-                "Not seen: lookups on %s. Agents report them from 0.5.0 on.",
+                "Not seen: lookups on %s. Their agents have not reported yet.",
                 it -> it.since() == 0),
             note("The record is at least a day shorter on %s.", it -> it.since() > dayLater),
             note(

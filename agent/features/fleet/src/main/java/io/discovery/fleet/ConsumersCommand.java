@@ -31,9 +31,7 @@ public final class ConsumersCommand extends ApiVerb {
   @Override
   protected void run() {
     Response answer =
-        client()
-            .send("GET", PercentEncoding.target("/v1/fleet/consumers/{}?stale", service))
-            .okSince("0.5.0");
+        client().send("GET", PercentEncoding.target("/v1/fleet/consumers/{}?stale", service)).ok();
     ServiceConsumers found = answer.as(ServiceConsumers.class);
     format.print(answer, () -> print(found));
   }

@@ -111,14 +111,15 @@ record ConsumersEndpoint(AgentParts agent, CompletableFuture<OwnApi> api, Schedu
         Stages.all(others.values().stream()),
         _ -> {
           List<ServiceConsumer> all = new ArrayList<>(own.consumers());
-          others.forEach((datacenter, answer) -> {
-            ServiceConsumers there = answer.join();
-            all.addAll(there.consumers());
-            if (there.since().compareTo(own.since()) > 0) {
-              notes.add(datacenter + ": Recorded since " + there.since() + ".");
-            }
-            there.notes().forEach(note -> notes.add(datacenter + ": " + note));
-          });
+          others.forEach(
+              (datacenter, answer) -> {
+                ServiceConsumers there = answer.join();
+                all.addAll(there.consumers());
+                if (there.since().compareTo(own.since()) > 0) {
+                  notes.add(datacenter + ": Recorded since " + there.since() + ".");
+                }
+                there.notes().forEach(note -> notes.add(datacenter + ": " + note));
+              });
           exchange.json(new ServiceConsumers(service, own.since(), Consumers.merged(all), notes));
         });
   }
@@ -148,7 +149,6 @@ record ConsumersEndpoint(AgentParts agent, CompletableFuture<OwnApi> api, Schedu
     return switch (status) {
       case 200 -> Json.read(body, ServiceConsumers.class);
       case 403 -> unseen(service, "you lack the permission there");
-      case 404 -> unseen(service, "its servers are older than 0.5.0");
       default -> unseen(service, "see \"discovery operator datacenters\"");
     };
   }

@@ -48,7 +48,7 @@ public final class FleetCommand extends ApiVerb {
             .send(
                 "GET",
                 PercentEncoding.target("/v1/fleet/puppet?stale&node={}&service={}", node, service))
-            .okSince("0.5.0");
+            .ok();
     Versions found = answer.as(Versions.class);
     format.print(answer, () -> print(found));
     failIf(found.machines().isEmpty());

@@ -4,7 +4,6 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.fleet.PuppetRun;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.SerfHealth;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.document.Durations;
 import io.discovery.fleet.FleetJson.MachineVersion;
 import io.discovery.fleet.FleetJson.VersionGroup;
@@ -66,8 +65,9 @@ final class MachineVersions {
   Versions of(List<String> nodes) {
     nodes.stream()
         .map(FleetState.in(state)::of)
-        .flatMap(each ->
-            Stream.concat(Stream.ofNullable(each.applied()), Stream.ofNullable(each.lastRun())))
+        .flatMap(
+            each ->
+                Stream.concat(Stream.ofNullable(each.applied()), Stream.ofNullable(each.lastRun())))
         .forEach(
             run -> byCommit.computeIfAbsent(commit(run), _ -> new HashSet<>()).add(run.version()));
     List<MachineVersion> machines = nodes.stream().map(this::machine).toList();
@@ -78,22 +78,20 @@ final class MachineVersions {
           .merge(each.state(), 1, Integer::sum);
     }
     List<VersionGroup> groups = new ArrayList<>();
-    states.forEach((group, counts) ->
-        groups.add(
-            new VersionGroup(
-                group.version(),
-                group.environment(),
-                counts.values().stream().mapToInt(Integer::intValue).sum(),
-                counts)));
+    states.forEach(
+        (group, counts) ->
+            groups.add(
+                new VersionGroup(
+                    group.version(),
+                    group.environment(),
+                    counts.values().stream().mapToInt(Integer::intValue).sum(),
+                    counts)));
     groups.sort(Comparator.comparingInt(VersionGroup::machines).reversed());
     return new Versions(groups, machines, notes());
   }
 
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
-    if (state.featureLevel() < FeatureLevel.FLEET) {
-      notes.add("Puppet's runs are recorded once all servers run 0.5.0 or newer.");
-    }
     if (anyDefault) {
       notes.add("To see commits, set config_version in the environment.conf of your Puppet code.");
     }
@@ -191,7 +189,7 @@ final class MachineVersions {
       flags.put(
           UNKNOWN,
           status == null && record.lookups().since() == 0
-              ? "its agent has not reported; it may be older than 0.5.0"
+              ? "its agent has not reported yet"
               : "its agent has seen no Puppet run");
       return flags;
     }

@@ -21,7 +21,7 @@ final class Reporter {
   /** The interval while the agent waits to stop. */
   private static final Duration FINISHING = Duration.ofMillis(10);
 
-  /** Longest pause after a failure. Older servers refuse every attempt until their upgrade. */
+  /** Longest pause after a failure. */
   private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
   private record Sent(FleetCommands report, CompletableFuture<CatalogAccess.Applied> result) {}
@@ -88,9 +88,6 @@ final class Reporter {
         || !(ended.result().join().result() instanceof Command.Result.Done)) {
       // The registration of the node fails for the same reasons, and logs them.
       pausedUntil = nanos + pauses.next().toNanos();
-      if (ended.report() instanceof FleetCommands.ReportPuppet report) {
-        runs.failed(report);
-      }
       return;
     }
     pauses.reset();

@@ -165,13 +165,6 @@ final class RunReports {
     waiting.removeFirstOccurrence(new Waiting(report.status(), report.resources()));
   }
 
-  /** Older servers refuse a partial run, which must not hold up the other reports. */
-  void failed(FleetCommands.ReportPuppet report) {
-    if (report.status().hasPartialRun()) {
-      accepted(report);
-    }
-  }
-
   /** Reports the newest state again. */
   void repeat() {
     if (waiting.isEmpty() && newest != null) {

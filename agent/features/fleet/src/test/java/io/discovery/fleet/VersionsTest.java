@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExpectedCommands;
@@ -122,17 +121,6 @@ class VersionsTest extends Site {
     assertEquals(List.of(FeatureLevel.PARTIAL_RUNS), levelsOfPartialRuns());
   }
 
-  @Test
-  void aPartialRunThatTheServersRefuseDoesNotHoldUpTheNextRun() throws IOException {
-    puppet("old", "changed");
-    serversAreDown = true;
-    replay(PuppetFiles.ofPartialRun(data), "new", "changed");
-    serversAreDown = false;
-    puppet("new", "changed");
-    assertEquals("new", own().version());
-    assertEquals(1, levelsOfPartialRuns().size());
-  }
-
   private List<Integer> levelsOfPartialRuns() {
     return submitted.stream()
         .filter(it -> it instanceof FleetCommands.ReportPuppet run && run.status().hasPartialRun())
@@ -182,16 +170,6 @@ class VersionsTest extends Site {
     assertEquals(List.of("v1 down critical its agent has left the cluster"), rows());
     var _ = submit(new ExpectedCommands.Retire("a", "bob"));
     assertEquals(List.of(), rows());
-  }
-
-  @Test
-  void anAgentWithoutTheRoutesIsReportedAsOld() throws IOException {
-    try (FeatureAgent old =
-        new FeatureAgent(_ -> _ -> {}, Files.createDirectory(data.resolve("old")))) {
-      for (String verb : List.of("fleet", "consumers web")) {
-        VerbRun.of(feature, verb, old.addressOption()).fails(1, "older than 0.5.0");
-      }
-    }
   }
 
   @Test
@@ -274,7 +252,7 @@ class VersionsTest extends Site {
         List.of(
             "\nproduction-3c4d5e6 production 2 1 ok, 1 overdue",
             "(no config_version) production 2 2 ok",
-            "older than 0.5.0",
+            "has not reported yet",
             "set config_version")) {
       assertContains(shown, each);
     }

@@ -3,7 +3,6 @@ package io.discovery.git;
 import io.discovery.api.parts.Fault;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.Risk;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.git.part.GitProblem;
 import io.discovery.git.part.GitSource;
@@ -21,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record GitStatus(
     String name, @Nullable GitSettings settings, GitSource source, @Nullable GitProblem problem) {
-  static final String OLD_SERVERS =
-      "at least one server runs a version of discovery that does not support git_sync; upgrade all"
-          + " servers";
 
   /** Time to commit a value that was set by hand in an emergency. */
   private static final Duration EDIT_DELAY = Duration.ofHours(1);
@@ -44,8 +40,6 @@ public record GitStatus(
                   + " To remove the source but keep its keys,"
                   + " run: "
                   + ShellWords.of("discovery", "git", "forget", name));
-    } else if (state.featureLevel() > 0 && state.featureLevel() < FeatureLevel.GIT) {
-      problem = new GitProblem("configuration", "", "", 0, OLD_SERVERS);
     }
     return new GitStatus(name, settings, source, problem);
   }

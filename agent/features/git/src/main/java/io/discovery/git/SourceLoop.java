@@ -5,7 +5,6 @@ import io.discovery.backend.CommandFailure;
 import io.discovery.backend.LeaderTask;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.git.part.GitSource;
 import io.discovery.git.part.GitState;
 import io.discovery.os.FileFailure;
@@ -254,9 +253,6 @@ final class SourceLoop implements LeaderTask.Work {
     if (now.term() != before.term()) {
       throw new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
     }
-    if (now.snapshot().featureLevel() < FeatureLevel.GIT) {
-      throw new CommandFailure(CommandFailure.Kind.UNSUPPORTED, GitStatus.OLD_SERVERS);
-    }
     return now;
   }
 
@@ -264,8 +260,9 @@ final class SourceLoop implements LeaderTask.Work {
     boolean succeeded = false;
     try {
       succeeded =
-          withClone(repository ->
-              synchronizer.sync(repository, leading.snapshot().termStart(), accepted));
+          withClone(
+              repository ->
+                  synchronizer.sync(repository, leading.snapshot().termStart(), accepted));
       syncedAtMillis = succeeded ? System.currentTimeMillis() : syncedAtMillis;
     } catch (SyncFailure e) {
       synchronizer.report(e.asProblem(""));

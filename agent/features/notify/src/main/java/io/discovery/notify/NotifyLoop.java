@@ -6,7 +6,6 @@ import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.document.LogText;
 import io.discovery.document.url.HttpUrl;
 import io.discovery.notify.NotifySettings.Channel;
@@ -329,13 +328,6 @@ final class NotifyLoop {
       PublishedState published,
       Decisions decisions,
       boolean repeats) {
-    int level = published.snapshot().featureLevel();
-    if (level > 0 && level < FeatureLevel.ALERTS) {
-      throw new CommandFailure(
-          CommandFailure.Kind.UNSUPPORTED,
-          "a server runs a version of discovery that does not support notifications; upgrade all"
-              + " servers");
-    }
     if (!decisions.isEmpty() && !backdate(decisions, present.timing())) {
       decide(present, AlertState.in(published.snapshot()).version(), decisions);
     }

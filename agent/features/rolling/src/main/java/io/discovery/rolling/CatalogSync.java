@@ -35,19 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class CatalogSync {
   private static final System.Logger LOG = System.getLogger("io.discovery.rolling");
   private static final Duration RETRY = Duration.ofSeconds(1);
-  private static final int NOT_FOUND = 404;
 
   /** Far more than the turns of one node need. */
   private static final int MAX_BYTES = 16 << 20;
-
-  /** The server lacks the route. */
-  private static final class OldServer extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    OldServer() {
-      super("a server runs a version of discovery that does not support rollouts");
-    }
-  }
 
   private final AgentParts agent;
   private final OwnApi api;
@@ -93,9 +83,6 @@ final class CatalogSync {
       received(answer.value());
     } else if (read instanceof QueryFollower.Failed<CatalogTurns> failure) {
       failed(failure.why(), turns);
-      if (failure.cause() instanceof OldServer) {
-        turns.observe(new CatalogTurns(0, false, false, 0, List.of()));
-      }
     }
     CatalogTurns view = latest;
     if (view != null) {
@@ -132,9 +119,6 @@ final class CatalogSync {
   }
 
   private static CatalogTurns parse(ForwardedResponse response, byte[] body) {
-    if (response.status() == NOT_FOUND) {
-      throw new OldServer();
-    }
     if (response.status() != 200) {
       throw new IllegalStateException(new String(body, StandardCharsets.UTF_8).strip());
     }
@@ -143,7 +127,7 @@ final class CatalogSync {
 
   private void received(CatalogTurns view) {
     if (!view.supported()) {
-      // An upgrade of the servers changes no index.
+      // The rise of the level changes no index.
       query.restartAfter(scheduler.nanos(), RETRY);
     }
     latest = latest == null || view.index() >= latest.index() ? view : latest;

@@ -28,16 +28,15 @@ import picocli.CommandLine.Option;
       "Reads one step per line from standard input: \"change\", \"drain\", \"withdraw\", or the"
           + " run's report as JSON. After \"change\" or \"drain\", prints a reply that begins with"
           + " \"discovery:\".",
-      "Exits with 0 after a completed turn, with 75 if the first change is postponed, with 2 if the"
-          + " agent is too old, and with 1 if the turn has failed."
+      "Exits with 0 after a completed turn, with 75 if the first change is postponed, and with 1"
+          + " if the turn has failed."
     })
 final class ChangeCommand extends TurnVerb {
   private static final String GO = "discovery: the turn has come";
   private static final String HOLD = "discovery: hold: ";
   private static final String PROVED = "discovery: proved: ";
-  private static final int TOO_OLD = 2;
 
-  // Variables instead of options, because the module must also drive the command of version 0.4.0.
+  // Variables instead of options, because an older command ignores those that it does not know.
   private static final String PROTOCOL = "DISCOVERY_TURN_PROTOCOL";
   private static final String KEEPS = "DISCOVERY_TURN_KEEPS";
 
@@ -67,20 +66,14 @@ final class ChangeCommand extends TurnVerb {
     }
     Threads.startVirtual("steps", this::read);
     TurnClient turn = new TurnClient(client());
-    try {
-      String step = next(turn);
-      while ((step.equals("change") || step.equals("drain"))
-          && answer(turn, step.equals("drain"))) {
-        step = next(turn);
-      }
-      switch (step) {
-        case "change", "drain" -> {}
-        case "withdraw" -> client().put("/v1/agent/rolling/withdraw?" + query()).ok();
-        default -> finish(turn, step);
-      }
-    } catch (TurnClient.TooOld e) {
-      warn(String.valueOf(e.getMessage()));
-      setExitStatus(TOO_OLD);
+    String step = next(turn);
+    while ((step.equals("change") || step.equals("drain")) && answer(turn, step.equals("drain"))) {
+      step = next(turn);
+    }
+    switch (step) {
+      case "change", "drain" -> {}
+      case "withdraw" -> client().put("/v1/agent/rolling/withdraw?" + query()).ok();
+      default -> finish(turn, step);
     }
   }
 

@@ -106,11 +106,10 @@ final class ExtraRunLoop {
     OwnApi api = Objects.requireNonNull(turns.api(), "turns take steps once the API answers");
     try {
       OwnApi.Answer answer = api.send(method, target, TIMEOUT).join();
-      return switch (answer.status()) {
-        case 200 -> answer.body();
-        case 404 -> throw new IOException("a server is older than version 0.5.0");
-        default -> throw new IOException(answer.text().strip());
-      };
+      if (answer.status() != 200) {
+        throw new IOException(answer.text().strip());
+      }
+      return answer.body();
     } catch (CompletionException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -25,8 +25,9 @@ record RebootCost(String node, List<InstanceHealthJson> services, String obstacl
   static RebootCost read(ApiClient client, String node) {
     // This request is refused if the client would see only some of the instances.
     String obstacle =
-        RollingControl.supported(
-                client.send("GET", PercentEncoding.target("/v1/rolling/node/{}?" + REBOOT, node)))
+        client
+            .send("GET", PercentEncoding.target("/v1/rolling/node/{}?" + REBOOT, node))
+            .ok()
             .as(RollingJson.NodeJson.class)
             .obstacles()
             .getOrDefault(REBOOT, "");

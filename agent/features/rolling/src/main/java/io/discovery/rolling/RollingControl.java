@@ -1,12 +1,10 @@
 package io.discovery.rolling;
 
 import io.discovery.api.http.PercentEncoding;
-import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.FormatOption;
-import io.discovery.command.Response;
 import io.discovery.command.StatusText;
 import io.discovery.document.Durations;
 import io.discovery.rolling.RollingJson.AllowanceJson;
@@ -27,8 +25,6 @@ import picocli.CommandLine.Parameters;
 
 /** The subcommands of {@code rolling}. */
 final class RollingControl {
-  static final String UNSUPPORTED =
-      "not all servers support rollouts; upgrade discovery on the older servers";
 
   private RollingControl() {}
 
@@ -49,13 +45,6 @@ final class RollingControl {
     String query() {
       return PercentEncoding.target("author={}&reason={}", author, reason);
     }
-  }
-
-  static Response supported(Response answer) {
-    if (answer.status() == 404 || answer.isRefused(RefusalCode.UNSUPPORTED)) {
-      throw new ApiException("Refused: " + UNSUPPORTED + ".");
-    }
-    return answer.ok();
   }
 
   /** {@code rolling status}. */
@@ -166,7 +155,7 @@ final class RollingControl {
     String send(String route, String parameters) {
       String query =
           "?" + parameters + PercentEncoding.target("service={}&", service) + why.query();
-      supported(client().send("PUT", "/v1/rolling/" + route + query));
+      client().send("PUT", "/v1/rolling/" + route + query).ok();
       return service.isEmpty() ? "all services" : service;
     }
   }
@@ -187,8 +176,7 @@ final class RollingControl {
         begin();
         return;
       }
-      StatusJson status =
-          supported(client().send("GET", "/v1/rolling/status")).as(StatusJson.class);
+      StatusJson status = client().send("GET", "/v1/rolling/status").ok().as(StatusJson.class);
       // The servers end all kinds at once, and nobody expects "allow -disable" to end a pause.
       if (status.decided().filter(service::equalsIgnoreCase).count()
           > of(status).filter(service::equalsIgnoreCase).count()) {

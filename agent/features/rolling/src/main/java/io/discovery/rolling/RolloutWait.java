@@ -59,7 +59,7 @@ final class RolloutWait {
 
   /** The present status, with only the rollout of the service. */
   StatusJson read() {
-    Response answer = RollingControl.supported(client.send("GET", "/v1/rolling/status"));
+    Response answer = client.send("GET", "/v1/rolling/status").ok();
     return answer.as(StatusJson.class).of(service);
   }
 
@@ -81,10 +81,11 @@ final class RolloutWait {
     StatusJson[] last = new StatusJson[1];
     boolean ended =
         new Deadline(longest, INTERVAL)
-            .until(() -> {
-              last[0] = read();
-              return hasEnded(last[0]);
-            });
+            .until(
+                () -> {
+                  last[0] = read();
+                  return hasEnded(last[0]);
+                });
     return ended ? last[0] : read();
   }
 

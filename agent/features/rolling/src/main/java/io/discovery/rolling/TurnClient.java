@@ -25,7 +25,6 @@ final class TurnClient {
   /** Longer than a restart of the agent or an election takes. */
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-  private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
   private static final int UNAVAILABLE = 503;
 
@@ -50,17 +49,6 @@ final class TurnClient {
     }
   }
 
-  /** The agent has no turns for the changes of Puppet runs. */
-  static final class TooOld extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    TooOld() {
-      super(
-          "The agent still runs an older version, which does not support turns for Puppet runs;"
-              + " restart the agent to load the installed version.");
-    }
-  }
-
   TurnClient(ApiClient client) {
     this.client = client;
   }
@@ -68,14 +56,6 @@ final class TurnClient {
   /** Asks the agent for a turn, by a route below {@code /v1/agent/rolling}. */
   void begin(String route) {
     Response answer = put(route, null);
-    if (answer.status() == NOT_FOUND && route.startsWith("change")) {
-      throw new TooOld();
-    }
-    if (answer.status() == NOT_FOUND) {
-      throw new Undecided(
-          "the agent still runs an older version, which does not support rollouts; restart"
-              + " the agent to load the installed version");
-    }
     if (answer.status() == CONFLICT) {
       throw new Postponed(answer.text().strip());
     }
@@ -137,10 +117,7 @@ final class TurnClient {
   String obstacle() {
     String path = PercentEncoding.target("/v1/rolling/node/{}?explain", node());
     Response answer = send("GET", path, null, status -> status < 500);
-    if (answer.status() == NOT_FOUND || !answer.ok().as(NodeJson.class).catalog().supported()) {
-      throw new Undecided(RollingControl.UNSUPPORTED);
-    }
-    return answer.as(NodeJson.class).obstacles().getOrDefault(turn().id(), "");
+    return answer.ok().as(NodeJson.class).obstacles().getOrDefault(turn().id(), "");
   }
 
   /** Whether a server shows the turn's drain. */
@@ -195,16 +172,17 @@ final class TurnClient {
     AtomicReference<String> problem = new AtomicReference<>("");
     AtomicReference<@Nullable Response> answer = new AtomicReference<>();
     new Deadline(PATIENCE)
-        .until(() -> {
-          try {
-            Response got = client.send(method, path, body);
-            problem.set(got.text().strip());
-            answer.set(isFinal.test(got.status()) ? got : null);
-          } catch (ApiException e) {
-            problem.set(String.valueOf(e.getMessage()));
-          }
-          return answer.get() != null;
-        });
+        .until(
+            () -> {
+              try {
+                Response got = client.send(method, path, body);
+                problem.set(got.text().strip());
+                answer.set(isFinal.test(got.status()) ? got : null);
+              } catch (ApiException e) {
+                problem.set(String.valueOf(e.getMessage()));
+              }
+              return answer.get() != null;
+            });
     Response got = answer.get();
     if (got == null) {
       throw new Undecided(String.valueOf(problem.get()));

@@ -35,17 +35,8 @@ record LocalRestoreTarget(CatalogAccess catalog, String token, Origin origin, St
 
   @Override
   public long end(String id, long parts, String digest, String from) {
-    if (!from.isEmpty() && !cluster.isEmpty() && !from.equals(cluster)) {
-      try {
-        return submit(new Command.RestoreEnd(id, parts, digest, /* endSessions= */ true));
-      } catch (CommandFailure e) {
-        if (e.kind() != CommandFailure.Kind.UNSUPPORTED) {
-          throw e;
-        }
-        // Some servers have an older version: restore the sessions, with their full TTL.
-      }
-    }
-    return submit(new Command.RestoreEnd(id, parts, digest));
+    boolean endSessions = !from.isEmpty() && !cluster.isEmpty() && !from.equals(cluster);
+    return submit(new Command.RestoreEnd(id, parts, digest, endSessions));
   }
 
   @Override

@@ -1,10 +1,8 @@
 package io.discovery.snapshots;
 
 import io.discovery.api.http.PercentEncoding;
-import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.Response;
 
 /**
  * Sends each step of a restore as a request of its own, because a request to another datacenter
@@ -12,14 +10,6 @@ import io.discovery.command.Response;
  */
 record RemoteRestoreTarget(ApiClient client) implements RestoreTarget {
   private static final String PATH = "/v1/snapshot?restore={}&step=";
-
-  /** Asks with a step that has no effect. */
-  boolean isSupported() {
-    Response answer = client.send("PUT", PercentEncoding.target(PATH + "cancel", ""));
-    boolean isOlder =
-        answer.refusalLabel() == null && ReleasedTexts.lacksRestoreSteps(answer.text());
-    return answer.okOr(isOlder ? 500 : 200).status() == 200;
-  }
 
   @Override
   public void begin(String id) {

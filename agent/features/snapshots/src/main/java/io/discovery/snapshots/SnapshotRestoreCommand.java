@@ -91,8 +91,8 @@ final class SnapshotRestoreCommand extends ApiVerb {
   private static void send(
       ApiClient client, SnapshotRestore.Source archive, long size, Progress progress)
       throws IOException {
-    RemoteRestoreTarget steps = new RemoteRestoreTarget(client);
-    if (client.namesDatacenter() && size > HttpLimits.BODY && steps.isSupported()) {
+    if (client.namesDatacenter() && size > HttpLimits.BODY) {
+      RemoteRestoreTarget steps = new RemoteRestoreTarget(client);
       var _ =
           SnapshotRestore.run(steps, () -> progress.counting("Restoring", size, archive.open()));
       return;

@@ -6,7 +6,6 @@ import io.discovery.backend.LeaderTask;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
@@ -50,8 +49,7 @@ final class ElectionNote implements LeaderTask.Work {
       return RETRY;
     }
     PublishedState own = catalog.published();
-    // A new cluster agrees on its level after its first election.
-    if (own.term() != term || own.snapshot().featureLevel() < FeatureLevel.NOTES) {
+    if (own.term() != term) {
       return RETRY;
     }
     deadline = 0;

@@ -41,14 +41,14 @@ final class OverviewJson {
    * The health of a datacenter.
    *
    * @param problems each unhealthy service and node
-   * @param report all that is wrong, grouped by cause; servers before 0.5.0 have none
+   * @param report all that is wrong, grouped by cause
    */
   record Overview(
       Map<String, Long> services,
       Map<String, Long> nodes,
       int omitted,
       List<ProblemJson> problems,
-      @Nullable ProblemReport report) {}
+      ProblemReport report) {}
 
   /**
    * The list that the page and {@code discovery status} show.

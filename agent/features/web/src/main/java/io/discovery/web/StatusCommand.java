@@ -93,12 +93,7 @@ public final class StatusCommand extends ApiVerb {
           "The agent gets no answer from a server (%s). If it has never joined one, set retry_join. Check which servers run: discovery members"
               .formatted(answer.text().strip()));
     }
-    ProblemReport report = answer.ok().as(OverviewJson.Overview.class).report();
-    if (report == null) {
-      throw new ApiException(
-          "The server that has answered is older than 0.5.0; upgrade the servers.");
-    }
-    return report;
+    return answer.ok().as(OverviewJson.Overview.class).report();
   }
 
   /** Each entry gets its summary. The lines that remain go to the details of the worst ones. */

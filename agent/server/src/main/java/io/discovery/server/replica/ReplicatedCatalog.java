@@ -201,13 +201,14 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   private void catchUp(CompletableFuture<@Nullable Void> done) {
     var _ =
         current(ReadConsistency.LEASE)
-            .whenComplete((_, failure) -> {
-              if (failure == null) {
-                done.complete(null);
-              } else if (!retry.isOver()) {
-                scheduler.after(Duration.ofMillis(CATCH_UP_PAUSE_MILLIS), () -> catchUp(done));
-              }
-            });
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null) {
+                    done.complete(null);
+                  } else if (!retry.isOver()) {
+                    scheduler.after(Duration.ofMillis(CATCH_UP_PAUSE_MILLIS), () -> catchUp(done));
+                  }
+                });
   }
 
   private CompletionStage<@Nullable Void> currentNow(ReadConsistency guarantee) {
@@ -217,13 +218,14 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     }
     confirmations.increment();
     return log.read(guarantee)
-        .thenCompose(failure -> {
-          if (failure.isPresent()) {
-            return CompletableFuture.failedStage(RaftOutcomes.failure(failure.get()));
-          }
-          confirmed = true;
-          return CompletableFuture.completedStage(null);
-        });
+        .thenCompose(
+            failure -> {
+              if (failure.isPresent()) {
+                return CompletableFuture.failedStage(RaftOutcomes.failure(failure.get()));
+              }
+              confirmed = true;
+              return CompletableFuture.completedStage(null);
+            });
   }
 
   @Override
@@ -233,19 +235,23 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
 
   @Override
   public CompletionStage<Applied> submit(Command command, String token, Origin origin) {
-    CommandFailure failure = unsupported(command);
-    if (failure != null) {
-      return CompletableFuture.failedStage(failure);
-    }
     byte[] unstamped = CommandCodec.encode(command, origin);
     return retry.run(timeout -> submit(command, unstamped, timeout));
   }
 
+  /**
+   * The one gate for feature levels: no proposer has to check them. A new cluster is at level 0
+   * until its first leader has raised it, and so is a server that has not applied its log yet. That
+   * passes as an election does, so the command is retried in the same way.
+   */
   private @Nullable CommandFailure unsupported(Command command) {
     int since = RequiredLevel.of(command);
     int level = published.snapshot().featureLevel();
-    return since <= level
-        ? null
+    if (since <= level) {
+      return null;
+    }
+    return level == 0
+        ? CommandFailure.noLeader()
         : new CommandFailure(
             CommandFailure.Kind.UNSUPPORTED,
             "the write was refused: it %s%d, but the cluster has level %d; upgrade all servers"
@@ -256,6 +262,10 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     Consensus<Command.Result> log = consensus;
     if (log == null) {
       return CompletableFuture.failedStage(RaftOutcomes.noLeader());
+    }
+    CommandFailure failure = unsupported(command);
+    if (failure != null) {
+      return CompletableFuture.failedStage(failure);
     }
     UUID leader = log.status().leader();
     if (isAlone(log) || log.identity().server().equals(leader)) {
@@ -321,10 +331,11 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
       return stampAndPropose(log, unstamped);
     }
     return currentNow(ReadConsistency.LEASE)
-        .thenCompose(_ ->
-            knowsAllStamps
-                ? stampAndPropose(log, unstamped)
-                : CompletableFuture.failedStage(RaftOutcomes.noLeader()));
+        .thenCompose(
+            _ ->
+                knowsAllStamps
+                    ? stampAndPropose(log, unstamped)
+                    : CompletableFuture.failedStage(RaftOutcomes.noLeader()));
   }
 
   private CompletionStage<Applied> stampAndPropose(

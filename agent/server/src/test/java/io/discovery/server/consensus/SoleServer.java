@@ -35,8 +35,19 @@ public final class SoleServer {
       StateMachine<R> stateMachine,
       Consumer<String> fatal)
       throws IOException {
+    return open(dataDirectory, ifNew, 0, stateMachine, fatal);
+  }
+
+  /** The same for a server that supports this feature level. */
+  public static <R> Consensus<R> open(
+      Path dataDirectory,
+      ServerIdentity ifNew,
+      int level,
+      StateMachine<R> stateMachine,
+      Consumer<String> fatal)
+      throws IOException {
     InitialState sole =
-        new InitialState(ifNew, self -> Configuration.of(List.of(self)), Timing.DEFAULT, 0);
+        new InitialState(ifNew, self -> Configuration.of(List.of(self)), Timing.DEFAULT, level);
     DataDirectory directory = DataDirectory.take(dataDirectory);
     try {
       return Consensus.open(directory, sole, stateMachine, NO_PEERS, fatal);

@@ -3,7 +3,6 @@ package io.discovery.catalog.alerts;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Registry;
-import io.discovery.catalog.values.FeatureLevel;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -86,27 +85,6 @@ public enum Risk {
     return switch (this) {
       case DATACENTER, EDITS, EXTERNAL, GIT, PEERS -> true;
       default -> false;
-    };
-  }
-
-  /** The feature level that its incident needs: an older leader would never end it. */
-  public int level() {
-    return switch (this) {
-      case ACCESS,
-          CLOCKS,
-          DATACENTER,
-          DEFINITIONS,
-          EDITS,
-          EXTERNAL,
-          GIT,
-          MIRROR,
-          PEERS,
-          SNAPSHOTS,
-          STALE,
-          TIMELINE,
-          UNITS ->
-          FeatureLevel.FEATURE_RISKS;
-      default -> FeatureLevel.RISKS;
     };
   }
 

@@ -6,7 +6,6 @@ import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.RefusedFailure;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.SerfHealth;
-import io.discovery.catalog.values.FeatureLevel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -63,8 +62,6 @@ final class DoubtSurvey {
 
   /** Finds the running machines whose writes do not arrive. */
   private void findDoubts(Observation seen) {
-    // Older servers do not tell who calls them.
-    boolean complete = seen.hasLevel(FeatureLevel.RISKS);
     Set<String> members = Observation.names(seen.alive);
     Map<String, Long> silent = new HashMap<>();
     SortedMap<String, Doubt> doubts = new TreeMap<>();
@@ -76,7 +73,7 @@ final class DoubtSurvey {
         continue;
       }
       Doubt doubt = seen.contacts.doubt(name, node.node().value().id());
-      if (complete && !seen.hasCalled(name)) {
+      if (!seen.hasCalled(name)) {
         long grace = SerfHealth.isUnknown(node) ? 0 : seen.grace(SILENCE, SILENCE_PER_NODE);
         long from = silentFrom.getOrDefault(name, seen.now + grace);
         silent.put(name, from);
@@ -115,15 +112,16 @@ final class DoubtSurvey {
     unjoined.keySet().retainAll(seen.registry.nodes().keySet());
     seen.registry
         .nodes()
-        .forEach((name, node) -> {
-          if (Reconciliation.health(node) != null || node.node().value().id().isEmpty()) {
-            unjoined.remove(name);
-          } else if (seen.hasCalled(name)) {
-            unjoined.put(name, seen.now);
-          } else if (hasCheckOfAgent(node)) {
-            unjoined.putIfAbsent(name, seen.now);
-          }
-        });
+        .forEach(
+            (name, node) -> {
+              if (Reconciliation.health(node) != null || node.node().value().id().isEmpty()) {
+                unjoined.remove(name);
+              } else if (seen.hasCalled(name)) {
+                unjoined.put(name, seen.now);
+              } else if (hasCheckOfAgent(node)) {
+                unjoined.putIfAbsent(name, seen.now);
+              }
+            });
   }
 
   boolean isUnheard(Observation seen, String name) {
@@ -131,10 +129,8 @@ final class DoubtSurvey {
       unjoined.replace(name, seen.now);
       return false;
     }
-    // An older leader would not remove the verdict.
     return SerfHealth.of(seen.registry.findNode(name)) == SerfHealth.UNHEARD
         || (seen.hasContacts()
-            && seen.hasLevel(FeatureLevel.UNKNOWN_HEALTH)
             && seen.now - unjoined.getOrDefault(name, seen.now)
                 > seen.grace(SILENCE, SILENCE_PER_NODE));
   }
@@ -147,7 +143,7 @@ final class DoubtSurvey {
         seen.areFew(doubts.values().stream().filter(DoubtSurvey::isSilence).count());
     return name -> {
       NodeEntry node = isUnknown(name) ? seen.registry.findNode(name) : null;
-      if (node == null || !seen.hasLevel(FeatureLevel.UNKNOWN_HEALTH)) {
+      if (node == null) {
         return SerfHealth.ALIVE;
       }
       if ((fewUnheard || doubts.get(name) == Doubt.OUTDATED) && pools.canSpare(node)) {

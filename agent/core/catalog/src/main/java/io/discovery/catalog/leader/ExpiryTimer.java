@@ -1,7 +1,6 @@
 package io.discovery.catalog.leader;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.values.FeatureLevel;
 import java.time.Duration;
 
 /**
@@ -22,7 +21,6 @@ public final class ExpiryTimer {
       clusterTime = state.clusterTime();
       seenAt = now;
     }
-    return state.featureLevel() >= FeatureLevel.EXPECTED
-        && clusterTime + Duration.ofNanos(now - seenAt).toMillis() >= state.expected().nextExpiry();
+    return clusterTime + Duration.ofNanos(now - seenAt).toMillis() >= state.expected().nextExpiry();
   }
 }

@@ -4,7 +4,6 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.leader.Evidence.Question;
 import io.discovery.catalog.leader.Reconciliation.Input;
 import io.discovery.catalog.registry.SerfHealth;
-import io.discovery.catalog.values.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -97,9 +96,7 @@ public final class HealthTrust {
       return new Output(seen.question, List.of(), seen.now);
     }
     List<Command> commands = new ArrayList<>(result.commands());
-    if (seen.hasLevel(FeatureLevel.UNKNOWN_HEALTH)) {
-      commands.addAll(RefusedFailures.commands(seen.registry, survey.failures));
-    }
+    commands.addAll(RefusedFailures.commands(seen.registry, survey.failures));
     // Only a settled verdict gets a note, which would otherwise overwrite the new one.
     if (result.commands().isEmpty() && seen.hasContacts()) {
       commands.addAll(RefusalNotes.commands(seen.registry, seen.contacts, survey.doubts));

@@ -47,10 +47,6 @@ final class Observation {
     return base.toNanos() + registry.nodes().size() * perNode.toNanos();
   }
 
-  boolean hasLevel(int level) {
-    return input.snapshot().featureLevel() >= level;
-  }
-
   boolean areFew(long agents) {
     return agents <= Math.max(1, alive.size() / FEW_SHARE);
   }

@@ -80,16 +80,6 @@ public final class ReleasedTexts {
     return output.equals(WITHOUT_GOSSIP);
   }
 
-  /** Whether 0.1.0 has taken the first byte from another datacenter for a part of a length. */
-  public static boolean lacksDatacenters(String refusal) {
-    return refusal.startsWith("a frame has the length");
-  }
-
-  /** Whether a version before 0.4.0 has taken a step of a restore for a damaged archive. */
-  public static boolean lacksRestoreSteps(String refusal) {
-    return refusal.startsWith("failed to ");
-  }
-
   /** The end in the output of a maintenance or a weight, ms since the epoch. */
   public static OptionalLong endOfDecision(String output) {
     int at = output.endsWith("Z") ? output.lastIndexOf(UNTIL) : -1;

@@ -9,7 +9,9 @@ package io.discovery.catalog.values;
  * at the same log entry.
  *
  * <p>To change the effect of a command, add a level here, raise {@link #SUPPORTED}, and check
- * {@code Snapshot.featureLevel} in {@code Apply}.
+ * {@code Snapshot.featureLevel} in {@code Apply}. These checks stay for all levels, because a
+ * stored log can hold entries of each. A proposer checks no level: {@code ReplicatedCatalog}
+ * refuses a command whose {@code RequiredLevel} the cluster lacks.
  */
 public final class FeatureLevel {
   /**
@@ -60,9 +62,6 @@ public final class FeatureLevel {
   /** The first level with {@link BudgetState}, {@link Turn.Run} and {@link Turn.Admission}. */
   public static final int GUARDED_CHANGES = 12;
 
-  /** The first level with incidents for risks. */
-  public static final int RISKS = 12;
-
   /** The first level at which policies reserve names of services. */
   public static final int RESERVATIONS = 12;
 
@@ -80,14 +79,6 @@ public final class FeatureLevel {
 
   /** The first level with silences, and with acknowledgements that end. */
   public static final int SILENCES = 13;
-
-  /** The first level with incidents for the risks of features, such as a lost datacenter. */
-  public static final int FEATURE_RISKS = 13;
-
-  /**
-   * The first level at which a node's health is marked as unknown; older leaders leave the mark.
-   */
-  public static final int UNKNOWN_HEALTH = 13;
 
   /** The first level at which checks keep their {@code Check.decision}. */
   public static final int DECISIONS = 14;

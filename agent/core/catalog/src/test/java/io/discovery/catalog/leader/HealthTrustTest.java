@@ -371,11 +371,9 @@ class HealthTrustTest {
   }
 
   @Test
-  void besideOlderServersADoubtIsOnlyReportedAndOnlyByTheLeader() {
-    state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.RISKS);
+  void onlyTheLeaderReportsADoubt() {
     heard.remove("a");
-    assertEquals(Set.of(), failingWithin(80));
-    assertShown(SerfHealth.ALIVE, "a");
+    assertEquals(Set.of("a"), failingWithin(80));
     assertEquals(Map.of("a", Doubt.SILENT), trust.doubts());
     var _ =
         trust.step(

@@ -6,7 +6,6 @@ import io.discovery.catalog.WallTimes;
 import io.discovery.catalog.alerts.Contacts;
 import io.discovery.catalog.expected.Removal;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.values.FoldedNames;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Notification.Event;
@@ -354,11 +353,8 @@ public final class Decisions {
     incident.reported().unanswered().forEach(each -> reportedOutages.add(FoldedNames.fold(each)));
   }
 
-  /** Older servers would drop the extent. */
-  private Incident with(Incident incident, Incident.Extent extent) {
-    return state.featureLevel() < FeatureLevel.SILENCES
-        ? incident
-        : incident.withLast(incident.last().with(extent));
+  private static Incident with(Incident incident, Incident.Extent extent) {
+    return incident.withLast(incident.last().with(extent));
   }
 
   private Incident after(Incident incident, Report report) {

@@ -7,7 +7,6 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.values.Versioned;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.part.Incident;
@@ -35,12 +34,9 @@ final class RiskIncidents {
   private final Map<Risk, List<String>> lastReporters = new EnumMap<>(Risk.class);
 
   void decide(Decisions out) {
-    // Older servers cannot read an incident of this kind.
-    if (out.state.featureLevel() >= FeatureLevel.RISKS) {
-      List<Instance> reporters = out.state.registry().instances(Risk.SERVICE);
-      for (Risk each : Risk.values()) {
-        decide(out, each, nodesByText(each, reporters));
-      }
+    List<Instance> reporters = out.state.registry().instances(Risk.SERVICE);
+    for (Risk each : Risk.values()) {
+      decide(out, each, nodesByText(each, reporters));
     }
   }
 
@@ -56,9 +52,7 @@ final class RiskIncidents {
       lastReporters.put(risk, found.values().stream().flatMap(List::stream).toList());
     }
     if (open == null) {
-      if (signal.isSteady(out.now, out.timing)
-          && out.state.featureLevel() >= risk.level()
-          && !isSilenced(out, risk, found)) {
+      if (signal.isSteady(out.now, out.timing) && !isSilenced(out, risk, found)) {
         out.begin(
             Incident.Kind.RISK,
             List.of(risk.label()),
@@ -154,10 +148,11 @@ final class RiskIncidents {
 
             // The check is registered before it gets its text.
             .filter(it -> it.id().equals(risk.checkId()) && !it.output().isEmpty())
-            .forEach(it ->
-                found
-                    .computeIfAbsent(it.output(), _ -> new ArrayList<>())
-                    .add(each.node().value().name()));
+            .forEach(
+                it ->
+                    found
+                        .computeIfAbsent(it.output(), _ -> new ArrayList<>())
+                        .add(each.node().value().name()));
       }
     }
     return found;

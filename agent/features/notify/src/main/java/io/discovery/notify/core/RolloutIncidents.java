@@ -3,7 +3,6 @@ package io.discovery.notify.core;
 import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.document.text.Phrases;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
@@ -23,10 +22,6 @@ record RolloutIncidents(Decisions out) {
   private static final int NAMED = 3;
 
   void decide() {
-    // Older servers cannot read an incident of this kind.
-    if (out.state.featureLevel() < FeatureLevel.GUARDED_CHANGES) {
-      return;
-    }
     Map<String, List<OpenTurn>> byService = OpenTurn.byService(out.state);
     for (Incident incident : out.incidents(Incident.Kind.ROLLOUT)) {
       String name = incident.services().getFirst();
@@ -39,12 +34,13 @@ record RolloutIncidents(Decisions out) {
         follow(incident, name, stuck(name, open));
       }
     }
-    byService.forEach((service, open) -> {
-      List<OpenTurn> stuck = stuck(service, open);
-      if (!stuck.isEmpty() && !out.isFull()) {
-        out.begin(Incident.Kind.ROLLOUT, nodes(stuck), since(stuck), report(service, stuck));
-      }
-    });
+    byService.forEach(
+        (service, open) -> {
+          List<OpenTurn> stuck = stuck(service, open);
+          if (!stuck.isEmpty() && !out.isFull()) {
+            out.begin(Incident.Kind.ROLLOUT, nodes(stuck), since(stuck), report(service, stuck));
+          }
+        });
   }
 
   /** A restart or reboot that has been postponed meanwhile has its own two hours. */

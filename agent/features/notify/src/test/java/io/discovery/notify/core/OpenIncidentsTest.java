@@ -3,12 +3,8 @@ package io.discovery.notify.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.History;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.notify.part.AlertCommands;
-import io.discovery.notify.part.AlertPart;
 import io.discovery.notify.part.Silence;
-import io.discovery.rolling.part.RollingPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -69,19 +65,6 @@ class OpenIncidentsTest {
     site.service("n1", "web", false);
     site.expect(60, TWO);
     assertTrue(site.messages.getLast().text().contains("by ann (known) has ended"));
-  }
-
-  @Test
-  void aClusterWithOlderServersAlsoReportsTheLastInstance() {
-    site.state = History.beginning(FeatureLevel.SILENCES - 1, new AlertPart(), new RollingPart());
-    oneFails();
-    site.expect(60, ONE);
-    site.acknowledge("web", 0);
-    failAll();
-    site.expect(60, ALL);
-    long index = site.state.index();
-    site.expect(HOUR);
-    assertEquals(index, site.state.index());
   }
 
   @Test

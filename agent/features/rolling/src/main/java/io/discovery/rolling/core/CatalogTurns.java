@@ -4,7 +4,6 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.InstanceSelection;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.values.FoldedNames;
 import io.discovery.rolling.part.Doubt;
 import io.discovery.rolling.part.RestartBudget;
@@ -22,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param index rises with every change of the turns, of the node, and of the services of a turn
  *     that has its slots
- * @param supported whether all servers support rollouts
- * @param guarded whether they also know {@link FeatureLevel#GUARDED_CHANGES}
+ * @param supported false until a new cluster has agreed on its feature level
+ * @param guarded the same, for agents of 0.6.0
  * @param turns without those that are done
  */
 public record CatalogTurns(
@@ -45,7 +44,7 @@ public record CatalogTurns(
    * @param allowed whether an operator accepts an outage of all its services
    * @param proved digests of the changes after which other machines stayed healthy in this rollout
    * @param binding the doubts that fail the turn
-   * @param assessment as the catalog has it; null before {@link FeatureLevel#ROLLOUTS}
+   * @param assessment as the catalog has it
    */
   public record Seen(
       String id,
@@ -87,8 +86,8 @@ public record CatalogTurns(
     RollingState.NodeTurns own = RollingState.in(state).of(node);
     return new CatalogTurns(
         topics(state, node).stream().mapToLong(state::indexOf).max().orElseThrow(),
-        state.featureLevel() >= FeatureLevel.ROLLING,
-        state.featureLevel() >= FeatureLevel.GUARDED_CHANGES,
+        state.featureLevel() > 0,
+        state.featureLevel() > 0,
         own.version(),
         own.turns().stream()
             .filter(turn -> turn.state() != Turn.State.DONE)
@@ -116,7 +115,6 @@ public record CatalogTurns(
     List<RestartBudget> budgets =
         new TreeSet<>(turn.instances().values())
             .stream().map(service -> new RestartBudget(state, service)).toList();
-    boolean ordered = state.featureLevel() >= FeatureLevel.ROLLOUTS;
     return new Seen(
         turn.request().id(),
         turn.state(),
@@ -125,10 +123,8 @@ public record CatalogTurns(
         refusal(budgets, node, turn),
         !budgets.isEmpty() && budgets.stream().allMatch(RestartBudget::isAllowed),
         turn.state() == Turn.State.HELD ? proved(state, node, turn) : List.of(),
-        ordered
-            ? binding(state, turn, budgets.stream().anyMatch(it -> it.hasOthers(node)))
-            : List.of(),
-        ordered ? turn.request().run().assessment() : null);
+        binding(state, turn, budgets.stream().anyMatch(it -> it.hasOthers(node))),
+        turn.request().run().assessment());
   }
 
   /** The removal of the other machines repairs no fault that has failed the turn. */
@@ -154,10 +150,11 @@ public record CatalogTurns(
     String id = instance.service().value().id();
     return (FoldedNames.fold(on).equals(node) && turn.request().serviceIds().contains(id))
         || RollingState.in(state).of(on).turns().stream()
-            .anyMatch(it ->
-                it.state() == Turn.State.HELD
-                    && it.queued() <= turn.queued()
-                    && it.instances().containsKey(id));
+            .anyMatch(
+                it ->
+                    it.state() == Turn.State.HELD
+                        && it.queued() <= turn.queued()
+                        && it.instances().containsKey(id));
   }
 
   private static String refusal(List<RestartBudget> budgets, String node, Turn turn) {
@@ -187,17 +184,18 @@ public record CatalogTurns(
   public CatalogTurns withoutDrains(Set<String> ids) {
     List<Seen> changed =
         turns.stream()
-            .map(it ->
-                new Seen(
-                    it.id(),
-                    it.state(),
-                    it.alone(),
-                    it.drained() && !ids.contains(it.id()),
-                    it.refusal(),
-                    it.allowed(),
-                    it.proved(),
-                    it.binding(),
-                    it.assessment()))
+            .map(
+                it ->
+                    new Seen(
+                        it.id(),
+                        it.state(),
+                        it.alone(),
+                        it.drained() && !ids.contains(it.id()),
+                        it.refusal(),
+                        it.allowed(),
+                        it.proved(),
+                        it.binding(),
+                        it.assessment()))
             .toList();
     return new CatalogTurns(index, supported, guarded, version, changed);
   }

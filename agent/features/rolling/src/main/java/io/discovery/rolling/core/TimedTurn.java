@@ -173,8 +173,6 @@ final class TimedTurn {
     if (seen != null && seen.state().holds() && turn.phase().holds()) {
       binding = seen.binding();
       turn = turn.sparing(seen.alone());
-    } else if (view != null && !view.guarded()) {
-      binding = List.of();
     }
     boolean lasts = turn.phase() == Phase.PENDING || turn.phase() == Phase.FAILED;
     if (!lasts
@@ -211,10 +209,11 @@ final class TimedTurn {
   private LocalTurn undeclared(Observations machine) {
     Stream<String> working =
         turn.order().serviceIds().stream()
-            .filter(id -> {
-              InstanceHealth health = machine.health(id);
-              return health != null && health.status() != CheckStatus.CRITICAL;
-            });
+            .filter(
+                id -> {
+                  InstanceHealth health = machine.health(id);
+                  return health != null && health.status() != CheckStatus.CRITICAL;
+                });
     return turn.progress().repair() ? turn : turn.withOrder(turn.order().serving(working));
   }
 

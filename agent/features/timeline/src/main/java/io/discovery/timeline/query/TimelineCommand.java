@@ -187,6 +187,6 @@ public final class TimelineCommand extends ApiVerb {
     if (answer.status() == 400) {
       throw new ApiException(answer.text().strip());
     }
-    return answer.okSince("0.5.0");
+    return answer.ok();
   }
 }

@@ -282,12 +282,4 @@ class QuestionsTest {
     events.add(95, web("a", 2, 1).cause(Cause.MAINTENANCE));
     assertEquals("", lastChange());
   }
-
-  @Test
-  void anAgentWithoutTheRouteIsReportedAsOld(@TempDir Path data) {
-    try (FeatureAgent old = new FeatureAgent(_ -> _ -> {}, data)) {
-      VerbRun.of(new TimelineFeature(_ -> false), "timeline", old.addressOption())
-          .fails(1, "older than 0.5.0");
-    }
-  }
 }

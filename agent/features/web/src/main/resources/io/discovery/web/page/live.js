@@ -64,20 +64,8 @@ function merged(target, answer) {
   return keeps && !state.watched.error ? state.watched : { target, ...answer };
 }
 
-/** A server before 0.5.0 knows only the problems of checks, and does not group them. */
-function reportOfOldServer({ Problems: problems, Omitted }) {
-  const blank = { Details: [], Services: [], Machines: [], Incidents: [] };
-  const Entries = [
-    ...problems.map((each) => each.Kind === 'node'
-      ? { ...blank, ...each, Kind: 'machines', Summary: `machine ${each.Name}`, Machines: [each.Name], Details: each.Checks.map((it) => it.Output) }
-      : { ...blank, ...each, Summary: `${each.Name}: ${each.Answered} of ${each.Instances} in DNS`, Services: [each.Name], Service: each }),
-    { ...blank, Kind: 'version', Status: 'unknown', Summary: 'the server is older than 0.5.0', Remedy: 'upgrade the servers' },
-  ];
-  return { Status: Entries[0].Status, Headline: 'Only the health of checks is known', Omitted, Entries };
-}
-
 function overviewState({ data, error, hasLeader }) {
-  if (!error) return { overview: { ...data, Report: data.Report ?? reportOfOldServer(data) }, hasLeader, asOf: Date.now(), error: null };
+  if (!error) return { overview: data, hasLeader, asOf: Date.now(), error: null };
   return isTransient(error) ? { error } : { error, overview: null };
 }
 
