@@ -141,6 +141,17 @@ final class DatacenterMembership {
     return living;
   }
 
+  /** Returns the versions of the members that are alive, by their names. */
+  static Map<String, String> versions(List<Member> members) {
+    Map<String, String> versions = new HashMap<>();
+    for (Member each : members) {
+      if (each.status() == Member.Status.ALIVE) {
+        versions.put(each.name(), Tags.version(each));
+      }
+    }
+    return versions;
+  }
+
   /** Returns the addresses of the members that run. */
   static Set<InetAddress> addresses(List<Member> members) {
     Set<InetAddress> addresses = new HashSet<>();

@@ -125,6 +125,11 @@ public final class Tags {
     return SERVER.equals(tags.get("role"));
   }
 
+  /** Returns the version of the member's program; empty if it names none. */
+  public static String version(Member member) {
+    return member.tags().getOrDefault("build", "").split(":", 2)[0];
+  }
+
   /** Whether the member announced a restart before it stopped. */
   public static boolean isRestarting(Member member) {
     return member.tags().containsKey(RESTARTS);

@@ -40,6 +40,7 @@ public final class CallDispatcher {
   private final LeaderProxy leader;
   private final ContactExchange contacts;
   private final NodeNames names;
+  private final OldAgents oldAgents;
   private final Function<byte[], CompletionStage<Reply>> bootstrap;
   private final RpcServices services;
   private final ClientAuthorization authorization;
@@ -53,6 +54,7 @@ public final class CallDispatcher {
       LeaderProxy leader,
       ContactExchange contacts,
       NodeNames names,
+      OldAgents oldAgents,
       Function<byte[], CompletionStage<Reply>> bootstrap,
       RpcServices services) {
     this.local = local;
@@ -60,6 +62,7 @@ public final class CallDispatcher {
     this.leader = leader;
     this.contacts = contacts;
     this.names = names;
+    this.oldAgents = oldAgents;
     this.bootstrap = bootstrap;
     this.services = services;
     authorization = services.clients().authorization();
@@ -142,14 +145,16 @@ public final class CallDispatcher {
   private CompletionStage<Reply> forClient(PeerIdentity from, Call call) {
     try {
       Command command = catalog.submitted(call.body());
+      oldAgents.check(from.principal());
       names.check(from.principal(), command);
       return authorized(from, call, command)
-          .handle((applied, failure) -> {
-            if (CommandFailure.isRefusal(failure)) {
-              contacts.refused(from, command, Failures.reason(failure));
-            }
-            return LeaderCalls.reply(applied, failure);
-          });
+          .handle(
+              (applied, failure) -> {
+                if (CommandFailure.isRefusal(failure)) {
+                  contacts.refused(from, command, Failures.reason(failure));
+                }
+                return LeaderCalls.reply(applied, failure);
+              });
     } catch (CommandFailure e) {
       return LeaderCalls.reply(null, e).now();
     }

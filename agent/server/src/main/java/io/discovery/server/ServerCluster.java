@@ -40,6 +40,7 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   private final ConnectedAgents agents;
   private final ContactExchange contacts;
   private final NodeNames names;
+  private final OldAgents oldAgents = new OldAgents();
   private final ClusterMembership membership;
 
   /**
@@ -115,7 +116,14 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     membership.listening(authorization.identities());
     CallDispatcher calls =
         new CallDispatcher(
-            local, catalog, leader, contacts, names, membership::exchangeBootstrapStatus, services);
+            local,
+            catalog,
+            leader,
+            contacts,
+            names,
+            oldAgents,
+            membership::exchangeBootstrapStatus,
+            services);
     ServerRpcHandler handler =
         new ServerRpcHandler(
             local,
@@ -145,11 +153,12 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   public CompletionStage<@Nullable Void> leave(boolean force) {
     return port.drain()
         .thenCompose(_ -> leader.leaveCluster(force))
-        .whenComplete((_, failure) -> {
-          if (failure != null) {
-            port.resume();
-          }
-        });
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                port.resume();
+              }
+            });
   }
 
   /** Returns the identity of this server and the state of its log. */
@@ -195,6 +204,11 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   /** Returns which machine has which node name. */
   public NodeNames names() {
     return names;
+  }
+
+  /** Returns the members that are too old for this version. */
+  public OldAgents oldAgents() {
+    return oldAgents;
   }
 
   /** Returns the Vert.x instance of the server port. */
