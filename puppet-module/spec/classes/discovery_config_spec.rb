@@ -121,7 +121,7 @@ describe 'discovery' do
       it { is_expected.not_to contain_class(removal) }
     end
 
-    with_params(tls: 'puppet', tls_stage: 'certificates_only', server_certnames: 'b.x') do
+    with_params({ tls: 'puppet', tls_stage: 'certificates_only', server_certnames: 'b.x' }, discovery_host: { features: [] }) do
       it { expect(content(config_file)).not_to include('server_certnames') }
     end
 

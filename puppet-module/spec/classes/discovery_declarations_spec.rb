@@ -83,7 +83,7 @@ describe 'discovery' do
 
   with_params(config_hash: { recusors: ['192.0.2.1'] }) do
     it 'puts its warnings into the catalog' do
-      expect(messages).to match [containing("'recusors'"), containing('is given no server', 'retry_join')]
+      expect(messages).to match [containing("'recusors'"), containing('is given no server', 'discovery::servers')]
       expect(catalogue.warnings).to eq messages
     end
   end

@@ -155,7 +155,7 @@ class ArticleExampleTest {
             }
             """);
     assertEquals(1, compiled.warnings().size());
-    assertContains(compiled.warnings().getFirst(), "is given no server", "retry_join");
+    assertContains(compiled.warnings().getFirst(), "is given no server", "discovery::servers");
   }
 
   @Test
