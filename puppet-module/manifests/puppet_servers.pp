@@ -6,7 +6,8 @@
 # @api private
 class discovery::puppet_servers {
   # With `puppet apply`, the compiler is this machine, which is a server and needs no policy.
-  $compiler = [$settings::certname].filter |$name| { $name =~ Discovery::Certname and $name != $discovery::certname }
+  # A certname that Puppet takes from the host name is a binary string; sprintf makes it text.
+  $compiler = [sprintf('%s', $settings::certname)].filter |$name| { $name =~ Discovery::Certname and $name != $discovery::certname }
   if $discovery::puppet_servers {
     $others = $discovery::puppet_servers
     # It gets its policy nevertheless: if its Hiera were denied, no catalog could correct the list.
