@@ -20,8 +20,8 @@ import java.util.UUID;
  */
 final class SentAnswers {
   /**
-   * In a request: the ticket of the body that its sender has, or empty. Older servers ignore it. In
-   * a response: the body is the difference from that one.
+   * In a request: the ticket of the body that its sender has, or empty. In a response: the body is
+   * the difference from that one.
    */
   static final String BASE = "X-Discovery-Base";
 

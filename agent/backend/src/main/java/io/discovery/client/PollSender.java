@@ -56,23 +56,20 @@ final class PollSender implements TopicFollower.Sender {
             first ? ServerClient.Wait.BRIEFLY : ServerClient.Wait.UNTIL_TIMEOUT);
     var _ = result.whenComplete((_, _) -> sent.cancel(false));
     var _ =
-        sent.thenCompose(
-                answer ->
-                    LeaderCalls.done(answer.reply())
-                        .thenCompose(
-                            reply ->
-                                PollCodec.decodeAnswer(reply.body())
-                                    .whole(ticket -> servers.rest(answer.server(), ticket))))
-            .whenComplete(
-                (updates, failure) -> {
-                  if (failure == null) {
-                    deliver(poll, updates, result);
-                  } else if (Failures.cause(failure) instanceof ResponsePart.TooLong) {
-                    result.complete(List.of(new Update.TooLarge()));
-                  } else if (result.completeExceptionally(failure)) {
-                    choice.pollFailed(scheduler.nanos(), poll);
-                  }
-                });
+        sent.thenCompose(answer ->
+                LeaderCalls.done(answer.reply())
+                    .thenCompose(reply ->
+                        PollCodec.decodeAnswer(reply.body())
+                            .whole(ticket -> servers.rest(answer.server(), ticket))))
+            .whenComplete((updates, failure) -> {
+              if (failure == null) {
+                deliver(poll, updates, result);
+              } else if (Failures.cause(failure) instanceof ResponsePart.TooLong) {
+                result.complete(List.of(new Update.TooLarge()));
+              } else if (result.completeExceptionally(failure)) {
+                choice.pollFailed(scheduler.nanos(), poll);
+              }
+            });
   }
 
   private void deliver(Poll poll, List<Update> updates, CompletableFuture<List<Update>> result) {

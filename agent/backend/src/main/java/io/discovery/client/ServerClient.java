@@ -238,14 +238,13 @@ final class ServerClient {
     Call call = stateCall();
     List<String> order = order();
     return HedgedCall.start(order, (server, onLate) -> askState(server, call, onLate))
-        .thenApply(
-            answer -> {
-              answeredAt = scheduler.nanos();
-              lastAnswered = answer.server();
-              choice.answered();
-              order.subList(0, order.indexOf(answer.server())).forEach(this::avoid);
-              return answer;
-            });
+        .thenApply(answer -> {
+          answeredAt = scheduler.nanos();
+          lastAnswered = answer.server();
+          choice.answered();
+          order.subList(0, order.indexOf(answer.server())).forEach(this::avoid);
+          return answer;
+        });
   }
 
   private CompletableFuture<Reply> askState(String server, Call call, Runnable onLate) {
@@ -261,12 +260,11 @@ final class ServerClient {
               onLate.run();
             });
     var _ =
-        reply.whenComplete(
-            (_, failure) -> {
-              if (failure != null && late.get() && worked) {
-                choice.late(scheduler.nanos());
-              }
-            });
+        reply.whenComplete((_, failure) -> {
+          if (failure != null && late.get() && worked) {
+            choice.late(scheduler.nanos());
+          }
+        });
     return reply;
   }
 
@@ -338,13 +336,12 @@ final class ServerClient {
       this.wait = wait;
       this.answer = answer;
       var _ =
-          answer.whenComplete(
-              (_, _) -> {
-                CompletableFuture<?> last = step;
-                if (answer.isCancelled() && last != null) {
-                  last.cancel(false);
-                }
-              });
+          answer.whenComplete((_, _) -> {
+            CompletableFuture<?> last = step;
+            if (answer.isCancelled() && last != null) {
+              last.cancel(false);
+            }
+          });
     }
 
     void awaitServer() {
@@ -371,12 +368,11 @@ final class ServerClient {
         next.cancel(false);
       }
       var _ =
-          next.whenComplete(
-              (result, failure) -> {
-                if (!answer.isDone()) {
-                  then.accept(result, failure);
-                }
-              });
+          next.whenComplete((result, failure) -> {
+            if (!answer.isDone()) {
+              then.accept(result, failure);
+            }
+          });
     }
 
     private void send(String server) {

@@ -84,12 +84,11 @@ public final class ServerContact {
   public void onDatacenters(Consumer<@Nullable List<Reachability>> listener) {
     datacenters = listener;
     // A server may have answered already.
-    thread.execute(
-        () ->
-            listener.accept(
-                contact.status().equals(ServerStatus.getDefaultInstance())
-                    ? null
-                    : ForwardingCodec.datacenters(contact.status())));
+    thread.execute(() ->
+        listener.accept(
+            contact.status().equals(ServerStatus.getDefaultInstance())
+                ? null
+                : ForwardingCodec.datacenters(contact.status())));
   }
 
   /** Asks at once, unless a request is in progress. */

@@ -21,16 +21,15 @@ public final class OldAgents {
   /** Sets the versions of the living members, by their names, and logs each new old one. */
   public synchronized void found(Map<String, String> versions) {
     Map<String, String> found = new HashMap<>();
-    versions.forEach(
-        (member, version) -> {
-          if (OLD.matcher(version).matches()) {
-            String name = FoldedNames.fold(member);
-            found.put(name, version);
-            if (!old.containsKey(name)) {
-              LOG.log(System.Logger.Level.WARNING, refusal(name, version));
-            }
-          }
-        });
+    versions.forEach((member, version) -> {
+      if (OLD.matcher(version).matches()) {
+        String name = FoldedNames.fold(member);
+        found.put(name, version);
+        if (!old.containsKey(name)) {
+          LOG.log(System.Logger.Level.WARNING, refusal(name, version));
+        }
+      }
+    });
     old = found;
   }
 

@@ -262,21 +262,20 @@ public final class DeferredQueries {
             .orTimeout(
                 catalog.fetch(topic).toCompletableFuture(),
                 Duration.ofNanos(dispensable ? Math.min(left, DISPENSABLE_NANOS) : left))
-            .whenComplete(
-                (_, failure) -> {
-                  boolean omit = dispensable && source.registry(topic) == null;
-                  if (omit && topic instanceof Topic.Remote remote) {
-                    fetched(
-                        query,
-                        UnreachableDatacenterSource.of(source, remote.datacenter()),
-                        topic,
-                        true);
-                  } else if (omit && topic instanceof Topic.OfAddress) {
-                    fetched(query.withoutClient(), source, topic, true);
-                  } else {
-                    fetched(query, source, topic, failure == null);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              boolean omit = dispensable && source.registry(topic) == null;
+              if (omit && topic instanceof Topic.Remote remote) {
+                fetched(
+                    query,
+                    UnreachableDatacenterSource.of(source, remote.datacenter()),
+                    topic,
+                    true);
+              } else if (omit && topic instanceof Topic.OfAddress) {
+                fetched(query.withoutClient(), source, topic, true);
+              } else {
+                fetched(query, source, topic, failure == null);
+              }
+            });
   }
 
   /**

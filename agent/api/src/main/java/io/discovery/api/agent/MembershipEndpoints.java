@@ -68,15 +68,12 @@ public record MembershipEndpoints(AgentParts agent) implements Endpoints {
         .thenApply(applied -> applied.result() instanceof Command.Result.Done)
         .toCompletableFuture()
         .orTimeout(RETIRE_SECONDS, TimeUnit.SECONDS)
-        .exceptionally(failure -> notRetired(node, failure))
-        .thenCompose(
-            retired ->
-                retired && member(node).isEmpty()
-                    ? prune(node).exceptionally(_ -> null)
-                    : prune(node));
+        .exceptionally(_ -> notRetired(node))
+        .thenCompose(retired ->
+            retired && member(node).isEmpty() ? prune(node).exceptionally(_ -> null) : prune(node));
   }
 
-  private static boolean notRetired(String node, Throwable failure) {
+  private static boolean notRetired(String node) {
     LOG.log(
         System.Logger.Level.WARNING,
         "the servers may still expect a removed member node="

@@ -169,7 +169,7 @@ public record HealthEndpoints(
    * of their own.
    *
    * <p>Puppet sends {@code in-dns} together with {@code passing}, which is the nearest selection
-   * that Consul and older servers have. So {@code in-dns} has priority.
+   * that Consul has. So {@code in-dns} has priority.
    */
   private CatalogRead service(HttpExchange exchange) {
     String name = exchange.tail("Missing service name");

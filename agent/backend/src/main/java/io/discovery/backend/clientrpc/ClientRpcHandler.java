@@ -207,22 +207,20 @@ public final class ClientRpcHandler {
               Reply.Status.BUSY, "the server is handling too many requests from client agents"));
     }
     var _ =
-        answer.whenComplete(
-            (_, _) -> {
-              inProgress.decrementAndGet();
-              work.cancel(false);
-            });
+        answer.whenComplete((_, _) -> {
+          inProgress.decrementAndGet();
+          work.cancel(false);
+        });
     var _ =
-        work.whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                if (!answer.complete(Reply.done(encoding.apply(value)))) {
-                  drop.accept(value);
-                }
-              } else if (!(failure instanceof CancellationException)) {
-                answer.complete(ForwardingCodec.refusal(failure));
-              }
-            });
+        work.whenComplete((value, failure) -> {
+          if (failure == null) {
+            if (!answer.complete(Reply.done(encoding.apply(value)))) {
+              drop.accept(value);
+            }
+          } else if (!(failure instanceof CancellationException)) {
+            answer.complete(ForwardingCodec.refusal(failure));
+          }
+        });
     return answer;
   }
 }

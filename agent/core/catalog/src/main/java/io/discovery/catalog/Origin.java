@@ -2,7 +2,7 @@ package io.discovery.catalog;
 
 /**
  * Who has asked for a command, as the server that received the request has found. It is stored in
- * the log entry and has no effect on the state, so older servers may ignore it.
+ * the log entry and has no effect on the state.
  *
  * @param client such as {@code local user root on web1}
  * @param accessor accessor id of the request's token, or empty

@@ -101,11 +101,10 @@ record DatacenterCalls(
         return datacenters
             .changes()
             .apply(call.body())
-            .handle(
-                (_, failure) ->
-                    failure == null
-                        ? Reply.of(Reply.Status.DONE, "")
-                        : ForwardingCodec.refusal(failure));
+            .handle((_, failure) ->
+                failure == null
+                    ? Reply.of(Reply.Status.DONE, "")
+                    : ForwardingCodec.refusal(failure));
       }
       if (call.method() != Call.Method.POLL) {
         throw new IllegalArgumentException(

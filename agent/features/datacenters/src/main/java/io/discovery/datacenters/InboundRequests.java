@@ -45,8 +45,8 @@ final class InboundRequests {
     if (readOnly && !request.method().equals("GET")) {
       throw new RefusedCall(
           RefusalCode.PERMISSION_DENIED,
-          ("%s: datacenter %s has read-only access to %s; to allow writes, set read_only to"
-                  + " false in its entry of \"datacenters\" on the servers of the target datacenter")
+          ("%s: datacenter %s has read-only access to %s; to allow writes, set read_only to false"
+               + " in its entry of \"datacenters\" on the servers of the target datacenter")
               .formatted(AccessControl.DENIED, from, own));
     }
     return new Call(call.method(), "", call.timeoutMillis(), ForwardingCodec.encode(limited));

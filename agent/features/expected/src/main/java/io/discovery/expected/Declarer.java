@@ -197,16 +197,15 @@ final class Declarer {
     return agent
         .catalog()
         .submit(new ExpectedCommands.Leave(agent.node()))
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the servers may still expect this machine; after it has left, run on another"
-                        + " one: "
-                        + ShellWords.of("discovery", "retire", agent.node()));
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            LOG.log(
+                System.Logger.Level.WARNING,
+                "the servers may still expect this machine; after it has left, run on another"
+                    + " one: "
+                    + ShellWords.of("discovery", "retire", agent.node()));
+          }
+        });
   }
 
   void close() {

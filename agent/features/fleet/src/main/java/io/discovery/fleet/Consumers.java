@@ -45,18 +45,17 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
     List<ServiceConsumer> found = new ArrayList<>();
     FleetState.in(state)
         .machines()
-        .forEach(
-            (node, record) -> {
-              for (LastLookup each : record.lookups().all()) {
-                if (each.lookup().service().equals(folded)
-                    && each.lookup().datacenter().equalsIgnoreCase(home)) {
-                  ServiceConsumer consumer = consumer(name(node), each);
-                  if (shows.test(consumer.node())) {
-                    found.add(consumer);
-                  }
-                }
+        .forEach((node, record) -> {
+          for (LastLookup each : record.lookups().all()) {
+            if (each.lookup().service().equals(folded)
+                && each.lookup().datacenter().equalsIgnoreCase(home)) {
+              ServiceConsumer consumer = consumer(name(node), each);
+              if (shows.test(consumer.node())) {
+                found.add(consumer);
               }
-            });
+            }
+          }
+        });
     long first =
         FleetState.in(state).machines().values().stream()
             .mapToLong(each -> each.lookups().since())
@@ -72,28 +71,27 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
     List<UsedService> found = new ArrayList<>();
     FleetState.in(state)
         .machines()
-        .forEach(
-            (node, record) -> {
-              for (LastLookup each : record.lookups().all()) {
-                ServiceLookup lookup = each.lookup();
-                // Most lookups are an agent's own, and need no search for their client.
-                if (lookup.client().isEmpty() && !node.equalsIgnoreCase(machine)) {
-                  continue;
-                }
-                ServiceConsumer consumer = consumer(name(node), each);
-                if (consumer.node().equalsIgnoreCase(machine)
-                    && consumer.datacenter().equals(datacenter)
-                    && MachineService.of(lookup.service()).isEmpty()
-                    && showsService.test(lookup.service())) {
-                  found.add(
-                      new UsedService(
-                          lookup.service(),
-                          lookup.datacenter(),
-                          consumer.via().getFirst(),
-                          consumer.last()));
-                }
-              }
-            });
+        .forEach((node, record) -> {
+          for (LastLookup each : record.lookups().all()) {
+            ServiceLookup lookup = each.lookup();
+            // Most lookups are an agent's own, and need no search for their client.
+            if (lookup.client().isEmpty() && !node.equalsIgnoreCase(machine)) {
+              continue;
+            }
+            ServiceConsumer consumer = consumer(name(node), each);
+            if (consumer.node().equalsIgnoreCase(machine)
+                && consumer.datacenter().equals(datacenter)
+                && MachineService.of(lookup.service()).isEmpty()
+                && showsService.test(lookup.service())) {
+              found.add(
+                  new UsedService(
+                      lookup.service(),
+                      lookup.datacenter(),
+                      consumer.via().getFirst(),
+                      consumer.last()));
+            }
+          }
+        });
     found.sort(Comparator.comparing(UsedService::last).reversed());
     return new LookupsJson(FleetState.in(state).of(machine).lookups().since() > 0, found);
   }
@@ -124,12 +122,9 @@ record Consumers(Snapshot state, String datacenter, Predicate<String> shows) {
     Map<String, ServiceConsumer> machines = new LinkedHashMap<>();
     all.stream()
         .sorted(Comparator.comparing(ServiceConsumer::last).reversed())
-        .forEachOrdered(
-            each ->
-                machines.merge(
-                    FoldedNames.fold(each.node() + "/" + each.datacenter()),
-                    each,
-                    Consumers::both));
+        .forEachOrdered(each ->
+            machines.merge(
+                FoldedNames.fold(each.node() + "/" + each.datacenter()), each, Consumers::both));
     return List.copyOf(machines.values());
   }
 

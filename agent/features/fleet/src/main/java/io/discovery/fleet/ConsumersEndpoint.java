@@ -111,15 +111,14 @@ record ConsumersEndpoint(AgentParts agent, CompletableFuture<OwnApi> api, Schedu
         Stages.all(others.values().stream()),
         _ -> {
           List<ServiceConsumer> all = new ArrayList<>(own.consumers());
-          others.forEach(
-              (datacenter, answer) -> {
-                ServiceConsumers there = answer.join();
-                all.addAll(there.consumers());
-                if (there.since().compareTo(own.since()) > 0) {
-                  notes.add(datacenter + ": Recorded since " + there.since() + ".");
-                }
-                there.notes().forEach(note -> notes.add(datacenter + ": " + note));
-              });
+          others.forEach((datacenter, answer) -> {
+            ServiceConsumers there = answer.join();
+            all.addAll(there.consumers());
+            if (there.since().compareTo(own.since()) > 0) {
+              notes.add(datacenter + ": Recorded since " + there.since() + ".");
+            }
+            there.notes().forEach(note -> notes.add(datacenter + ": " + note));
+          });
           exchange.json(new ServiceConsumers(service, own.since(), Consumers.merged(all), notes));
         });
   }

@@ -65,9 +65,8 @@ final class MachineVersions {
   Versions of(List<String> nodes) {
     nodes.stream()
         .map(FleetState.in(state)::of)
-        .flatMap(
-            each ->
-                Stream.concat(Stream.ofNullable(each.applied()), Stream.ofNullable(each.lastRun())))
+        .flatMap(each ->
+            Stream.concat(Stream.ofNullable(each.applied()), Stream.ofNullable(each.lastRun())))
         .forEach(
             run -> byCommit.computeIfAbsent(commit(run), _ -> new HashSet<>()).add(run.version()));
     List<MachineVersion> machines = nodes.stream().map(this::machine).toList();
@@ -78,14 +77,13 @@ final class MachineVersions {
           .merge(each.state(), 1, Integer::sum);
     }
     List<VersionGroup> groups = new ArrayList<>();
-    states.forEach(
-        (group, counts) ->
-            groups.add(
-                new VersionGroup(
-                    group.version(),
-                    group.environment(),
-                    counts.values().stream().mapToInt(Integer::intValue).sum(),
-                    counts)));
+    states.forEach((group, counts) ->
+        groups.add(
+            new VersionGroup(
+                group.version(),
+                group.environment(),
+                counts.values().stream().mapToInt(Integer::intValue).sum(),
+                counts)));
     groups.sort(Comparator.comparingInt(VersionGroup::machines).reversed());
     return new Versions(groups, machines, notes());
   }

@@ -260,9 +260,8 @@ final class SourceLoop implements LeaderTask.Work {
     boolean succeeded = false;
     try {
       succeeded =
-          withClone(
-              repository ->
-                  synchronizer.sync(repository, leading.snapshot().termStart(), accepted));
+          withClone(repository ->
+              synchronizer.sync(repository, leading.snapshot().termStart(), accepted));
       syncedAtMillis = succeeded ? System.currentTimeMillis() : syncedAtMillis;
     } catch (SyncFailure e) {
       synchronizer.report(e.asProblem(""));

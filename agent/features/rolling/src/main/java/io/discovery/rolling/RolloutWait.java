@@ -81,11 +81,10 @@ final class RolloutWait {
     StatusJson[] last = new StatusJson[1];
     boolean ended =
         new Deadline(longest, INTERVAL)
-            .until(
-                () -> {
-                  last[0] = read();
-                  return hasEnded(last[0]);
-                });
+            .until(() -> {
+              last[0] = read();
+              return hasEnded(last[0]);
+            });
     return ended ? last[0] : read();
   }
 

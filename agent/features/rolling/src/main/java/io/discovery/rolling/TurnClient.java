@@ -172,17 +172,16 @@ final class TurnClient {
     AtomicReference<String> problem = new AtomicReference<>("");
     AtomicReference<@Nullable Response> answer = new AtomicReference<>();
     new Deadline(PATIENCE)
-        .until(
-            () -> {
-              try {
-                Response got = client.send(method, path, body);
-                problem.set(got.text().strip());
-                answer.set(isFinal.test(got.status()) ? got : null);
-              } catch (ApiException e) {
-                problem.set(String.valueOf(e.getMessage()));
-              }
-              return answer.get() != null;
-            });
+        .until(() -> {
+          try {
+            Response got = client.send(method, path, body);
+            problem.set(got.text().strip());
+            answer.set(isFinal.test(got.status()) ? got : null);
+          } catch (ApiException e) {
+            problem.set(String.valueOf(e.getMessage()));
+          }
+          return answer.get() != null;
+        });
     Response got = answer.get();
     if (got == null) {
       throw new Undecided(String.valueOf(problem.get()));

@@ -111,11 +111,10 @@ final class TurnLoop {
       return CompletableFuture.completedFuture(null);
     }
     return own.find(CatalogSync.path(agent.node()) + "?stale", NodeJson.class, STOP_TIMEOUT)
-        .thenCompose(
-            found ->
-                found.filter(it -> it.catalog().supported()).isPresent()
-                    ? agent.catalog().submit(new RollingCommands.Stop(agent.node()))
-                    : CompletableFuture.completedFuture(null));
+        .thenCompose(found ->
+            found.filter(it -> it.catalog().supported()).isPresent()
+                ? agent.catalog().submit(new RollingCommands.Stop(agent.node()))
+                : CompletableFuture.completedFuture(null));
   }
 
   /** The health of the instances, for an input that runs on the loop. */
@@ -154,12 +153,10 @@ final class TurnLoop {
     Waiter waiter = new Waiter(id, phase, new CompletableFuture<>());
     waiters.add(waiter);
     return call(id, (turns, now) -> turns.renew(id, now))
-        .thenCompose(
-            renewed -> {
-              Scheduler.Timer timer =
-                  scheduler.after(longest, () -> waiter.result().complete(renewed));
-              return waiter.result().whenComplete((_, _) -> timer.cancel());
-            })
+        .thenCompose(renewed -> {
+          Scheduler.Timer timer = scheduler.after(longest, () -> waiter.result().complete(renewed));
+          return waiter.result().whenComplete((_, _) -> timer.cancel());
+        })
         .whenComplete((_, _) -> waiters.remove(waiter));
   }
 

@@ -201,14 +201,13 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   private void catchUp(CompletableFuture<@Nullable Void> done) {
     var _ =
         current(ReadConsistency.LEASE)
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    done.complete(null);
-                  } else if (!retry.isOver()) {
-                    scheduler.after(Duration.ofMillis(CATCH_UP_PAUSE_MILLIS), () -> catchUp(done));
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                done.complete(null);
+              } else if (!retry.isOver()) {
+                scheduler.after(Duration.ofMillis(CATCH_UP_PAUSE_MILLIS), () -> catchUp(done));
+              }
+            });
   }
 
   private CompletionStage<@Nullable Void> currentNow(ReadConsistency guarantee) {
@@ -218,14 +217,13 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     }
     confirmations.increment();
     return log.read(guarantee)
-        .thenCompose(
-            failure -> {
-              if (failure.isPresent()) {
-                return CompletableFuture.failedStage(RaftOutcomes.failure(failure.get()));
-              }
-              confirmed = true;
-              return CompletableFuture.completedStage(null);
-            });
+        .thenCompose(failure -> {
+          if (failure.isPresent()) {
+            return CompletableFuture.failedStage(RaftOutcomes.failure(failure.get()));
+          }
+          confirmed = true;
+          return CompletableFuture.completedStage(null);
+        });
   }
 
   @Override
@@ -331,11 +329,10 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
       return stampAndPropose(log, unstamped);
     }
     return currentNow(ReadConsistency.LEASE)
-        .thenCompose(
-            _ ->
-                knowsAllStamps
-                    ? stampAndPropose(log, unstamped)
-                    : CompletableFuture.failedStage(RaftOutcomes.noLeader()));
+        .thenCompose(_ ->
+            knowsAllStamps
+                ? stampAndPropose(log, unstamped)
+                : CompletableFuture.failedStage(RaftOutcomes.noLeader()));
   }
 
   private CompletionStage<Applied> stampAndPropose(

@@ -33,14 +33,13 @@ class RefusedCommandsTest {
   private static void open(ReplicatedCatalog catalog, Path directory, int level)
       throws IOException {
     var _ =
-        catalog.start(
-            machine ->
-                SoleServer.open(
-                    directory,
-                    new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()),
-                    level,
-                    machine,
-                    why -> fail("stopped: " + why)));
+        catalog.start(machine ->
+            SoleServer.open(
+                directory,
+                new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()),
+                level,
+                machine,
+                why -> fail("stopped: " + why)));
   }
 
   @Test

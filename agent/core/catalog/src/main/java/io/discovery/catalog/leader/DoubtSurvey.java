@@ -112,16 +112,15 @@ final class DoubtSurvey {
     unjoined.keySet().retainAll(seen.registry.nodes().keySet());
     seen.registry
         .nodes()
-        .forEach(
-            (name, node) -> {
-              if (Reconciliation.health(node) != null || node.node().value().id().isEmpty()) {
-                unjoined.remove(name);
-              } else if (seen.hasCalled(name)) {
-                unjoined.put(name, seen.now);
-              } else if (hasCheckOfAgent(node)) {
-                unjoined.putIfAbsent(name, seen.now);
-              }
-            });
+        .forEach((name, node) -> {
+          if (Reconciliation.health(node) != null || node.node().value().id().isEmpty()) {
+            unjoined.remove(name);
+          } else if (seen.hasCalled(name)) {
+            unjoined.put(name, seen.now);
+          } else if (hasCheckOfAgent(node)) {
+            unjoined.putIfAbsent(name, seen.now);
+          }
+        });
   }
 
   boolean isUnheard(Observation seen, String name) {

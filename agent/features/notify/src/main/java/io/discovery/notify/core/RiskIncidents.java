@@ -148,11 +148,10 @@ final class RiskIncidents {
 
             // The check is registered before it gets its text.
             .filter(it -> it.id().equals(risk.checkId()) && !it.output().isEmpty())
-            .forEach(
-                it ->
-                    found
-                        .computeIfAbsent(it.output(), _ -> new ArrayList<>())
-                        .add(each.node().value().name()));
+            .forEach(it ->
+                found
+                    .computeIfAbsent(it.output(), _ -> new ArrayList<>())
+                    .add(each.node().value().name()));
       }
     }
     return found;

@@ -34,13 +34,12 @@ record RolloutIncidents(Decisions out) {
         follow(incident, name, stuck(name, open));
       }
     }
-    byService.forEach(
-        (service, open) -> {
-          List<OpenTurn> stuck = stuck(service, open);
-          if (!stuck.isEmpty() && !out.isFull()) {
-            out.begin(Incident.Kind.ROLLOUT, nodes(stuck), since(stuck), report(service, stuck));
-          }
-        });
+    byService.forEach((service, open) -> {
+      List<OpenTurn> stuck = stuck(service, open);
+      if (!stuck.isEmpty() && !out.isFull()) {
+        out.begin(Incident.Kind.ROLLOUT, nodes(stuck), since(stuck), report(service, stuck));
+      }
+    });
   }
 
   /** A restart or reboot that has been postponed meanwhile has its own two hours. */

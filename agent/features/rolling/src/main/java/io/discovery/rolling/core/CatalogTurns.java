@@ -150,11 +150,10 @@ public record CatalogTurns(
     String id = instance.service().value().id();
     return (FoldedNames.fold(on).equals(node) && turn.request().serviceIds().contains(id))
         || RollingState.in(state).of(on).turns().stream()
-            .anyMatch(
-                it ->
-                    it.state() == Turn.State.HELD
-                        && it.queued() <= turn.queued()
-                        && it.instances().containsKey(id));
+            .anyMatch(it ->
+                it.state() == Turn.State.HELD
+                    && it.queued() <= turn.queued()
+                    && it.instances().containsKey(id));
   }
 
   private static String refusal(List<RestartBudget> budgets, String node, Turn turn) {
@@ -184,18 +183,17 @@ public record CatalogTurns(
   public CatalogTurns withoutDrains(Set<String> ids) {
     List<Seen> changed =
         turns.stream()
-            .map(
-                it ->
-                    new Seen(
-                        it.id(),
-                        it.state(),
-                        it.alone(),
-                        it.drained() && !ids.contains(it.id()),
-                        it.refusal(),
-                        it.allowed(),
-                        it.proved(),
-                        it.binding(),
-                        it.assessment()))
+            .map(it ->
+                new Seen(
+                    it.id(),
+                    it.state(),
+                    it.alone(),
+                    it.drained() && !ids.contains(it.id()),
+                    it.refusal(),
+                    it.allowed(),
+                    it.proved(),
+                    it.binding(),
+                    it.assessment()))
             .toList();
     return new CatalogTurns(index, supported, guarded, version, changed);
   }

@@ -209,11 +209,10 @@ final class TimedTurn {
   private LocalTurn undeclared(Observations machine) {
     Stream<String> working =
         turn.order().serviceIds().stream()
-            .filter(
-                id -> {
-                  InstanceHealth health = machine.health(id);
-                  return health != null && health.status() != CheckStatus.CRITICAL;
-                });
+            .filter(id -> {
+              InstanceHealth health = machine.health(id);
+              return health != null && health.status() != CheckStatus.CRITICAL;
+            });
     return turn.progress().repair() ? turn : turn.withOrder(turn.order().serving(working));
   }
 

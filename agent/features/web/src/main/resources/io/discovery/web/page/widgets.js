@@ -63,7 +63,7 @@ export function Pending({ of }) {
   return of.error ? html`<${Notice}>${of.error.message}<//>` : html`<p class="muted loading">Loading…</p>`;
 }
 
-/** The same for a part of a view that older servers lack, or that the client may not read. */
+/** The same for a part of a view that the client may not read. */
 export const Unavailable = ({ of }) => (of.error ? html`<p class="muted">Not available: ${of.error.message}</p>` : html`<${Pending} of=${of} />`);
 
 /** The heading of a view, which also names the tab. */

@@ -139,7 +139,7 @@ export function PuppetRun({ name, hasAgent }) {
   const row = reported?.LastRun || reported?.Flags.includes('disabled') ? reported : undefined;
   if (fleet.loading) return html`<${Pending} of=${fleet} />`;
   if (!run && !row) return hasAgent ? html`<${Unavailable} of=${own} />` : html`<p class="muted">Not available: this machine has no running agent.</p>`;
-  // The agent knows of a run before the servers do. One before 0.5.0 does not tell whether changes are held.
+  // The agent knows of a run before the servers do.
   const ofAgent = run ? { failed: run.Failed || run.Failure, held: run.Held, disabled: run.Disabled, noop: run.Noop } : {};
   const flags = [...new Set([...Object.entries(ofAgent).filter(([, is]) => is).map(([flag]) => flag), ...(row?.Flags ?? [])])];
   const ended = run ? run.LastRun * 1000 : row?.LastRun;
