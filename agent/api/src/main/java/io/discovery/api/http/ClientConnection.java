@@ -92,8 +92,7 @@ public final class ClientConnection {
 
   /** Finds the local user; completes on the event loop. */
   CompletableFuture<?> lookUpUser() {
-    CompletableFuture<Caller.LocalUser> user =
-        LocalUsers.of(channel, access.config().trustedUsers());
+    CompletableFuture<Caller.LocalUser> user = LocalUsers.of(channel, access);
     return user.thenAcceptAsync(
         found -> caller = found, user.isDone() ? Runnable::run : channel.eventLoop());
   }

@@ -4,6 +4,7 @@ import io.discovery.acl.Caller;
 import io.discovery.os.SocketOwners;
 import io.discovery.os.UserDatabase;
 import io.discovery.runtime.Threads;
+import io.discovery.tls.ProtectedKey;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import java.net.InetSocketAddress;
@@ -70,17 +71,43 @@ public final class LocalUsers {
   }
 
   /**
-   * Completes with the user of a local TCP connection or of a Unix socket; never fails.
+   * The users who may act for the machine.
    *
-   * @param trusted names or ids of further privileged users
+   * @param named names or ids of further users
+   * @param ownUserCounts whether the agent's user is one of them without being named
    */
-  public static CompletableFuture<Caller.LocalUser> of(Channel channel, Set<String> trusted) {
+  record Trusted(Set<String> named, long ownUser, int ownGroup, boolean ownUserCounts) {
+    /**
+     * The programs of checks and watches run as the agent's user. Where they cannot read the
+     * private key of a server, the API must not give them the same power.
+     */
+    static Trusted of(AccessControl access) {
+      boolean confined = ProtectedKey.isUsed() && access.identities() instanceof ServerIdentities;
+      return new Trusted(
+          access.config().trustedUsers(), SocketOwners.OWN_USER, SocketOwners.OWN_GROUP, !confined);
+    }
+
+    /** Whether the id is enough, so that the user database is not needed. */
+    boolean includes(long id) {
+      return id == 0 || (id == ownUser && ownUserCounts);
+    }
+
+    boolean includes(UserDatabase.User user) {
+      return includes(user.id())
+          || (user.id() != ownUser && user.groups().contains(ownGroup))
+          || named.contains(user.name())
+          || named.contains(Long.toString(user.id()));
+    }
+  }
+
+  /** Completes with the user of a local TCP connection or of a Unix socket; never fails. */
+  public static CompletableFuture<Caller.LocalUser> of(Channel channel, AccessControl access) {
+    Trusted trusted = Trusted.of(access);
     if (channel.remoteAddress() instanceof InetSocketAddress client
         && channel.localAddress() instanceof InetSocketAddress server) {
       long id = SocketOwners.ofTcp(client, server);
-      Caller.LocalUser known = byId(id);
-      return known.privileged() || id == SocketOwners.UNKNOWN
-          ? CompletableFuture.completedFuture(known)
+      return trusted.includes(id) || id == SocketOwners.UNKNOWN
+          ? CompletableFuture.completedFuture(byId(id))
           : byIdInDatabase(id, trusted);
     }
     return lookUp(() -> {
@@ -90,7 +117,7 @@ public final class LocalUsers {
     });
   }
 
-  private static CompletableFuture<Caller.LocalUser> byIdInDatabase(long id, Set<String> trusted) {
+  private static CompletableFuture<Caller.LocalUser> byIdInDatabase(long id, Trusted trusted) {
     UserDatabase.User last = LAST_FOUND.get(id);
     CompletableFuture<Caller.LocalUser> found =
         lookUp(() -> {
@@ -113,14 +140,9 @@ public final class LocalUsers {
         .exceptionally(_ -> Caller.LocalUser.UNKNOWN);
   }
 
-  private static Caller.LocalUser caller(UserDatabase.@Nullable User user, Set<String> trusted) {
+  private static Caller.LocalUser caller(UserDatabase.@Nullable User user, Trusted trusted) {
     return user == null
         ? Caller.LocalUser.UNKNOWN
-        : new Caller.LocalUser(
-            user.name(),
-            SocketOwners.isRootOrOwn(user.id())
-                || user.groups().contains(SocketOwners.OWN_GROUP)
-                || trusted.contains(user.name())
-                || trusted.contains(Long.toString(user.id())));
+        : new Caller.LocalUser(user.name(), trusted.includes(user));
   }
 }
