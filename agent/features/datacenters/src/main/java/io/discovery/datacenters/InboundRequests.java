@@ -46,7 +46,7 @@ final class InboundRequests {
       throw new RefusedCall(
           RefusalCode.PERMISSION_DENIED,
           ("%s: datacenter %s has read-only access to %s; to allow writes, set read_only to false"
-               + " in its entry of \"datacenters\" on the servers of the target datacenter")
+                  + " in its entry of \"datacenters\" on the servers of the target datacenter")
               .formatted(AccessControl.DENIED, from, own));
     }
     return new Call(call.method(), "", call.timeoutMillis(), ForwardingCodec.encode(limited));
