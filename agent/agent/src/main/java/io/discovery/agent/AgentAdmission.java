@@ -19,8 +19,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How this agent proves its identity before it joins, and which servers it accepts without a
- * certificate. Any thread.
+ * How this agent proves its identity before it joins, and which addresses the operator has named as
+ * those of servers. Any thread.
  */
 final class AgentAdmission {
   /** Timeout of an introduction, ms. It includes the first TLS handshake of a busy machine. */
@@ -47,6 +47,9 @@ final class AgentAdmission {
   }
 
   private KeyManagement keyManagement() {
+    if (tls != null && tls.negotiate()) {
+      return KeyManagement.ON;
+    }
     if (tls == null || !tls.outgoing() || config.access().serverCertnames().isEmpty()) {
       return KeyManagement.OFF;
     }
@@ -56,20 +59,7 @@ final class AgentAdmission {
   /** Sets the gossip, before it starts. */
   void attach(Gossip members) {
     gossip = members;
-    backend
-        .connections()
-        .acceptPlainServers((dialed, address) ->
-            config.get(MemberKeys.SERVERS).contains(dialed)
-                || members.known().isNamed(address)
-                || backend.access().isTrusted(address)
-                || backend
-                    .access()
-                    .tolerates(
-                        "host " + address.getHostAddress(),
-                        "rpc",
-                        "that machine is a server: give it a certificate and set"
-                            + " tls.internal_rpc.negotiate on it, or add its address to"
-                            + " access.trusted_addresses"));
+    backend.connections().servers().acceptAt((_, address) -> members.known().isNamed(address));
   }
 
   private CompletionStage<?> introduce(InetAddress server) {

@@ -27,6 +27,7 @@ import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.ContextExecutor;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
+import io.discovery.rpc.ServerCertnames;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.WarnOnChange;
 import io.discovery.serf.Gossip;
@@ -82,6 +83,9 @@ final class ClientBackend implements AgentBackend {
     connections =
         new PeerConnections(() -> vertx, BindAddress.ofRpc(config), () -> self, tls.servers());
     parts.started(connections::close);
+    ServerCertnames certnames = connections.servers();
+    certnames.keepIn(data);
+    certnames.acceptAt((dialed, _) -> certnames.all().isEmpty() || named.contains(dialed));
     directory = new KnownServers(named, config.datacenter());
     catalog =
         new RemoteCatalog(
@@ -91,14 +95,18 @@ final class ClientBackend implements AgentBackend {
             directory,
             config.nodeName(),
             config.get(DnsKeys.MAX_STALE),
-            new RemoteCatalog.Access(config.access().settings(true), files.mode(), files.tokens()));
+            new RemoteCatalog.Access(
+                config.access().settings(true),
+                config.access().enforcing(),
+                files.tokens(),
+                certnames::replace));
     parts.started(catalog::close);
     datacenters = new ClientDatacenters(catalog::callAnyServer, config.get(DnsKeys.MAX_STALE));
     parts.started(datacenters::close);
     catalog.contact().onDatacenters(datacenters::reported);
     node = config.nodeName();
     servers = new RemoteServerInfo(catalog);
-    access = files.control(catalog.identities());
+    access = files.control(catalog.identities(), tls.servers());
     dnsCache =
         new DiskCopy(
             Scheduler.SYSTEM,
@@ -199,11 +207,14 @@ final class ClientBackend implements AgentBackend {
   @Override
   public void addTo(MetricsCollector metrics) {
     metrics.add(connections);
-    metrics.add(values ->
-        catalog
-            .ageMillis()
-            .ifPresent(age ->
-                values.add(Metric.CATALOG_AGE, Math.max(age, catalog.stallingMillis()) / MILLIS)));
+    metrics.add(
+        values ->
+            catalog
+                .ageMillis()
+                .ifPresent(
+                    age ->
+                        values.add(
+                            Metric.CATALOG_AGE, Math.max(age, catalog.stallingMillis()) / MILLIS)));
   }
 
   @Override

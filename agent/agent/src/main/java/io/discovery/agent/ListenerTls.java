@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable CertificateWatch watch)
     implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
-
   /**
    * Reads the certificates and watches them for changes.
    *
@@ -41,28 +39,10 @@ record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable Certifi
     }
     // The files are read into Netty's buffers, before any event loop exists.
     EventLoops.useJdkLogging();
-    Tls servers = serverSettings == null ? null : readForServers(serverSettings);
+    Tls servers = serverSettings == null ? null : Tls.readForAgents("server", serverSettings);
     Tls https = httpsSettings == null ? null : Tls.read("https", httpsSettings);
     List<Tls> all = Stream.of(servers, https).filter(Objects::nonNull).toList();
     return new ListenerTls(servers, https, CertificateWatch.start(all));
-  }
-
-  /** Certificates that are only negotiated must not stop an agent that has worked without them. */
-  private static @Nullable Tls readForServers(TlsSettings settings) throws IOException {
-    try {
-      return Tls.readForAgents("server", settings);
-    } catch (IOException e) {
-      if (!settings.negotiate() || settings.outgoing()) {
-        throw e;
-      }
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "this agent runs without a certificate and admits other agents by their address, because"
-              + " it cannot load its TLS files: "
-              + e.getMessage()
-              + ", and restart the agent");
-      return null;
-    }
   }
 
   /**

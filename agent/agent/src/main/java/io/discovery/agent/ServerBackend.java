@@ -14,6 +14,7 @@ import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.LeaderRetry;
 import io.discovery.backend.LeaderTask;
+import io.discovery.backend.PublishedState;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.access.InitialManagementToken;
@@ -43,6 +44,7 @@ import io.discovery.datacenters.ServerDatacenters;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.rpc.PeerConnections;
+import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
 import io.discovery.server.ConfirmedLeadership;
@@ -58,6 +60,7 @@ import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +75,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The backend of a server: its replicated log and the connections to the other servers. */
 final class ServerBackend implements AgentBackend {
+  /** A new server asks to join once a second. */
+  private static final Duration CERTNAMES_STEP = Duration.ofMillis(500);
+
   private final AgentConfig config;
   private final ShutdownStack parts;
   private final ServerCluster cluster;
@@ -115,11 +121,13 @@ final class ServerBackend implements AgentBackend {
     leadership = new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config));
     peers = new PeerInfo(cluster, catalog);
     ServerIdentities identities =
-        new ServerIdentities(
-            catalog, config.datacenter(), config.access(), access.mode(), access.tokens());
+        new ServerIdentities(catalog, config.datacenter(), config.access(), access.tokens());
     authorization =
         new ClientAuthorization(
-            access.control(identities), identities, catalog, config.get(ServerKeys.SERVICE));
+            access.control(identities, serverTls),
+            identities,
+            catalog,
+            config.get(ServerKeys.SERVICE));
     datacenters =
         new ServerDatacenters(
             ServerSetup.datacenterSettings(config, tls, data),
@@ -168,7 +176,23 @@ final class ServerBackend implements AgentBackend {
       parts.started(token::close);
       token.wake();
     }
+    Tls certificate = tls.servers();
+    if (certificate != null && config.access().certnames()) {
+      Loop loop = Scheduler.SYSTEM.loop("certnames", () -> opened.followCertnames(certificate));
+      parts.started(loop::close);
+      loop.wake();
+    }
     return opened;
+  }
+
+  /** Records this server's certname, and adopts those of the others. */
+  private Duration followCertnames(Tls certificate) {
+    PublishedState published = catalog.published();
+    if (published.knownLeader() && catalog.caughtUp().toCompletableFuture().isDone()) {
+      cluster.connections().servers().replace(published.snapshot().owners().servers());
+      authorization.identities().owners().server(config.nodeName(), certificate.certname());
+    }
+    return CERTNAMES_STEP;
   }
 
   @Override
@@ -322,9 +346,10 @@ final class ServerBackend implements AgentBackend {
       cluster.membership().found(servers, DatacenterMembership.addresses(members));
       firstReachable =
           servers.stream()
-              .noneMatch(each ->
-                  each.memberStatus() == MemberStatus.ALIVE
-                      && each.address().compareTo(SelfInfo.serverAddress(config)) < 0);
+              .noneMatch(
+                  each ->
+                      each.memberStatus() == MemberStatus.ALIVE
+                          && each.address().compareTo(SelfInfo.serverAddress(config)) < 0);
       cluster.names().found(DatacenterMembership.living(members));
       cluster.oldAgents().found(DatacenterMembership.versions(members));
       reconciler.found(members);

@@ -10,7 +10,6 @@ import io.discovery.backend.Datacenters;
 import io.discovery.backend.RecentLookups;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AccessControl;
-import io.discovery.backend.access.AccessMode;
 import io.discovery.backend.access.AgentTokens;
 import io.discovery.backend.access.AuditLog;
 import io.discovery.backend.access.ServerIdentities;
@@ -204,8 +203,7 @@ public final class RunningApi implements AutoCloseable {
       AgentTokens tokens = new AgentTokens(config.acl(), data);
       return new AccessControl(
           config,
-          new ServerIdentities(
-              catalog, "home", config, new AccessMode(config.enforcing(), data), tokens),
+          new ServerIdentities(catalog, "home", config, tokens),
           tokens,
           new AuditLog(Scheduler.SYSTEM, config.audit(), data));
     } catch (IOException e) {
@@ -217,6 +215,7 @@ public final class RunningApi implements AutoCloseable {
     return new AccessConfig(
         enforcing,
         Set.of(),
+        false,
         List.of(),
         Set.of(),
         Set.of(),

@@ -4,7 +4,6 @@ import io.discovery.acl.AccessSettings;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
-import io.discovery.backend.access.AccessMode;
 import io.discovery.backend.access.AgentTokens;
 import io.discovery.backend.access.IdentitySource;
 import io.discovery.backend.forwarding.ForwardedRequest;
@@ -30,9 +29,11 @@ import io.discovery.runtime.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,11 @@ public final class RemoteCatalog
   private static final long RETRY_MILLIS = 500;
 
   /** This agent's own access settings, which hold until a server has answered, and its tokens. */
-  public record Access(AccessSettings settings, AccessMode mode, AgentTokens tokens) {}
+  public record Access(
+      AccessSettings settings,
+      @Nullable Boolean enforcing,
+      AgentTokens tokens,
+      Consumer<Set<String>> servers) {}
 
   private final Scheduler scheduler;
   private final RemoteIdentities identities;
@@ -112,13 +117,14 @@ public final class RemoteCatalog
     var _ =
         follower
             .fetch(own)
-            .whenComplete((_, failure) -> {
-              if (failure == null) {
-                ready.complete(null);
-              } else if (!closed) {
-                scheduler.after(Duration.ofMillis(RETRY_MILLIS), this::fetchOwnNode);
-              }
-            });
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null) {
+                    ready.complete(null);
+                  } else if (!closed) {
+                    scheduler.after(Duration.ofMillis(RETRY_MILLIS), this::fetchOwnNode);
+                  }
+                });
   }
 
   /** Completes when the servers' data about this agent's node is known. */

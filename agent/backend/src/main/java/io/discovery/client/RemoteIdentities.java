@@ -5,7 +5,6 @@ import io.discovery.acl.Credential;
 import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
 import io.discovery.backend.CommandFailure;
-import io.discovery.backend.access.AccessMode;
 import io.discovery.backend.access.AgentTokens;
 import io.discovery.backend.access.IdentitySource;
 import io.discovery.backend.forwarding.AccessCodec;
@@ -14,6 +13,7 @@ import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
 import io.discovery.runtime.Scheduler;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,15 +32,11 @@ final class RemoteIdentities implements IdentitySource {
 
   private static final int RESOLVE_MILLIS = 5_000;
 
-  /** The settings of servers of a version without access control. */
-  private static final AccessSettings OF_OLDER_SERVERS =
-      new AccessSettings(false, false, false, true);
-
   private record Known(AgentAccess access, Identity self, Map<Credential, Identity> cache) {}
 
   private final Scheduler scheduler;
   private final ServerClient servers;
-  private final AccessMode mode;
+  private final RemoteCatalog.Access local;
   private final AgentTokens tokens;
   private final Permissions ownNode;
   private final LongSupplier age;
@@ -67,11 +63,12 @@ final class RemoteIdentities implements IdentitySource {
     this.age = age;
     this.serverIsCurrent = serverIsCurrent;
     this.visibilityChanged = visibilityChanged;
-    mode = local.mode();
+    this.local = local;
     tokens = local.tokens();
     ownNode = new Permissions.OwnNode(node);
     // Until a server has answered, local clients are limited only by what servers check themselves.
-    AgentAccess assumed = new AgentAccess(0, local.settings(), Identity.TRUSTED, Identity.UNKNOWN);
+    AgentAccess assumed =
+        new AgentAccess(0, local.settings(), Identity.TRUSTED, Identity.UNKNOWN, Set.of());
     known = new Known(assumed, Identity.TRUSTED.plus(ownNode), new ConcurrentHashMap<>());
   }
 
@@ -128,14 +125,12 @@ final class RemoteIdentities implements IdentitySource {
         adopt(next);
         follow(next.index());
       }
-    } else if (reply.isUnknownMethod()) {
-      adopt(new AgentAccess(0, OF_OLDER_SERVERS, Identity.TRUSTED, Identity.UNKNOWN));
     }
   }
 
   private void adopt(AgentAccess next) {
     AgentAccess before = known.access();
-    mode.adopt(next.settings().enforcing());
+    local.servers().accept(next.servers());
     if (next.equals(before)) {
       return;
     }
@@ -154,7 +149,9 @@ final class RemoteIdentities implements IdentitySource {
 
   @Override
   public AccessSettings settings() {
-    return known.access().settings().withEnforcing(mode.isEnforcing());
+    AccessSettings ofServers = known.access().settings();
+    Boolean own = local.enforcing();
+    return own == null ? ofServers : ofServers.withEnforcing(own);
   }
 
   @Override
@@ -179,19 +176,20 @@ final class RemoteIdentities implements IdentitySource {
     // If policies change in the meantime, the answer goes into the cache that is no longer used.
     Map<Credential, Identity> cache = known.cache();
     return call(AccessCodec.resolve(credential), RESOLVE_MILLIS, /* idempotent= */ true)
-        .thenApply(answer -> {
-          if (!answer.reply().isDone()) {
-            throw new CommandFailure(CommandFailure.Kind.NO_SERVER, answer.reply());
-          }
-          Identity identity = AccessCodec.decodeIdentity(answer.reply().body());
-          if (cache.size() >= MAX_CACHED) {
-            cache.clear();
-          }
-          if (identity.isKnown()) {
-            cache.put(credential, identity);
-          }
-          return identity;
-        });
+        .thenApply(
+            answer -> {
+              if (!answer.reply().isDone()) {
+                throw new CommandFailure(CommandFailure.Kind.NO_SERVER, answer.reply());
+              }
+              Identity identity = AccessCodec.decodeIdentity(answer.reply().body());
+              if (cache.size() >= MAX_CACHED) {
+                cache.clear();
+              }
+              if (identity.isKnown()) {
+                cache.put(credential, identity);
+              }
+              return identity;
+            });
   }
 
   @Override

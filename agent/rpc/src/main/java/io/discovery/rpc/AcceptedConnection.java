@@ -6,6 +6,7 @@ import io.discovery.os.RefusalLog;
 import io.discovery.os.vertx.NettyChannels;
 import io.discovery.raft.Message;
 import io.discovery.rpc.wire.Frame;
+import io.discovery.rpc.wire.Hello;
 import io.discovery.rpc.wire.Refusal;
 import io.discovery.rpc.wire.Request;
 import io.discovery.rpc.wire.TlsOffer;
@@ -105,10 +106,11 @@ final class AcceptedConnection {
     reader =
         new FrameReader(MAX_HELLO_BYTES, this::frame, why -> loop.runOnContext(_ -> refuse(why)));
     writer = new FrameWriter(socket);
-    socket.handler(bytes -> {
-      reader.handle(bytes);
-      receiving(reader.held(), reader.complete());
-    });
+    socket.handler(
+        bytes -> {
+          reader.handle(bytes);
+          receiving(reader.held(), reader.complete());
+        });
     helloTimer = new HelloTimer(loop.owner(), NettyChannels.of(socket), handshake, this::refuse);
   }
 
@@ -258,7 +260,7 @@ final class AcceptedConnection {
     }
     ConnectionPurpose wanted = ConnectionPurpose.of(frame.getHello().getPurpose());
     PeerIdentity peer = PeerIdentity.of(frame.getHello()).withCaller(caller());
-    if (needsTls(frame.getHello().getTlsOffer(), peer)) {
+    if (needsTls(frame.getHello(), peer)) {
       end(
           Refusal.newBuilder()
               .setWhy("the server accepts only agents that have a valid certificate from its CA")
@@ -288,7 +290,9 @@ final class AcceptedConnection {
     reverseCallNode = frame.getHello().getAnswersFor();
     purpose = wanted;
     reader.allow(wanted.maxFrameBytes);
-    writer.write(Frame.newBuilder().setHello(self.get().hello(wanted)).build());
+    Hello.Builder own =
+        self.get().hello(wanted).toBuilder().addAllServerCertnames(handler.serverCertnames());
+    writer.write(Frame.newBuilder().setHello(own).build());
     if (wanted == ConnectionPurpose.RAFT) {
       new ConsensusReader(reader, loop, this::receiving).start(socket, consensus);
     }
@@ -313,15 +317,12 @@ final class AcceptedConnection {
         (InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress());
   }
 
-  /** Returns whether the peer has to connect again with TLS; see {@link TlsNegotiation}. */
-  private boolean needsTls(TlsOffer offer, PeerIdentity peer) {
+  /** Returns whether the peer has to connect again with its certificate. */
+  private boolean needsTls(Hello hello, PeerIdentity peer) {
     return tls != null
         && tls.settings().requestsCertificates()
-        && switch (offer) {
-          case TLS_OFFER_AVAILABLE -> true;
-          case TLS_OFFER_FAILED -> handler.rejectionReason(peer) != null;
-          case TLS_OFFER_NONE, UNRECOGNIZED -> false;
-        };
+        && !(peer.caller() instanceof Caller.Certificate)
+        && (hello.getTlsOffer() == TlsOffer.TLS_OFFER_AVAILABLE || handler.requiresCertificates());
   }
 
   /** Returns why the peer is not accepted as a server, or null. */
@@ -333,10 +334,8 @@ final class AcceptedConnection {
               + " member's address)";
     }
     return tls != null && tls.namesServer(NettyChannels.of(socket))
-        ? null
-        : ("the certificate of %s is not that of a server; if the machine is a server, add its"
-                + " certname to server_certnames")
-            .formatted(certificate.certname());
+        ? handler.rejectionReason(peer)
+        : ServerCertnames.refusal(certificate.certname());
   }
 
   private static @Nullable String clientRejectionReason(ConnectionPurpose purpose) {

@@ -78,11 +78,6 @@ final class Connector {
     return known;
   }
 
-  /** Whether connections begin without TLS and offer it. */
-  boolean negotiates() {
-    return tls != null && tls.settings().negotiate() && !tls.settings().outgoing();
-  }
-
   synchronized boolean isUsed() {
     return client != null;
   }
@@ -98,8 +93,7 @@ final class Connector {
    *
    * @param securing gets the connection before its handshake, which closing it ends
    */
-  void connect(
-      String address, boolean negotiatedTls, Consumer<NetSocket> securing, Callback callback) {
+  void connect(String address, Consumer<NetSocket> securing, Callback callback) {
     if (closed) {
       callback.accept(null, "this agent is stopping");
       return;
@@ -111,16 +105,18 @@ final class Connector {
     names
         .resolve(current.loop, server.host())
         .compose(all -> open(current, all, server.port()))
-        .onComplete(done -> {
-          if (done.failed()) {
-            callback.accept(null, String.valueOf(done.cause().getMessage()));
-          } else if (tls == null || !(negotiatedTls || tls.settings().outgoing())) {
-            callback.accept(done.result(), "");
-          } else {
-            securing.accept(done.result());
-            secure(tls, done.result(), callback);
-          }
-        });
+        .onComplete(
+            done -> {
+              if (done.failed()) {
+                callback.accept(null, String.valueOf(done.cause().getMessage()));
+              } else if (tls == null
+                  || !(tls.settings().negotiate() || tls.settings().outgoing())) {
+                callback.accept(done.result(), "");
+              } else {
+                securing.accept(done.result());
+                secure(tls, done.result(), callback);
+              }
+            });
   }
 
   /** Servers admit this agent by its local address, so a host's addresses of that family count. */
@@ -153,10 +149,11 @@ final class Connector {
     }
     return sockets
         .connect(SocketAddress.inetSocketAddress(attempts.address()))
-        .recover(e -> {
-          Throwable failure = attempts.failed(e);
-          return failure == null ? attempt(sockets, attempts) : Future.failedFuture(failure);
-        });
+        .recover(
+            e -> {
+              Throwable failure = attempts.failed(e);
+              return failure == null ? attempt(sockets, attempts) : Future.failedFuture(failure);
+            });
   }
 
   private void secure(Tls tls, NetSocket socket, Callback callback) {

@@ -1,15 +1,17 @@
 package io.discovery.rpc;
 
 import io.discovery.os.Failures;
+import io.discovery.os.vertx.NettyChannels;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Refusal;
-import io.discovery.rpc.wire.TlsOffer;
+import io.discovery.tls.PeerCertificate;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
 import java.net.InetAddress;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
 
 /** A connection that this agent has opened. Used by the event loop. */
 final class OutgoingConnection {
@@ -55,14 +57,15 @@ final class OutgoingConnection {
   }
 
   /** Sends the hello and starts to read. */
-  void start(TlsOffer offer) {
+  void start() {
     socket.handler(reader);
     socket.closeHandler(_ -> failed("the connection was closed"));
-    socket.exceptionHandler(e -> {
-      alerted = Failures.rootCause(e) instanceof SSLHandshakeException;
-      failed(String.valueOf(e.getMessage()));
-    });
-    write(Frame.newBuilder().setHello(self.hello(purpose).toBuilder().setTlsOffer(offer)).build());
+    socket.exceptionHandler(
+        e -> {
+          alerted = Failures.rootCause(e) instanceof SSLHandshakeException;
+          failed(String.valueOf(e.getMessage()));
+        });
+    write(Frame.newBuilder().setHello(self.hello(purpose)).build());
     loop.owner()
         .setTimer(
             HELLO_MILLIS,
@@ -79,6 +82,11 @@ final class OutgoingConnection {
    */
   boolean isCertificateRefused() {
     return alerted;
+  }
+
+  /** The verified certificate of the peer; null without TLS. */
+  @Nullable PeerCertificate certificate() {
+    return PeerCertificate.of(NettyChannels.of(socket));
   }
 
   InetAddress address() {

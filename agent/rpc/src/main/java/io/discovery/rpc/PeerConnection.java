@@ -2,10 +2,11 @@ package io.discovery.rpc;
 
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.rpc.wire.Frame;
+import io.discovery.rpc.wire.Hello;
 import io.discovery.rpc.wire.Refusal;
 import io.discovery.rpc.wire.Request;
 import io.discovery.rpc.wire.Response;
-import io.discovery.rpc.wire.TlsOffer;
+import io.discovery.tls.PeerCertificate;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
@@ -67,7 +68,6 @@ final class PeerConnection {
   private final PeerConnections connections;
   private final Context loop;
   private final ReconnectingDialer dialer;
-  private final TlsNegotiation negotiation;
   private final Deque<Frame> waiting = new ArrayDeque<>();
   private final Map<Long, Pending> calls = new HashMap<>();
   private long lastCall;
@@ -85,10 +85,7 @@ final class PeerConnection {
     this.purpose = purpose;
     this.connections = connections;
     this.loop = connector.loop();
-    negotiation = new TlsNegotiation(connector.negotiates());
-    dialer =
-        new ReconnectingDialer(
-            address, purpose.maxPauseMillis, connector, negotiation, this::connected);
+    dialer = new ReconnectingDialer(address, purpose.maxPauseMillis, connector, this::connected);
   }
 
   /** Sends a frame that may be lost. */
@@ -125,12 +122,13 @@ final class PeerConnection {
     Frame frame = call.frame(id, datacenter);
     long timer = loop.owner().setTimer(Math.max(1, call.timeoutMillis()), _ -> timedOut(id));
     var _ =
-        answer.whenComplete((_, _) -> {
-          loop.owner().cancelTimer(timer);
-          if (answer.isCancelled()) {
-            loop.runOnContext(_ -> cancelled(id));
-          }
-        });
+        answer.whenComplete(
+            (_, _) -> {
+              loop.owner().cancelTimer(timer);
+              if (answer.isCancelled()) {
+                loop.runOnContext(_ -> cancelled(id));
+              }
+            });
     Pending pending = new Pending(answer);
     pending.onLate = onLate;
     if (to == null) {
@@ -185,14 +183,21 @@ final class PeerConnection {
     OutgoingConnection opened =
         new OutgoingConnection(
             socket, purpose, connections.self(), loop, this::frame, this::broken);
+    PeerCertificate certificate = opened.certificate();
+    if (certificate != null
+        && !connections.servers().accepts(certificate.certname(), address, opened.address())) {
+      opened.end();
+      String reason = ServerCertnames.refusal(certificate.certname());
+      connections.distrusted(address, reason);
+      lost(reason);
+      return;
+    }
     connection = opened;
-    opened.start(negotiation.offer());
+    opened.start();
   }
 
   private void broken(String why) {
-    if (negotiation.failed(why)) {
-      redial();
-    } else if (connection != null && connection.isCertificateRefused()) {
+    if (connection != null && connection.isCertificateRefused()) {
       connections.refused(address, CERTIFICATE_REFUSED);
       lost(CERTIFICATE_REFUSED);
     } else if (dialer.hasRefusedCertificate()) {
@@ -208,29 +213,15 @@ final class PeerConnection {
   }
 
   private void refused(Refusal refusal) {
-    if (refusal.getUseTls() && ready() == null && negotiation.requested()) {
-      redial();
-      return;
-    }
-    String why = refusal.getWhy() + negotiation.end();
+    String why = refusal.getWhy();
     connections.refused(address, why);
     lost("it refused: " + why);
-  }
-
-  /** Takes the next step of the negotiation. Waiting frames are kept, because none was sent. */
-  private void redial() {
-    if (connection != null) {
-      connection.end();
-      connection = null;
-    }
-    dialer.retryAtOnce();
-    connect();
   }
 
   private void frame(OutgoingConnection from, Frame frame) {
     receivedAt = PeerConnections.millis();
     switch (frame.getContentCase()) {
-      case HELLO -> hello(from, PeerIdentity.of(frame.getHello()));
+      case HELLO -> hello(from, frame.getHello());
       case REFUSAL -> refused(frame.getRefusal());
       case RESPONSE -> response(frame.getResponse());
       case REQUEST -> reverseCall(from, frame.getRequest());
@@ -246,18 +237,17 @@ final class PeerConnection {
     lost("it is stopping");
   }
 
-  private void hello(OutgoingConnection from, PeerIdentity peer) {
+  private void hello(OutgoingConnection from, Hello hello) {
+    PeerIdentity peer = PeerIdentity.of(hello);
     String rejectionReason = connections.self().rejectionReason(peer, purpose);
     if (rejectionReason != null) {
       connections.refused(address, rejectionReason);
       lost("it does not belong to this cluster: " + rejectionReason);
       return;
     }
-    boolean plain = negotiation.offer() != TlsOffer.TLS_OFFER_NONE;
-    String remark = negotiation.end();
-    if (plain && !connections.acceptsPlainServer(address, from.address())) {
-      lost("it has sent no certificate" + remark);
-      return;
+    // An empty server talks to any machine, and must not believe it.
+    if (connections.self().client() || connections.self().cluster() != null) {
+      connections.servers().add(hello.getServerCertnamesList());
     }
     from.helloReceived();
     dialer.reached();
@@ -384,7 +374,7 @@ final class PeerConnection {
     if (last != null) {
       last.end();
     }
-    lastFailure = why + negotiation.end();
+    lastFailure = why;
     dialer.failed();
     waiting.clear();
     List<Pending> all = List.copyOf(calls.values());

@@ -12,7 +12,6 @@ import io.discovery.telemetry.metrics.MetricValues;
 import io.discovery.tls.Tls;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Vertx;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -27,7 +26,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +48,7 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
 
   private final Connector connector;
   private final TaskBatch tasks;
+  private final ServerCertnames servers;
   private final Supplier<PeerIdentity> self;
   private final Map<String, Map<ConnectionPurpose, PeerConnection>> byAddress = new HashMap<>();
 
@@ -72,7 +71,6 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
   /** Answers the reverse calls of servers. */
   private volatile Function<Call, CompletionStage<Reply>> handler = _ -> NOT_READY;
 
-  private volatile BiPredicate<String, InetAddress> plainServers = (_, _) -> false;
   private volatile long patienceMillis;
   private volatile boolean announcesClose = true;
 
@@ -90,6 +88,9 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
       Supplier<Vertx> vertx, String bindAddress, Supplier<PeerIdentity> self, @Nullable Tls tls) {
     this.connector = new Connector(vertx, bindAddress, tls, () -> self.get().client());
     this.self = self;
+    servers =
+        new ServerCertnames(
+            tls != null && tls.settings().negotiate() && tls.settings().names().isEmpty());
     tasks = new TaskBatch(all -> connector.loop().runOnContext(_ -> all.run()));
   }
 
@@ -103,17 +104,9 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
     handler = answering;
   }
 
-  /**
-   * Sets which servers are used although they do not answer an offer of TLS. Until then none is.
-   *
-   * @param accepted gets the dialed and the resolved address, on the event loop
-   */
-  public void acceptPlainServers(BiPredicate<String, InetAddress> accepted) {
-    plainServers = accepted;
-  }
-
-  boolean acceptsPlainServer(String dialed, InetAddress resolved) {
-    return plainServers.test(dialed, resolved);
+  /** Returns which certificates are those of servers. */
+  public ServerCertnames servers() {
+    return servers;
   }
 
   /** Answers a reverse call of a server. */
@@ -156,17 +149,18 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
    *     timeout
    */
   public void leads(UUID server, long silenceMillis) {
-    tasks.add(() -> {
-      UUID before = leader;
-      leader = server;
-      if (before != null && !before.equals(server)) {
-        PeerConnection connection =
-            byAddress.getOrDefault(address(before), Map.of()).get(ConnectionPurpose.CALLS);
-        if (connection != null) {
-          connection.leaderReplaced(silenceMillis);
-        }
-      }
-    });
+    tasks.add(
+        () -> {
+          UUID before = leader;
+          leader = server;
+          if (before != null && !before.equals(server)) {
+            PeerConnection connection =
+                byAddress.getOrDefault(address(before), Map.of()).get(ConnectionPurpose.CALLS);
+            if (connection != null) {
+              connection.leaderReplaced(silenceMillis);
+            }
+          }
+        });
   }
 
   /** Returns the address of a member, or an empty string. */
@@ -230,14 +224,16 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     calls.add(call.method());
     var _ =
-        answer.whenComplete((_, failure) -> {
-          if (failure instanceof CallFailure) {
-            failures.add(call.method());
-          }
-        });
-    tasks.add(() ->
-        connection(address, ConnectionPurpose.CALLS)
-            .call(call, self.get().datacenter(), answer, onLate));
+        answer.whenComplete(
+            (_, failure) -> {
+              if (failure instanceof CallFailure) {
+                failures.add(call.method());
+              }
+            });
+    tasks.add(
+        () ->
+            connection(address, ConnectionPurpose.CALLS)
+                .call(call, self.get().datacenter(), answer, onLate));
     return answer;
   }
 
@@ -249,20 +245,21 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
 
   @Override
   public void closeAllExcept(String used, Call probe) {
-    tasks.add(() -> {
-      for (Map.Entry<String, Map<ConnectionPurpose, PeerConnection>> each :
-          List.copyOf(byAddress.entrySet())) {
-        if (each.getKey().equals(used)) {
-          continue;
-        }
-        if (each.getValue().values().stream().allMatch(PeerConnection::isIdle)) {
-          close(each.getKey());
-        } else {
-          connection(each.getKey(), ConnectionPurpose.CALLS)
-              .call(probe, self.get().datacenter(), new CompletableFuture<>(), null);
-        }
-      }
-    });
+    tasks.add(
+        () -> {
+          for (Map.Entry<String, Map<ConnectionPurpose, PeerConnection>> each :
+              List.copyOf(byAddress.entrySet())) {
+            if (each.getKey().equals(used)) {
+              continue;
+            }
+            if (each.getValue().values().stream().allMatch(PeerConnection::isIdle)) {
+              close(each.getKey());
+            } else {
+              connection(each.getKey(), ConnectionPurpose.CALLS)
+                  .call(probe, self.get().datacenter(), new CompletableFuture<>(), null);
+            }
+          }
+        });
   }
 
   /** Records a message that a server sent on a connection that it has opened. */

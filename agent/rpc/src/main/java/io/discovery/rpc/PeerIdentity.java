@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param server id of the agent
  * @param cluster id of its cluster, or null if it has none yet
  * @param principal the name in its certificate, or without a certificate the name that it sent
+ * @param node the name of its node, which it has sent
  * @param client whether it is a client agent
  * @param caller what an accepted connection proves about it
  */
@@ -20,6 +21,7 @@ public record PeerIdentity(
     @Nullable UUID cluster,
     String datacenter,
     String principal,
+    String node,
     boolean client,
     Caller caller) {
   /** Versions of the protocol that this program supports. */
@@ -31,6 +33,17 @@ public record PeerIdentity(
   public PeerIdentity(
       UUID server, @Nullable UUID cluster, String datacenter, String principal, boolean client) {
     this(server, cluster, datacenter, principal, client, new Caller.Host("unknown", false));
+  }
+
+  /** Creates the identity of an agent whose principal is the name of its node. */
+  public PeerIdentity(
+      UUID server,
+      @Nullable UUID cluster,
+      String datacenter,
+      String principal,
+      boolean client,
+      Caller caller) {
+    this(server, cluster, datacenter, principal, principal, client, caller);
   }
 
   /** Creates the identity of a server. */
@@ -84,7 +97,7 @@ public record PeerIdentity(
   public PeerIdentity withCaller(Caller proven) {
     String name =
         proven instanceof Caller.Certificate certificate ? certificate.certname() : principal;
-    return new PeerIdentity(server, cluster, datacenter, name, client, proven);
+    return new PeerIdentity(server, cluster, datacenter, name, node, client, proven);
   }
 
   /**

@@ -22,7 +22,6 @@ final class ReconnectingDialer {
   private final Backoff pauses;
   private final Connector connector;
   private final Context loop;
-  private final TlsNegotiation negotiation;
   private final Connector.Callback connected;
   private boolean connecting;
   private long notBefore;
@@ -41,12 +40,7 @@ final class ReconnectingDialer {
    * @param connected called once for each attempt
    */
   ReconnectingDialer(
-      String address,
-      long maxPauseMillis,
-      Connector connector,
-      TlsNegotiation negotiation,
-      Connector.Callback connected) {
-    this.negotiation = negotiation;
+      String address, long maxPauseMillis, Connector connector, Connector.Callback connected) {
     this.address = address;
     pauses = new Backoff(Duration.ofMillis(FIRST_PAUSE_MILLIS), Duration.ofMillis(maxPauseMillis));
     this.connector = connector;
@@ -85,7 +79,7 @@ final class ReconnectingDialer {
   private void attempt() {
     next = NO_TIMER;
     if (!closed) {
-      connector.connect(address, negotiation.usesTls(), this::securing, this::connected);
+      connector.connect(address, this::securing, this::connected);
     }
   }
 

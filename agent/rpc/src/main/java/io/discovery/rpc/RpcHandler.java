@@ -4,6 +4,7 @@ import io.discovery.acl.Caller;
 import io.discovery.raft.Message;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,17 @@ public interface RpcHandler {
     return new Caller.Host(client.getAddress().getHostAddress(), admits(client.getAddress()));
   }
 
-  /**
-   * Returns why a peer without a certificate is no server although its address is admitted, or
-   * null.
-   */
+  /** Returns whether a peer without a certificate is refused, whatever else it can prove. */
+  default boolean requiresCertificates() {
+    return false;
+  }
+
+  /** Returns the certnames of the servers, which the hello tells the peer. */
+  default Set<String> serverCertnames() {
+    return Set.of();
+  }
+
+  /** Returns why a peer is no server although its certificate or address is admitted, or null. */
   default @Nullable String rejectionReason(PeerIdentity peer) {
     return null;
   }

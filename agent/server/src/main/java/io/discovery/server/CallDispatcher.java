@@ -98,7 +98,7 @@ public final class CallDispatcher {
     }
     if (call.method() == Call.Method.SERVER_STATE && from.client()) {
       contacts.called(from, call.body());
-      authorization.access().reservations().called(from.caller());
+      authorization.called(from);
     }
     return switch (call.method()) {
       case BOOTSTRAP_STATUS -> bootstrap.apply(call.body());
@@ -109,7 +109,7 @@ public final class CallDispatcher {
       case INTRODUCE, GOSSIP_KEYS -> gossipKeys(from, call);
       case POLL, ANNOUNCE, CHANGE_DATACENTERS -> services.datacenters().called(from, call);
       case HEARD_AGENTS -> Reply.done(ContactExchange.encode(contacts.here())).now();
-      case JOIN -> leader.call(call);
+      case JOIN -> join(from, call);
       case RENEW -> SessionRenewals.renewed(services.renewals(), call.body());
       case OPERATE ->
           from.cluster() == null
@@ -119,6 +119,15 @@ public final class CallDispatcher {
                   .now()
               : leader.call(call);
     };
+  }
+
+  /** The operator may have named the new server only here, so the others learn it from the log. */
+  private CompletionStage<Reply> join(PeerIdentity from, Call call) {
+    if (from.caller() instanceof Caller.Certificate holder
+        && authorization.access().settings().certnames()) {
+      authorization.identities().owners().server(from.node(), holder.certname());
+    }
+    return leader.call(call);
   }
 
   private CompletionStage<Reply> submitted(PeerIdentity from, Call call) {
@@ -145,15 +154,16 @@ public final class CallDispatcher {
   private CompletionStage<Reply> forClient(PeerIdentity from, Call call) {
     try {
       Command command = catalog.submitted(call.body());
-      oldAgents.check(from.principal());
-      names.check(from.principal(), command);
+      oldAgents.check(from.node());
+      names.check(from.node(), command);
       return authorized(from, call, command)
-          .handle((applied, failure) -> {
-            if (CommandFailure.isRefusal(failure)) {
-              contacts.refused(from, command, Failures.reason(failure));
-            }
-            return LeaderCalls.reply(applied, failure);
-          });
+          .handle(
+              (applied, failure) -> {
+                if (CommandFailure.isRefusal(failure)) {
+                  contacts.refused(from, command, Failures.reason(failure));
+                }
+                return LeaderCalls.reply(applied, failure);
+              });
     } catch (CommandFailure e) {
       return LeaderCalls.reply(null, e).now();
     }
@@ -169,6 +179,10 @@ public final class CallDispatcher {
   }
 
   private CompletionStage<Reply> gossipKeys(PeerIdentity from, Call call) {
+    // In gossip, it could take the node of a machine that is down.
+    if (from.client() && !authorization.hasItsName(from)) {
+      return Reply.refused(RefusalCode.PERMISSION_DENIED, authorization.nameTaken(from)).now();
+    }
     if (from.caller() instanceof Caller.Certificate) {
       return services.gossip().keys(call);
     }

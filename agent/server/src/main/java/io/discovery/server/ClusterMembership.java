@@ -1,6 +1,5 @@
 package io.discovery.server;
 
-import io.discovery.backend.access.ServerIdentities;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
@@ -55,8 +54,7 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
   private final BootstrapLoop bootstrap;
   private final ServerMembers serverMembers = new ServerMembers();
 
-  /** Null until this server listens. */
-  private volatile @Nullable ServerIdentities identities;
+  private volatile boolean listening;
 
   /** Null until the log is open. */
   private volatile @Nullable AutopilotLoop autopilot;
@@ -110,9 +108,9 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
     bootstrap.begin();
   }
 
-  /** From now on this server asks a cluster to accept it, and learns its mode of access control. */
-  void listening(ServerIdentities own) {
-    identities = own;
+  /** From now on this server asks a cluster to accept it. */
+  void listening() {
+    listening = true;
   }
 
   /** Answers the bootstrap query of another server. */
@@ -125,10 +123,11 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
     }
     return bootstrap
         .answer(peerStatus)
-        .handle((reply, failure) ->
-            failure == null
-                ? Reply.done(reply.encode())
-                : Reply.of(Reply.Status.BUSY, "the server is busy"));
+        .handle(
+            (reply, failure) ->
+                failure == null
+                    ? Reply.done(reply.encode())
+                    : Reply.of(Reply.Status.BUSY, "the server is busy"));
   }
 
   /**
@@ -140,15 +139,17 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
         ? CompletableFuture.completedStage(false)
         : bootstrap
             .statusAt(address)
-            .thenApply(there ->
-                there
-                    .filter(each ->
-                        each.cluster() != null
-                            && !own.equals(each.cluster())
-                            // A server of a recovered cluster must find its successor to
-                            // learn that it is outdated.
-                            && !each.replaces().contains(own))
-                    .isPresent())
+            .thenApply(
+                there ->
+                    there
+                        .filter(
+                            each ->
+                                each.cluster() != null
+                                    && !own.equals(each.cluster())
+                                    // A server of a recovered cluster must find its successor to
+                                    // learn that it is outdated.
+                                    && !each.replaces().contains(own))
+                        .isPresent())
             .exceptionally(_ -> false);
   }
 
@@ -227,10 +228,8 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
 
   @Override
   public void joinable(JoinableCluster joinable) {
-    ServerIdentities own = identities;
     // Before it listens, the leader could not reach this server anyway. The call is repeated.
-    if (own != null) {
-      own.learnMode(call -> connections.call(joinable.address(), call));
+    if (listening) {
       joinRequest.join(joinable, bootstrap::join);
     }
   }

@@ -49,7 +49,17 @@ final class ConnectionPolicy {
   }
 
   boolean isServer(InetAddress address) {
-    if (members.contains(address) || configured.contains(address)) {
+    return isMember(address) || isConfigured(address);
+  }
+
+  /** Whether a server of the cluster has the address. */
+  boolean isMember(InetAddress address) {
+    return members.contains(address);
+  }
+
+  /** Whether the configuration names the address. */
+  boolean isConfigured(InetAddress address) {
+    if (configured.contains(address)) {
       return true;
     }
     // A name may have moved. Its server is then recognized when it connects again.

@@ -16,6 +16,7 @@ import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -71,6 +72,8 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     policy = new ConnectionPolicy(scheduler, settings.addresses());
     connections =
         new PeerConnections(raft, settings.bindAddress(), local::identity, settings.tls());
+    connections.servers().keepIn(directory.path());
+    connections.servers().acceptAt(this::mayBeServer);
     ClusterPeers peers = new ClusterPeers(found.self(), connections, policy, settings.timing());
     leader = new LeaderProxy(scheduler, local, settings.address(), peers);
     Applier applier =
@@ -102,6 +105,18 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   }
 
   /**
+   * Whether any certificate makes a server at this address. An empty server takes its peers from
+   * all machines that want to be one. The members count until each has recorded its certname.
+   */
+  private boolean mayBeServer(String dialed, InetAddress address) {
+    return local.cluster() == null
+        || settings.addresses().contains(dialed)
+        || policy.isConfigured(address)
+        || (policy.isMember(address)
+            && connections.servers().all().size() < connections.addresses().size());
+  }
+
+  /**
    * Starts the server. When this method returns, a server that needs no others is the leader or
    * about to become it; other servers search for their cluster. Blocks.
    */
@@ -113,7 +128,7 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   public Future<Integer> listen(int number, RpcServices services) {
     policy.resolve();
     ClientAuthorization authorization = services.clients().authorization();
-    membership.listening(authorization.identities());
+    membership.listening();
     CallDispatcher calls =
         new CallDispatcher(
             local,
@@ -153,11 +168,12 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   public CompletionStage<@Nullable Void> leave(boolean force) {
     return port.drain()
         .thenCompose(_ -> leader.leaveCluster(force))
-        .whenComplete((_, failure) -> {
-          if (failure != null) {
-            port.resume();
-          }
-        });
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                port.resume();
+              }
+            });
   }
 
   /** Returns the identity of this server and the state of its log. */

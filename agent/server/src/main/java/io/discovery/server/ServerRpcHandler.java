@@ -17,10 +17,12 @@ import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Reply;
 import io.discovery.rpc.RpcHandler;
+import io.discovery.rpc.ServerCertnames;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.tls.Tls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +92,7 @@ final class ServerRpcHandler implements RpcHandler {
   @Override
   public Caller identify(InetSocketAddress client, InetSocketAddress server) {
     return LocalUsers.isLocal(client, server)
+            && !negotiatesTls()
             && !authorization.access().isTrusted(client.getAddress())
         ? LocalUsers.byId(SocketOwners.ofTcp(client, server))
         : new Caller.Host(client.getAddress().getHostAddress(), isProof(client.getAddress()));
@@ -111,14 +114,40 @@ final class ServerRpcHandler implements RpcHandler {
         peer.caller() instanceof Caller.Host host
             ? peer.withCaller(new Caller.Host(host.address(), false))
             : peer;
-    if (authorization.admits(proof, call)) {
+    if (authorization.admits(proof, call)
+        && (peer.client() ? authorization.hasItsName(peer) : refusalOfServer(peer) == null)) {
       admission.invite(address);
     }
   }
 
   @Override
   public @Nullable String rejectionReason(PeerIdentity peer) {
-    return authorization.denial(peer, "");
+    return peer.caller() instanceof Caller.Certificate
+        ? refusalOfServer(peer)
+        : authorization.denial(peer, "");
+  }
+
+  /** Why the certificate of a peer is not that of a server; null also if it has none. */
+  private @Nullable String refusalOfServer(PeerIdentity peer) {
+    return peer.caller() instanceof Caller.Certificate holder
+            && !connections
+                .servers()
+                .accepts(holder.certname(), "", InetAddress.ofLiteral(holder.address()))
+        ? ServerCertnames.refusal(holder.certname())
+        : null;
+  }
+
+  /** The leader creates the gossip key once every member has a certificate to fetch it with. */
+  @Override
+  public boolean requiresCertificates() {
+    return negotiatesTls()
+        && authorization.access().isEnforcing()
+        && !catalog.published().snapshot().gossipKeys().primary().isEmpty();
+  }
+
+  @Override
+  public Set<String> serverCertnames() {
+    return connections.servers().all();
   }
 
   @Override
@@ -168,7 +197,11 @@ final class ServerRpcHandler implements RpcHandler {
 
   @Override
   public CompletionStage<Reply> called(PeerIdentity peer, Call call) {
-    return calls.called(withCurrentTrust(peer), call);
+    // The connection may date from the time when this server was empty, or the peer was a server.
+    String refusal = peer.client() ? null : refusalOfServer(peer);
+    return refusal == null
+        ? calls.called(withCurrentTrust(peer), call)
+        : Reply.refused(refusal).now();
   }
 
   @Override

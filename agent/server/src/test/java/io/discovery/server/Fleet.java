@@ -5,7 +5,6 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AccessControl;
-import io.discovery.backend.access.AccessMode;
 import io.discovery.backend.access.AgentTokens;
 import io.discovery.backend.access.AuditLog;
 import io.discovery.backend.access.ServerIdentities;
@@ -81,6 +80,7 @@ final class Fleet implements AutoCloseable {
       new AccessConfig(
           true,
           Set.of(),
+          false,
           List.of(),
           Set.of(),
           Set.of(),
@@ -121,9 +121,7 @@ final class Fleet implements AutoCloseable {
               fleet.fatal::add);
       catalog = cluster.catalog();
       AgentTokens tokens = new AgentTokens(fleet.access.acl(), directory);
-      ServerIdentities identities =
-          new ServerIdentities(
-              catalog, "dc1", fleet.access, new AccessMode(true, directory), tokens);
+      ServerIdentities identities = new ServerIdentities(catalog, "dc1", fleet.access, tokens);
       AccessControl access =
           new AccessControl(
               fleet.access, identities, tokens, new AuditLog(Scheduler.SYSTEM, null, directory));
@@ -319,7 +317,7 @@ final class Fleet implements AutoCloseable {
   RemoteCatalog.Access clientAccess() {
     try {
       return new RemoteCatalog.Access(
-          access.settings(true), new AccessMode(true, root), new AgentTokens(access.acl(), root));
+          access.settings(true), true, new AgentTokens(access.acl(), root), _ -> {});
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

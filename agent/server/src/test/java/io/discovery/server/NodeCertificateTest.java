@@ -129,6 +129,7 @@ class NodeCertificateTest {
           new AccessConfig(
               true,
               Set.of("a.example.test"),
+              true,
               List.of(),
               Set.of(),
               Set.of(),

@@ -3,7 +3,6 @@ package io.discovery.generator;
 import io.discovery.acl.AccessSettings;
 import io.discovery.backend.PublishedState;
 import io.discovery.backend.access.AccessConfig;
-import io.discovery.backend.access.AccessMode;
 import io.discovery.backend.access.AgentTokens;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
@@ -77,9 +76,10 @@ final class GeneratedAgent {
     RemoteCatalog.Access access =
         new RemoteCatalog.Access(
             new AccessSettings(true, true, false, true),
-            new AccessMode(true, data),
+            true,
             new AgentTokens(
-                new AccessConfig.Acl(false, true, false, false, "", Map.of(), false), data));
+                new AccessConfig.Acl(false, true, false, false, "", Map.of(), false), data),
+            _ -> {});
     catalog =
         new RemoteCatalog(
             Scheduler.SYSTEM,

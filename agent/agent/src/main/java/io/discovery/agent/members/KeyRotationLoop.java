@@ -157,7 +157,7 @@ public final class KeyRotationLoop implements AutoCloseable {
               "gossip is not encrypted yet, because these members do not fetch the gossip key from"
                   + " the servers: "
                   + unsupported
-                  + "; upgrade them and set server_certnames on them, or stop them");
+                  + "; upgrade them and give them a certificate, or stop them");
     }
   }
 
@@ -174,11 +174,12 @@ public final class KeyRotationLoop implements AutoCloseable {
     pending =
         catalog
             .submit(new Command.GossipKeysSet(before.version(), next))
-            .thenAccept(applied -> {
-              if (applied.result() instanceof Command.Result.Done) {
-                handled = handledThen;
-              }
-            })
+            .thenAccept(
+                applied -> {
+                  if (applied.result() instanceof Command.Result.Done) {
+                    handled = handledThen;
+                  }
+                })
             .toCompletableFuture();
   }
 

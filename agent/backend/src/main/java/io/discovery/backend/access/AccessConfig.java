@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configuration keys {@code access}, {@code acl} and {@code audit}.
  *
- * @param enforcing null: the cluster's mode applies
- * @param serverCertnames in lower case; if there are any, other certificates are limited to their
- *     own nodes
+ * @param enforcing null: a server is enforcing, and a client agent has the mode of its servers
+ * @param serverCertnames in lower case; if there are any, only these are servers
+ * @param certnames whether certificates identify machines, each of which is limited to its own node
  * @param allowedHosts further values of the header {@code Host}, in lower case
  * @param allowedOrigins sites whose pages may write, in lower case
  * @param maxStale for how long policies and tokens hold without a leader
@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record AccessConfig(
     @Nullable Boolean enforcing,
     Set<String> serverCertnames,
+    boolean certnames,
     List<AddressRange> trustedAddresses,
     Set<String> trustedUsers,
     Set<String> allowedHosts,
@@ -67,6 +68,6 @@ public record AccessConfig(
 
   /** The settings of this configuration in a mode. */
   public AccessSettings settings(boolean mode) {
-    return new AccessSettings(mode, !serverCertnames.isEmpty(), acl.enabled(), acl.defaultAllow());
+    return new AccessSettings(mode, certnames, acl.enabled(), acl.defaultAllow());
   }
 }

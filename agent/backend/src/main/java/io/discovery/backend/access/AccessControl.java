@@ -9,6 +9,7 @@ import io.discovery.acl.Grants;
 import io.discovery.acl.Identity;
 import io.discovery.acl.LoginLimit;
 import io.discovery.acl.Permissions;
+import io.discovery.acl.PolicyAdvice;
 import io.discovery.acl.Requirement;
 import io.discovery.acl.Visibility;
 import io.discovery.catalog.Snapshot;
@@ -55,6 +56,8 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
   private final LoginLimit logins = new LoginLimit();
   private final ReservationControl reservations = new ReservationControl(this, System::nanoTime);
 
+  private volatile String certname = "CERTNAME";
+
   /** Combines the parts. */
   public AccessControl(
       AccessConfig config, IdentitySource identities, AgentTokens tokens, AuditLog audit) {
@@ -62,6 +65,11 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     this.identities = identities;
     this.tokens = tokens;
     this.audit = audit;
+  }
+
+  /** Sets the certname of this machine, for the remedies of denials. */
+  public void setCertname(String own) {
+    certname = own;
   }
 
   public AccessConfig config() {
@@ -252,9 +260,13 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
       return "give the agent on that machine a certificate, or add the machine's address to"
           + " access.trusted_addresses";
     }
-    return "by default a machine may read the catalog, but may change only its own node (the node"
-        + " named like its certname); run the command on a server, or grant the permission"
-        + " with discovery::policy";
+    Caller machine = caller instanceof Caller.Certificate || via == null ? caller : via;
+    return "by default a machine may read nodes and services, and change only its own node; run the"
+        + " command on a server, or add this to discovery::policies in the servers' Hiera data: "
+        + shortened(
+            PolicyAdvice.of(
+                machine instanceof Caller.Certificate holder ? holder.certname() : certname,
+                requirement));
   }
 
   private void record(

@@ -9,6 +9,7 @@ import io.discovery.acl.Reservations;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclRule;
+import io.discovery.catalog.acl.NodeOwners;
 import io.discovery.catalog.values.FoldedNames;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -81,12 +82,16 @@ public final class ReservationControl {
   }
 
   /** The certificates of the connected agents, by the folded names of the nodes that they own. */
-  public Map<String, Caller.Certificate> connected() {
+  public Map<String, Caller.Certificate> connected(NodeOwners owners) {
     Map<String, Caller.Certificate> byNode = new HashMap<>();
     for (Caller.Certificate each : recent()) {
       String certname = FoldedNames.fold(each.certname());
       String host = certname.split("\\.", 2)[0];
       byNode.put(certname, each);
+      String recorded = owners.nodeOf(certname);
+      if (recorded != null) {
+        byNode.put(recorded, each);
+      }
       if (permissions(each).allows(Requirement.write(AclRule.Resource.AGENT, host))) {
         byNode.putIfAbsent(host, each);
       }

@@ -1,27 +1,26 @@
 package io.discovery.backend.access;
 
 import io.discovery.acl.AccessSettings;
+import io.discovery.acl.Caller;
 import io.discovery.acl.Credential;
 import io.discovery.acl.Identity;
 import io.discovery.acl.IdentityResolver;
+import io.discovery.acl.NodeClaims;
 import io.discovery.acl.Permissions;
+import io.discovery.acl.Requirement;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
-import io.discovery.backend.forwarding.AccessCodec;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclState;
-import io.discovery.catalog.acl.AclToken;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.raft.ReadConsistency;
-import io.discovery.rpc.Call;
-import io.discovery.rpc.Reply;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves credentials by the replicated state of a server. */
@@ -29,13 +28,11 @@ public final class ServerIdentities implements IdentitySource {
   /** How long a request with an unknown token waits for the leader, ms. */
   private static final long CONFIRM_MILLIS = 2_000;
 
-  /** Timeout of the question for the mode, ms: that of the request to join. */
-  private static final int MODE_MILLIS = 5_000;
-
   private record Cache(AclState state, Map<Object, Identity> identities) {}
 
   private final CatalogAccess catalog;
-  private final AccessMode mode;
+  private final NodeClaims claims;
+  private final OwnerRecorder owners;
   private final AgentTokens tokens;
   private final AccessSettings configured;
 
@@ -44,15 +41,12 @@ public final class ServerIdentities implements IdentitySource {
 
   /** Creates it; nothing is resolved yet. */
   public ServerIdentities(
-      CatalogAccess catalog,
-      String datacenter,
-      AccessConfig config,
-      AccessMode mode,
-      AgentTokens tokens) {
+      CatalogAccess catalog, String datacenter, AccessConfig config, AgentTokens tokens) {
     this.catalog = catalog;
-    this.mode = mode;
+    claims = new NodeClaims(!config.serverCertnames().isEmpty());
+    owners = new OwnerRecorder(catalog);
     this.tokens = tokens;
-    configured = config.settings(true);
+    configured = config.settings(!Boolean.FALSE.equals(config.enforcing()));
     resolver = new IdentityResolver(datacenter, config.serverCertnames(), configured);
   }
 
@@ -64,31 +58,7 @@ public final class ServerIdentities implements IdentitySource {
 
   @Override
   public AccessSettings settings() {
-    Snapshot state = catalog.published().snapshot();
-    if (state.featureLevel() > 0) {
-      mode.adopt(!state.isUpgraded());
-    }
-    return configured.withEnforcing(mode.isEnforcing());
-  }
-
-  /**
-   * Asks a server of the cluster that this one joins for its mode. The log has it too, but in a
-   * permissive cluster the leader that sends the log may be unable to prove its identity.
-   */
-  public void learnMode(Function<Call, CompletionStage<Reply>> server) {
-    byte[] question = AccessCodec.follow(AclToken.ANONYMOUS_SECRET, 0);
-    var _ =
-        server
-            .apply(new Call(Call.Method.AUTHORIZE, "", MODE_MILLIS, question))
-            .thenAccept(reply -> {
-              boolean permissive =
-                  reply.isDone()
-                      ? !AccessCodec.decodeAccess(reply.body()).settings().enforcing()
-                      : reply.isUnknownMethod();
-              if (permissive && catalog.published().snapshot().featureLevel() == 0) {
-                mode.adopt(false);
-              }
-            });
+    return configured;
   }
 
   @Override
@@ -112,7 +82,26 @@ public final class ServerIdentities implements IdentitySource {
 
   /** Returns the identity by the published state. */
   public Identity resolve(Credential credential) {
-    return cached(credential, (state, now) -> resolver.resolve(credential, state, now));
+    Identity identity =
+        cached(credential, (state, now) -> resolver.resolve(credential, state, now));
+    return configured.certnames()
+        ? claims.extend(identity, credential, catalog.published().snapshot())
+        : identity;
+  }
+
+  public OwnerRecorder owners() {
+    return owners;
+  }
+
+  /** Records the node name of a client agent, if its certificate may have that name. */
+  public void claim(Credential.Agent agent) {
+    if (configured.certnames() && agent.caller() instanceof Caller.Certificate holder) {
+      boolean isNamesake =
+          resolver
+              .namesakes(holder.certname())
+              .allows(Requirement.write(AclRule.Resource.NODE, agent.node()));
+      owners.submit(claims.claim(agent, isNamesake, catalog.published().snapshot()));
+    }
   }
 
   @Override
@@ -166,13 +155,14 @@ public final class ServerIdentities implements IdentitySource {
             .current(ReadConsistency.LEASE)
             .toCompletableFuture()
             .orTimeout(CONFIRM_MILLIS, TimeUnit.MILLISECONDS)
-            .handle((_, failure) -> {
-              Identity identity = resolve(credential);
-              if (failure != null && !identity.isKnown()) {
-                throw CommandFailure.noLeader();
-              }
-              return identity;
-            });
+            .handle(
+                (_, failure) -> {
+                  Identity identity = resolve(credential);
+                  if (failure != null && !identity.isKnown()) {
+                    throw CommandFailure.noLeader();
+                  }
+                  return identity;
+                });
   }
 
   @Override

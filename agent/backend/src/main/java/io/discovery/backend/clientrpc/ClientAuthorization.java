@@ -1,6 +1,7 @@
 package io.discovery.backend.clientrpc;
 
 import io.discovery.acl.AuditedChange;
+import io.discovery.acl.Caller;
 import io.discovery.acl.CommandRequirements;
 import io.discovery.acl.Credential;
 import io.discovery.acl.Emptied;
@@ -24,6 +25,7 @@ import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.catalog.values.Versioned;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Wire;
@@ -78,7 +80,19 @@ public final class ClientAuthorization {
                 .limit(MAX_TOKENS)
                 .filter(each -> !each.isEmpty() && token(peer, each).isKnown())
                 .toList();
-    return new Credential.Agent(peer.caller(), peer.principal(), valid);
+    // The server port has accepted a server before its certname is recorded.
+    boolean isServer = !peer.client() && peer.caller() instanceof Caller.Certificate;
+    return new Credential.Agent(
+        isServer ? new Caller.Agent(peer.principal()) : peer.caller(),
+        peer.node(),
+        peer.server().toString(),
+        valid);
+  }
+
+  /** Notes the regular call of a client agent. */
+  public void called(PeerIdentity peer) {
+    access.reservations().called(peer.caller());
+    identities.claim(credential(peer, ""));
   }
 
   private Identity token(PeerIdentity peer, String secret) {
@@ -110,6 +124,24 @@ public final class ClientAuthorization {
             + peer.caller()
             + " has not proven that it is an agent of this cluster; "
             + REMEDY;
+  }
+
+  /** Whether the node name of a client agent is not that of another certificate. */
+  public boolean hasItsName(PeerIdentity peer) {
+    return !(peer.caller() instanceof Caller.Certificate) || mayAnswerFor(peer, peer.node());
+  }
+
+  /** The refusal of an agent that does not have its name. */
+  public String nameTaken(PeerIdentity peer) {
+    String owner = catalog.published().snapshot().owners().certnameOf(peer.node());
+    return ("%s: the node name \"%s\" belongs to %s, not to the %s; set another node_name, or if"
+            + " the other machine is gone, run this on a server: %s")
+        .formatted(
+            AccessControl.DENIED,
+            peer.node(),
+            owner == null ? "another machine" : "the certificate " + owner,
+            peer.caller(),
+            ShellWords.of("discovery", "force-leave", "-prune", peer.node()));
   }
 
   /** Whether the peer may answer as the agent of that node. */
@@ -181,7 +213,8 @@ public final class ClientAuthorization {
     for (Requirement each : CommandRequirements.ofAgent(command, state)) {
       String denial = access.denial(peer.caller(), null, grant, each);
       if (denial != null) {
-        throw CommandFailure.refused(RefusalCode.PERMISSION_DENIED, denial);
+        throw CommandFailure.refused(
+            RefusalCode.PERMISSION_DENIED, hasItsName(peer) ? denial : nameTaken(peer));
       }
     }
     String reserved = access.reservations().denial(peer.caller(), command, state);
@@ -229,13 +262,14 @@ public final class ClientAuthorization {
   private CompletableFuture<byte[]> resolve(PeerIdentity peer, Credential credential) {
     return identities
         .fetch(credential)
-        .thenApply(identity -> {
-          if (credential instanceof Credential.Token token
-              && !access.allowsLogin(peer.caller(), token.secret(), identity)) {
-            throw new CommandFailure(CommandFailure.Kind.BUSY, AccessControl.TOO_MANY_LOGINS);
-          }
-          return AccessCodec.encode(identity);
-        })
+        .thenApply(
+            identity -> {
+              if (credential instanceof Credential.Token token
+                  && !access.allowsLogin(peer.caller(), token.secret(), identity)) {
+                throw new CommandFailure(CommandFailure.Kind.BUSY, AccessControl.TOO_MANY_LOGINS);
+              }
+              return AccessCodec.encode(identity);
+            })
         .toCompletableFuture();
   }
 
@@ -256,13 +290,15 @@ public final class ClientAuthorization {
                             catalog.published().snapshot().indexOf(acls),
                             access.settings(),
                             identity(peer, call.token()),
-                            token(peer, m.getDnsToken()))),
+                            token(peer, m.getDnsToken()),
+                            catalog.published().snapshot().owners().servers())),
                 scheduler.shared());
     var _ =
-        answer.whenComplete((_, _) -> {
-          watch.cancel();
-          changed.cancel(false);
-        });
+        answer.whenComplete(
+            (_, _) -> {
+              watch.cancel();
+              changed.cancel(false);
+            });
     return answer;
   }
 }

@@ -14,6 +14,7 @@ import io.discovery.rpc.wire.CallerMessage;
 import io.discovery.rpc.wire.IdentityMessage;
 import io.discovery.rpc.wire.PermissionsMessage;
 import io.discovery.rpc.wire.RemoteCallerMessage;
+import java.util.Set;
 
 /**
  * Encodes and decodes the bodies of AUTHORIZE ({@code access.proto}). Decoding throws {@link
@@ -58,6 +59,7 @@ public final class AccessCodec {
         .setDefaultAllow(settings.defaultAllow())
         .setAgent(message(access.agent()))
         .setDns(message(access.dns()))
+        .addAllServers(access.servers())
         .build()
         .toByteArray();
   }
@@ -74,7 +76,8 @@ public final class AccessCodec {
         m.getIndex(),
         new AccessSettings(m.getEnforcing(), m.getCertnames(), m.getAcls(), m.getDefaultAllow()),
         identity(m.getAgent()),
-        identity(m.getDns()));
+        identity(m.getDns()),
+        Set.copyOf(m.getServersList()));
   }
 
   static CallerMessage message(Caller caller) {

@@ -88,7 +88,11 @@ public final class Credentials {
           files.authorities().isEmpty()
               ? null
               : new PeerVerifier(
-                  pathVerifier(authorities), lists, requiresLists(settings), settings.names());
+                  pathVerifier(authorities),
+                  lists,
+                  requiresLists(settings),
+                  settings.names(),
+                  settings.altNames());
       context = context(keys, verifier);
       checkSuites(settings.cipherSuites(), context);
       SortedSet<String> revoked = RevocationLists.revoked(lists);
@@ -133,7 +137,8 @@ public final class Credentials {
               pathVerifier(all.stream().flatMap(each -> each.authorities.stream()).toList()),
               all.stream().flatMap(each -> each.revocations.stream()).toList(),
               all.stream().anyMatch(each -> requiresLists(each.settings)),
-              Set.of());
+              Set.of(),
+              true);
       return context(new KeyManager[0], verifier).getSocketFactory();
     } catch (GeneralSecurityException e) {
       throw new IOException(e.getMessage(), e);

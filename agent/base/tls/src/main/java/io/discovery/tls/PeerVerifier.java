@@ -7,6 +7,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -31,6 +32,7 @@ final class PeerVerifier extends X509ExtendedTrustManager {
   private final List<X509CRL> revocations;
   private final boolean requiresLists;
   private final Set<String> names;
+  private final boolean altNames;
 
   /**
    * Creates a verifier.
@@ -42,7 +44,9 @@ final class PeerVerifier extends X509ExtendedTrustManager {
       X509ExtendedTrustManager pathVerifier,
       List<X509CRL> revocations,
       boolean requiresLists,
-      Set<String> names) {
+      Set<String> names,
+      boolean altNames) {
+    this.altNames = altNames;
     this.pathVerifier = pathVerifier;
     this.revocations = revocations;
     this.requiresLists = requiresLists;
@@ -101,12 +105,14 @@ final class PeerVerifier extends X509ExtendedTrustManager {
 
   /** Returns a verifier that accepts any name. */
   PeerVerifier withoutNames() {
-    return new PeerVerifier(pathVerifier, revocations, requiresLists, Set.of());
+    return new PeerVerifier(pathVerifier, revocations, requiresLists, Set.of(), altNames);
   }
 
   /** Returns whether the certificate has one of the expected names, or any name is accepted. */
   boolean isExpected(X509Certificate certificate) {
-    return names.isEmpty() || !Collections.disjoint(names, CertificateNames.all(certificate));
+    return names.isEmpty()
+        || names.contains(CertificateNames.principal(certificate).toLowerCase(Locale.ROOT))
+        || (altNames && !Collections.disjoint(names, CertificateNames.all(certificate)));
   }
 
   @Override

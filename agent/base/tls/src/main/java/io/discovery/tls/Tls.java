@@ -103,6 +103,11 @@ public final class Tls {
     return new Tls(port, settings, off ? null : new RsaSigner(Libcrypto.NAMES));
   }
 
+  /** Returns the name of this agent's certificate. */
+  public String certname() {
+    return CertificateNames.principal(inEffect.own().getFirst());
+  }
+
   /** Returns the settings of the port. */
   public TlsSettings settings() {
     return settings;
@@ -129,11 +134,12 @@ public final class Tls {
       channel
           .pipeline()
           .addFirst(
-              new PlainOrTls(() -> {
-                SslHandler made = handler.get();
-                channel.pipeline().addFirst(channel.attr(HANDSHAKE).get());
-                return made;
-              }));
+              new PlainOrTls(
+                  () -> {
+                    SslHandler made = handler.get();
+                    channel.pipeline().addFirst(channel.attr(HANDSHAKE).get());
+                    return made;
+                  }));
     }
   }
 
@@ -207,17 +213,18 @@ public final class Tls {
     channel.closeFuture().addListener(_ -> open.remove(channel));
     handler
         .handshakeFuture()
-        .addListener(done -> {
-          if (!done.isSuccess()) {
-            if (isOfCertificate(done.cause())) {
-              channel.attr(REFUSED).set(true);
-            }
-            refused.accept(reason(done.cause()));
-          } else if (credentials != inEffect || PeerCertificate.hasExpired(channel)) {
-            // The certificates were replaced during the handshake, or it resumed a session.
-            verifyAgain(channel);
-          }
-        });
+        .addListener(
+            done -> {
+              if (!done.isSuccess()) {
+                if (isOfCertificate(done.cause())) {
+                  channel.attr(REFUSED).set(true);
+                }
+                refused.accept(reason(done.cause()));
+              } else if (credentials != inEffect || PeerCertificate.hasExpired(channel)) {
+                // The certificates were replaced during the handshake, or it resumed a session.
+                verifyAgain(channel);
+              }
+            });
     return handler;
   }
 

@@ -12,10 +12,13 @@ import java.util.Set;
  * @param outgoing whether this agent uses TLS when it connects to such ports of other agents
  * @param names expected names, in lower case, of which a server's certificate must have one; if
  *     empty, every trusted certificate is accepted
+ * @param altNames whether these may be alternative names, as in Consul's certificates. Puppet's CA
+ *     may give any alternative name to any machine
  * @param protocols TLS versions, with their names in the JDK
  * @param cipherSuites cipher suites of TLS 1.2, with their names in the JDK; if empty, the JDK's
  *     defaults
- * @param negotiate whether agents use mutual TLS if both have a certificate, without requiring it
+ * @param negotiate whether this agent connects with mutual TLS, and asks a peer that begins without
+ *     TLS to do the same
  * @param revocationsUrls HTTPS addresses of the authority's revocation lists, the preferred one
  *     first
  */
@@ -25,6 +28,7 @@ public record TlsSettings(
     boolean verifyIncoming,
     boolean outgoing,
     Set<String> names,
+    boolean altNames,
     List<String> protocols,
     List<String> cipherSuites,
     boolean negotiate,
@@ -39,7 +43,7 @@ public record TlsSettings(
     revocationsUrls = List.copyOf(revocationsUrls);
   }
 
-  /** Creates settings without negotiation and without downloaded revocation lists. */
+  /** Creates settings like those of Consul. */
   public TlsSettings(
       TlsFiles files,
       boolean required,
@@ -54,6 +58,7 @@ public record TlsSettings(
         verifyIncoming,
         outgoing,
         names,
+        true,
         protocols,
         cipherSuites,
         false,
@@ -70,6 +75,7 @@ public record TlsSettings(
         verifyIncoming,
         outgoing,
         all,
+        altNames,
         protocols,
         cipherSuites,
         negotiate,

@@ -128,6 +128,7 @@ class RevocationPollerTest {
             true,
             true,
             Set.of(),
+            true,
             TlsSettings.PROTOCOLS,
             List.of(),
             false,

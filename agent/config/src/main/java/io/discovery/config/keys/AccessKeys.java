@@ -40,9 +40,8 @@ public final class AccessKeys {
           .key("access.mode", Optional.empty(), AccessKeys::enforcing)
           .doc(
               "`enforcing` denies unauthorized requests; `permissive` allows and reports them. Both"
-                  + " modes deny what the client's ACL token forbids. Default: enforcing;"
-                  + " permissive in a cluster that was created by a version without access"
-                  + " control.");
+                  + " modes deny what the client's ACL token forbids. Default: enforcing; for a"
+                  + " client agent, the mode of its servers.");
   private static final ConfigKey<List<AddressRange>> ADDRESSES =
       SECTION
           .list("access.trusted_addresses", AccessKeys::ranges)
@@ -131,6 +130,7 @@ public final class AccessKeys {
     return new AccessConfig(
         config.get(ENFORCING).orElse(null),
         lowerCase(config.get(TlsKeys.SERVER_CERTNAMES)),
+        TlsKeys.identifiesMachines(config),
         config.get(ADDRESSES),
         Set.copyOf(config.get(USERS)),
         lowerCase(config.get(HOSTS)),

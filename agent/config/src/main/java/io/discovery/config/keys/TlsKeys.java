@@ -126,20 +126,22 @@ public final class TlsKeys {
           .also("tls.defaults.verify_server_hostname")
           .also("tls.internal_rpc.verify_server_hostname")
           .doc(
-              "Whether a server's certificate must contain the name server.DC.DOMAIN or"
-                  + " one of server_certnames. It implies verify_outgoing. Default: false.");
+              "Whether a server's certificate must contain the name server.DC.DOMAIN, or be"
+                  + " one of server_certnames if that is set. It implies verify_outgoing. Default: false.");
 
   static final ConfigKey<List<String>> SERVER_CERTNAMES =
       SECTION
           .texts("server_certnames")
-          .doc("Further certificate names that identify a server; see verify_server_hostname.");
+          .doc(
+              "The certnames of all servers; an alternative name does not count. It needs verify_server_hostname or tls.internal_rpc.negotiate.");
 
   private static final ConfigKey<Boolean> NEGOTIATE =
       SECTION
           .bool("tls.internal_rpc.negotiate", false)
           .doc(
-              "If true, two agents that both have a certificate use mutual TLS; agents without a"
-                  + " certificate can still connect. Default: false.");
+              "If true, certificates identify the machines: agents connect with mutual TLS, and a"
+                  + " client agent may change only its own node. The class discovery sets it."
+                  + " Default: false.");
 
   private static final ConfigKey<List<String>> CRL_URLS =
       SECTION
@@ -161,11 +163,17 @@ public final class TlsKeys {
   public static boolean isConfigured(ConfigValues config) {
     return config.get(VERIFY_SERVER_NAME)
         || Stream.of(Port.values())
-            .anyMatch(port ->
-                Stream.of(CA_FILE, CA_PATH, CERT_FILE, KEY_FILE)
-                        .anyMatch(path -> !path.get(config, port).isEmpty())
-                    || INCOMING.get(config, port)
-                    || OUTGOING.get(config, port));
+            .anyMatch(
+                port ->
+                    Stream.of(CA_FILE, CA_PATH, CERT_FILE, KEY_FILE)
+                            .anyMatch(path -> !path.get(config, port).isEmpty())
+                        || INCOMING.get(config, port)
+                        || OUTGOING.get(config, port));
+  }
+
+  /** Whether the certname of a machine decides what it may do. */
+  static boolean identifiesMachines(ConfigValues config) {
+    return config.get(NEGOTIATE) || !config.get(SERVER_CERTNAMES).isEmpty();
   }
 
   /** A key that is pasted in place of its path must not reach the log. */
@@ -275,12 +283,12 @@ public final class TlsKeys {
   /** The names of which a server's certificate needs one; empty if names are not verified. */
   private static Set<String> serverNames(ConfigValues config) throws ConfigException {
     List<String> names = new ArrayList<>(config.get(SERVER_CERTNAMES));
-    if (config.get(VERIFY_SERVER_NAME)) {
+    if (names.isEmpty() && config.get(VERIFY_SERVER_NAME)) {
       // The names that the certificates of servers have in Consul's clusters.
       for (String domain : config.get(DnsKeys.DOMAINS)) {
         names.add("server." + config.get(NodeKeys.DATACENTER) + "." + domain);
       }
-    } else if (!names.isEmpty()) {
+    } else if (!names.isEmpty() && !config.get(VERIFY_SERVER_NAME) && !config.get(NEGOTIATE)) {
       throw incomplete(
           "server_certnames has no effect without verify_server_hostname",
           "write" + " \"verify_server_hostname\": true");
@@ -354,6 +362,7 @@ public final class TlsKeys {
         incoming,
         outgoing,
         names,
+        config.get(SERVER_CERTNAMES).isEmpty(),
         OLDEST_FIRST.subList(
             oldest == null ? 0 : OLDEST_FIRST.indexOf(oldest), OLDEST_FIRST.size()),
         Stream.of(CIPHER_SUITES.get(config, port).split(",", -1))

@@ -53,6 +53,7 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case Command.SessionDestroy c ->
           one("session.destroy", c.session(), before.sessions().get(c.session()));
       case Command.GossipKeysSet _ -> one("keyring.rotate", "");
+      case Command.OwnerSet c -> one("node.owner", c.node());
       case Command.Note c -> one(c.action(), c.node());
       case Command.AutopilotSet _ ->
           one("autopilot.write", "", Optional.ofNullable(before.autopilot()));

@@ -54,6 +54,7 @@ public final class CommandRequirements {
         || (command instanceof PartCommand own && own.isReservedForServers())
         || command instanceof Command.Note
         || command instanceof Command.Query
+        || command instanceof Command.OwnerSet
         || command instanceof Command.GossipKeysSet;
   }
 
@@ -81,7 +82,8 @@ public final class CommandRequirements {
           ExpectedCommands.EndMaintenance _ ->
           write(Resource.OPERATOR, "");
       case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
-      case Command.AutopilotSet _, Command.Note _ -> write(Resource.OPERATOR, "");
+      case Command.AutopilotSet _, Command.Note _, Command.OwnerSet _ ->
+          write(Resource.OPERATOR, "");
       case Command.Transaction c -> c.operations().forEach(this::operation);
       case Command.RestoreBegin _, Command.RestorePart _, Command.RestoreEnd _, Command.Acl _ ->
           write(Resource.ACL, "");

@@ -20,11 +20,16 @@ public sealed interface Credential {
    *
    * @param caller what its connection proves
    * @param node the name that it gives
+   * @param id the node id that it gives
    * @param tokens secrets of its own tokens
    */
-  record Agent(Caller caller, String node, List<String> tokens) implements Credential {
+  record Agent(Caller caller, String node, String id, List<String> tokens) implements Credential {
     public Agent {
       tokens = List.copyOf(tokens);
+    }
+
+    public Agent(Caller caller, String node, List<String> tokens) {
+      this(caller, node, "", tokens);
     }
 
     @Override

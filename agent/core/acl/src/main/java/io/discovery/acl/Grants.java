@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * same as a table.
  */
 public final class Grants {
-  private static final Identity LOCAL_USER = Identity.of(BuiltIn.READ_ONLY, BuiltIn.NONE);
-  private static final Identity OTHER_HOST = Identity.of(BuiltIn.PUBLIC, BuiltIn.NONE);
+  private static final Identity UNTRUSTED = Identity.of(BuiltIn.PUBLIC, BuiltIn.NONE);
 
   private Grants() {}
 
@@ -19,8 +18,8 @@ public final class Grants {
   public static @Nullable Identity identity(Caller caller, AccessSettings settings) {
     return switch (caller) {
       case Caller.Agent _ -> Identity.TRUSTED;
-      case Caller.LocalUser user -> user.privileged() ? Identity.TRUSTED : LOCAL_USER;
-      case Caller.Host host -> host.trusted() ? Identity.TRUSTED : OTHER_HOST;
+      case Caller.LocalUser user -> user.privileged() ? Identity.TRUSTED : UNTRUSTED;
+      case Caller.Host host -> host.trusted() ? Identity.TRUSTED : UNTRUSTED;
       case Caller.Remote remote -> Identity.of(remote.permissions(), BuiltIn.NONE);
       case Caller.Certificate _ ->
           settings.certnames() || settings.acls() ? null : Identity.TRUSTED;

@@ -87,15 +87,23 @@ public final class IdentityResolver {
     if (serverCertnames.contains(certname) || furtherServers.contains(certname)) {
       return Identity.SERVER;
     }
+    Permissions own =
+        namesakes(certname)
+            .or(
+                new RuleSet(
+                    state.rulesOf(holder.certname(), holder.role(), holder.authRole()), false));
+    return Identity.of(settings.certnames() ? BuiltIn.MEMBER.or(own) : BuiltIn.ALL, own);
+  }
+
+  /** Writes the nodes that a certname has whoever has used their names before. */
+  public Permissions namesakes(String name) {
+    String certname = FoldedNames.fold(name);
     Permissions own = new Permissions.OwnNode(certname);
     // Nodes are named after their hosts by default. Only within one domain is a host name unique.
     if (!domain.isEmpty() && domainOf(certname).equals(domain)) {
       own = own.or(new Permissions.OwnNode(certname.substring(0, certname.indexOf('.'))));
     }
-    own =
-        own.or(
-            new RuleSet(state.rulesOf(holder.certname(), holder.role(), holder.authRole()), false));
-    return Identity.of(settings.certnames() ? BuiltIn.MEMBER.or(own) : BuiltIn.ALL, own);
+    return own;
   }
 
   private Identity agent(Credential.Agent agent, AclState state, long now) {

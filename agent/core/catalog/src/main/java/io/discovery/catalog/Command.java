@@ -202,6 +202,14 @@ public sealed interface Command {
   record GossipKeysSet(long expectedVersion, GossipKeys keys) implements Command {}
 
   /**
+   * Gives a node name to a certificate. Only servers may submit it.
+   *
+   * @param expected the folded certname that has the name now, or empty; else there is a conflict
+   */
+  record OwnerSet(String node, String expected, String certname, boolean server)
+      implements Command {}
+
+  /**
    * Records something for the timeline that no other command shows. It changes no state. Only
    * servers may submit it.
    *

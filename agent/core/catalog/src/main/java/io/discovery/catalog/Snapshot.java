@@ -1,13 +1,13 @@
 package io.discovery.catalog;
 
 import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.acl.NodeOwners;
 import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.queries.QueryState;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.sessions.LockDelays;
 import io.discovery.catalog.sessions.Sessions;
-import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.values.Versioned;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param queries prepared queries; the same object until one of them changes
  * @param expected which instances should be registered; the same object until that changes
  * @param parts the states of features
- * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
- *     level; see {@link #isUpgraded}
+ * @param owners of node names; neither saved in backups nor changed by a restore
  * @param restoring a restore in progress; readers do not see it
  */
 public record Snapshot(
@@ -48,7 +47,7 @@ public record Snapshot(
     QueryState queries,
     ExpectedState expected,
     Parts parts,
-    boolean upgraded,
+    NodeOwners owners,
     @Nullable PendingRestore restoring) {
   /** The state before the first entry, without any part. */
   public static final Snapshot EMPTY =
@@ -67,7 +66,7 @@ public record Snapshot(
           QueryState.EMPTY,
           ExpectedState.EMPTY,
           Parts.NONE,
-          false,
+          NodeOwners.EMPTY,
           null);
 
   /** Sets index and time, and removes the lock delays that have expired by then. */
@@ -155,15 +154,13 @@ public record Snapshot(
   public Snapshot withFeatureLevel(int level) {
     Copy next = new Copy(this);
     next.featureLevel = level;
-    next.upgraded = level >= FeatureLevel.ACCESS_CONTROL && isUpgraded();
     return next.finish();
   }
 
-  /**
-   * Whether a version without access control set up the cluster. A restore does not change this.
-   */
-  public boolean isUpgraded() {
-    return upgraded || (featureLevel > 0 && featureLevel < FeatureLevel.ACCESS_CONTROL);
+  public Snapshot with(NodeOwners others) {
+    Copy next = new Copy(this);
+    next.owners = others;
+    return next.finish();
   }
 
   /** The same state without a restore or another change in progress, as it is saved in backups. */
@@ -217,7 +214,7 @@ public record Snapshot(
     QueryState queries;
     ExpectedState expected;
     Parts parts;
-    boolean upgraded;
+    NodeOwners owners;
     @Nullable PendingRestore restoring;
 
     Copy(Snapshot of) {
@@ -235,7 +232,7 @@ public record Snapshot(
       queries = of.queries;
       expected = of.expected;
       parts = of.parts;
-      upgraded = of.upgraded;
+      owners = of.owners;
       restoring = of.restoring;
     }
 
@@ -255,7 +252,7 @@ public record Snapshot(
           queries,
           expected,
           parts,
-          upgraded,
+          owners,
           restoring);
     }
   }

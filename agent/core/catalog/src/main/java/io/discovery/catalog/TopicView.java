@@ -1,6 +1,7 @@
 package io.discovery.catalog;
 
 import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.acl.NodeOwners;
 import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.queries.QueryState;
@@ -194,7 +195,7 @@ public final class TopicView {
         QueryState.EMPTY,
         ExpectedState.EMPTY,
         Parts.NONE,
-        of.upgraded(),
+        NodeOwners.EMPTY,
         null);
   }
 

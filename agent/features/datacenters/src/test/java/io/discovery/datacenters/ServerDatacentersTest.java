@@ -28,6 +28,7 @@ class ServerDatacentersTest {
       new AccessConfig(
           true,
           Set.of(),
+          false,
           List.of(),
           Set.of(),
           Set.of(),

@@ -103,7 +103,8 @@ record Survey(AgentParts agent) {
 
   private Stream<Finding> findings(Reservations rules) {
     Registry registry = agent.state().registry();
-    Map<String, Caller.Certificate> connected = agent.backend().access().reservations().connected();
+    Map<String, Caller.Certificate> connected =
+        agent.backend().access().reservations().connected(agent.state().owners());
     return registry.services().keySet().stream()
         .filter(rules::covers)
         .flatMap(name -> registry.instances(name).stream())

@@ -223,7 +223,7 @@ public enum ShellBug {
         state.queries(),
         state.expected(),
         state.parts(),
-        state.upgraded(),
+        state.owners(),
         state.restoring());
   }
 }

@@ -39,6 +39,7 @@ public final class Apply {
     RequiredLevel.check(sinceLevel, before, index);
     long time = Math.max(before.clusterTime(), clusterTime);
     ApplyResult applied = ExpectedChange.follow(before, execute(before, index, time, command));
+    applied = OwnerChange.follow(before, command, applied);
     for (Parts.Slot<?> each : before.parts().all()) {
       applied = each.part().follow(before, applied);
     }
@@ -74,6 +75,7 @@ public final class Apply {
       case Command.KvRelease c -> Locking.release(at, c);
       case Command.AutopilotSet c -> autopilot(at, c);
       case Command.GossipKeysSet c -> gossipKeys(at, c);
+      case Command.OwnerSet c -> OwnerChange.set(at, c);
       case Command.Note _ -> ApplyResult.done(at);
       case Command.Acl c -> AclChange.apply(at, c);
       case Command.OfPart c -> applyInPart(at, c);

@@ -35,6 +35,7 @@ public final class RequiredLevel {
       case Command.Transaction c -> of(c.operations());
       case Command.Acl c -> AclChange.since(c);
       case Command.GossipKeysSet _ -> FeatureLevel.ACCESS_CONTROL;
+      case Command.OwnerSet _ -> FeatureLevel.OWNERS;
       case Command.Note _ -> FeatureLevel.NOTES;
       case Command.OfPart c -> c.since();
       case Command.Query _ -> FeatureLevel.QUERIES;
@@ -59,8 +60,8 @@ public final class RequiredLevel {
     if (since > before.featureLevel()) {
       throw new IllegalStateException(
           ("Raft log entry %d needs feature level %d, but the cluster is at level %d; the entry was"
-               + " not applied, because other servers may not support it; run the same version of"
-               + " discovery on all servers")
+                  + " not applied, because other servers may not support it; run the same version of"
+                  + " discovery on all servers")
               .formatted(index, since, before.featureLevel()));
     }
   }

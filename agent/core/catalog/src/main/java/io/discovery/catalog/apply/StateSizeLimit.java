@@ -152,6 +152,7 @@ public record StateSizeLimit(long bytes, long heapBytes) {
           Command.SessionExpire _,
           Command.AutopilotSet _,
           Command.GossipKeysSet _,
+          Command.OwnerSet _,
           Command.Note _,
           Command.UpdateCoordinate _ ->
           false;

@@ -84,6 +84,7 @@ public final class CommandCodec {
       case Command.KvRelease c ->
           entry.setKvRelease(KvCodec.lock(c.key(), c.value(), c.flags(), c.session()));
       case Command.AutopilotSet c -> entry.setAutopilotSet(AutopilotCodec.encode(c));
+      case Command.OwnerSet c -> entry.setOwnerSet(OwnerCodec.encode(c));
       case Command.GossipKeysSet c -> entry.setGossipKeysSet(gossipKeys(c));
       case Command.Note c -> entry.setNote(note(c));
       case Command.Acl c -> entry.setAcl(AclCodec.encode(c));
@@ -203,6 +204,7 @@ public final class CommandCodec {
             m.getKey(), m.getValue().toByteArray(), m.getFlags(), m.getSession());
       }
       case AUTOPILOT_SET -> autopilot(entry.getAutopilotSet());
+      case OWNER_SET -> OwnerCodec.decode(entry.getOwnerSet());
       case GOSSIP_KEYS_SET -> gossipKeys(entry.getGossipKeysSet());
       case NOTE -> note(entry.getNote());
       case ACL -> AclCodec.decode(entry.getAcl());

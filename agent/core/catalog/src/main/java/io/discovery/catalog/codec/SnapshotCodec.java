@@ -8,6 +8,7 @@ import io.discovery.catalog.Parts;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.acl.NodeOwners;
 import io.discovery.catalog.expected.ExpectedState;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.queries.QueryState;
@@ -51,6 +52,7 @@ public final class SnapshotCodec {
       byPosition.put(each.part().position(), each.records().toList());
     }
     byPosition.values().forEach(all::addAll);
+    all.add(OwnerCodec.records(snapshot.owners()));
     all.add(RestoreCodec.records(snapshot));
     return new RecordIterator(all);
   }
@@ -88,7 +90,6 @@ public final class SnapshotCodec {
         .setAclBootstrapIndex(s.acl().bootstrapIndex())
         .setQueriesIndex(s.queries().index())
         .setExpectedIndex(s.expected().index())
-        .setUpgraded(s.upgraded())
         .setGossipKeys(
             s.gossipKeys().version() == 0
                 ? ByteString.EMPTY
@@ -101,7 +102,7 @@ public final class SnapshotCodec {
     long records = RegistryCodec.recordCount(s.registry()) + s.kv().entries().size();
     records += (long) s.sessions().all().size() + s.lockDelays().until().size();
     records += AclCodec.recordCount(s.acl()) + s.queries().byId().size();
-    records += ExpectedCodec.recordCount(s.expected());
+    records += ExpectedCodec.recordCount(s.expected()) + s.owners().certnames().size();
     records += s.parts().all().stream().mapToLong(Parts.Slot::recordCount).sum();
     PendingRestore restoring = s.restoring();
     // A restore in progress has a record of its own, and its state has a header.
@@ -129,6 +130,7 @@ public final class SnapshotCodec {
     private AclState acl = AclState.EMPTY;
     private QueryState queries = QueryState.EMPTY;
     private ExpectedState expected = ExpectedState.EMPTY;
+    private NodeOwners owners = NodeOwners.EMPTY;
     private KvStore present = KvStore.EMPTY;
     private final List<Parts.Slot<?>> parts;
     private final boolean mayRestore;
@@ -164,6 +166,7 @@ public final class SnapshotCodec {
       acl = stopped.partial().acl();
       queries = stopped.partial().queries();
       expected = stopped.partial().expected();
+      owners = stopped.partial().owners();
     }
 
     /**
@@ -186,6 +189,7 @@ public final class SnapshotCodec {
         case ACL -> acl = AclCodec.plus(acl, record);
         case QUERY -> queries = QueryCodec.plus(queries, record);
         case EXPECTED -> expected = ExpectedCodec.plus(expected, record.getExpected());
+        case OWNER -> owners = OwnerCodec.plus(owners, record.getOwner());
         case NODE -> registry.node(record);
         case SERVICE -> registry.service(record);
         case CHECK -> registry.check(record);
@@ -307,7 +311,7 @@ public final class SnapshotCodec {
           queries.at(h.getQueriesIndex()),
           expected.at(h.getExpectedIndex()),
           new Parts(parts).map(each -> each.readHeader(h)),
-          h.getUpgraded(),
+          owners,
           restoring == null ? null : restoring.finish());
     }
   }

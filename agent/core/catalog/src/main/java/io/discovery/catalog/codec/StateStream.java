@@ -4,6 +4,7 @@ import io.discovery.catalog.GossipKeys;
 import io.discovery.catalog.Parts;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.acl.NodeOwners;
 import io.discovery.catalog.kv.KvStore;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -27,7 +28,7 @@ public final class StateStream {
 
   /** The stream in pieces of one record each, which are created when they are requested. */
   public static Iterator<byte[]> encode(Snapshot snapshot) {
-    Snapshot whole = snapshot.withoutRestore().with(GossipKeys.NONE);
+    Snapshot whole = snapshot.withoutRestore().with(GossipKeys.NONE).with(NodeOwners.EMPTY);
     Parts saved = whole.parts().map(each -> each.part().isInBackups() ? each : each.emptied());
     Iterator<byte[]> records = SnapshotCodec.records(whole.with(saved));
     return new Iterator<>() {

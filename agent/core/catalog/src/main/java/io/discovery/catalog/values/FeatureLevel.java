@@ -28,9 +28,10 @@ public final class FeatureLevel {
    * part, and exceed 256 MiB; the budget for guarded changes ({@link RestartBudget}); incidents for
    * risks; reservations; 13: rollouts that begin on one machine; expected instances; silences; 14:
    * only a failed instance is exempt from the order of a rollout; the budget follows {@code
-   * only_passing}; partial runs of Puppet; checks keep their {@code Check.decision}.
+   * only_passing}; partial runs of Puppet; checks keep their {@code Check.decision}; 15: the owners
+   * of node names ({@code Command.OwnerSet}).
    */
-  public static final int SUPPORTED = 14;
+  public static final int SUPPORTED = 15;
 
   /** The first level with access control. */
   public static final int ACCESS_CONTROL = 5;
@@ -100,6 +101,9 @@ public final class FeatureLevel {
 
   /** The first level at which a restore into another cluster brings the pauses of rollouts. */
   public static final int RESTORED_PAUSES = 14;
+
+  /** The first level that records which certificate has which node name. */
+  public static final int OWNERS = 15;
 
   private FeatureLevel() {}
 }

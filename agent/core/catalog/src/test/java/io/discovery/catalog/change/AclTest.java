@@ -269,7 +269,6 @@ class AclTest {
     AclState before = acl();
     RestoreSource.commands(Apply.configured(Snapshot.EMPTY, 1, 4), 50).forEach(this::done);
     assertSame(before, acl());
-    assertFalse(history.now().isUpgraded());
   }
 
   @Test
@@ -289,13 +288,5 @@ class AclTest {
     assertTrue(acl().isBootstrapped());
     assertEquals(history.now().index(), history.now().indexOf(new Topic.Acls()));
     assertSame(AclState.EMPTY, TopicView.of(history.now(), new Topic.Nodes()).acl());
-  }
-
-  @Test
-  void aClusterRemembersThatAnOlderVersionSetItUp() {
-    Snapshot old = Apply.configured(Snapshot.EMPTY, 1, 4);
-    assertTrue(old.isUpgraded());
-    assertTrue(Apply.configured(History.readBack(Apply.configured(old, 2, 5)), 3, 6).isUpgraded());
-    assertFalse(Apply.configured(Apply.configured(Snapshot.EMPTY, 1, 0), 2, 5).isUpgraded());
   }
 }

@@ -47,6 +47,7 @@ final class CommandEvents {
     }
     return !(command instanceof Command.KvPut
         || command instanceof Command.Register
+        || command instanceof Command.OwnerSet
         || command instanceof Command.Transaction);
   }
 
