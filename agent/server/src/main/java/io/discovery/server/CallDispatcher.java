@@ -184,6 +184,9 @@ public final class CallDispatcher {
       return Reply.refused(RefusalCode.PERMISSION_DENIED, authorization.nameTaken(from)).now();
     }
     if (from.caller() instanceof Caller.Certificate) {
+      if (!from.client() && call.method() == Call.Method.INTRODUCE) {
+        services.gossip().offered(call.body());
+      }
       return services.gossip().keys(call);
     }
     return call.method() == Call.Method.INTRODUCE

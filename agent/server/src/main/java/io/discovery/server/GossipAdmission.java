@@ -35,6 +35,9 @@ public interface GossipAdmission {
   /** An agent at that address has proven its identity. */
   void invite(InetAddress address);
 
+  /** Uses the keys of another server, unless this one has some. */
+  default void offered(byte[] keys) {}
+
   /** Answers INTRODUCE or GOSSIP_KEYS of an agent with a verified certificate. */
   CompletionStage<Reply> keys(Call call);
 

@@ -41,6 +41,13 @@ public final class KeyDistributor implements GossipAdmission {
   }
 
   @Override
+  public void offered(byte[] keys) {
+    if (keys.length > 0 && gossip.encryption().keys().version() == 0) {
+      gossip.encryption().offer(GossipKeys.decode(keys));
+    }
+  }
+
+  @Override
   public CompletionStage<Reply> keys(Call call) {
     GossipKeys keys = newest();
     if (call.method() == Call.Method.INTRODUCE) {

@@ -41,6 +41,10 @@ public final class Authentication {
 
   private static final String BEARER = "Bearer ";
 
+  /** Reads of these paths do not wait for the user database, which may hang. */
+  private static final List<String> SAME_FOR_ALL_USERS =
+      List.of("/v1/health/", "/v1/catalog/", "/v1/status/");
+
   private final AccessControl access;
   private final BrowserGuard browsers;
   private final String node;
@@ -131,16 +135,22 @@ public final class Authentication {
   private void authenticate(
       HttpExchange exchange, boolean needsUser, boolean byToken, Runnable then) {
     ClientConnection connection = exchange.request().connection();
-    boolean asks = needsUser || sentSecret(exchange).equals(AclToken.LOCAL_SECRET);
-    if (asks
-        && connection != null
-        && connection.caller() instanceof Caller.LocalUser user
-        && user.name().isEmpty()) {
+    if (connection != null && lacksUser(exchange, needsUser)) {
       exchange.afterPaused(
           connection.lookUpUser(), _ -> resolve(exchange, byToken, Map.of(), then));
     } else {
       resolve(exchange, byToken, Map.of(), then);
     }
+  }
+
+  /** Whether the answer depends on a local user who has not been looked up yet. */
+  private static boolean lacksUser(HttpExchange exchange, boolean needsUser) {
+    return exchange.request().connection() != null
+        && exchange.request().caller() instanceof Caller.LocalUser user
+        && user.name().isEmpty()
+        && (needsUser
+            || SAME_FOR_ALL_USERS.stream().noneMatch(exchange.request().uri()::startsWith)
+            || sentSecret(exchange).equals(AclToken.LOCAL_SECRET));
   }
 
   private void resolve(
@@ -182,7 +192,8 @@ public final class Authentication {
 
   /** Gives the exchange its permissions if that needs no look-up; returns whether it did. */
   public boolean authenticateAtOnce(HttpExchange exchange) {
-    return !(access.settings().acls() && sentSecret(exchange).equals(AclToken.LOCAL_SECRET))
+    return !lacksUser(exchange, /* needsUser= */ false)
+        && !(access.settings().acls() && sentSecret(exchange).equals(AclToken.LOCAL_SECRET))
         && tryAuthenticate(exchange, true, Map.of()) == null;
   }
 

@@ -83,8 +83,7 @@ public final class ClientConnection {
   }
 
   /**
-   * The client. A local user is unknown until {@link #lookUpUser} is done: all users may read the
-   * same.
+   * The client. A local user is unknown until {@link #lookUpUser} is done.
    */
   public Caller caller() {
     return caller;
