@@ -69,13 +69,13 @@ final class AgentAdmission {
     }
     // A new server cannot fetch the keys from a server that it does not know yet.
     Gossip members = gossip;
-    GossipKeys keys = config.server() && members != null ? members.encryption().keys() : GossipKeys.NONE;
+    GossipKeys keys =
+        config.server() && members != null ? members.encryption().keys() : GossipKeys.NONE;
     byte[] body = keys.version() == 0 ? new byte[0] : keys.encode();
     return backend
         .connections()
         .call(
-            serverPort(server),
-            new Call(Call.Method.INTRODUCE, tokens, INTRODUCTION_MILLIS, body))
+            serverPort(server), new Call(Call.Method.INTRODUCE, tokens, INTRODUCTION_MILLIS, body))
         .thenAcceptAsync(this::introduced, Threads.SHARED);
   }
 

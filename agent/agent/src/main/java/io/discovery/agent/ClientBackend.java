@@ -207,14 +207,11 @@ final class ClientBackend implements AgentBackend {
   @Override
   public void addTo(MetricsCollector metrics) {
     metrics.add(connections);
-    metrics.add(
-        values ->
-            catalog
-                .ageMillis()
-                .ifPresent(
-                    age ->
-                        values.add(
-                            Metric.CATALOG_AGE, Math.max(age, catalog.stallingMillis()) / MILLIS)));
+    metrics.add(values ->
+        catalog
+            .ageMillis()
+            .ifPresent(age ->
+                values.add(Metric.CATALOG_AGE, Math.max(age, catalog.stallingMillis()) / MILLIS)));
   }
 
   @Override

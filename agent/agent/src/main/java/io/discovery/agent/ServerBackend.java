@@ -346,10 +346,9 @@ final class ServerBackend implements AgentBackend {
       cluster.membership().found(servers, DatacenterMembership.addresses(members));
       firstReachable =
           servers.stream()
-              .noneMatch(
-                  each ->
-                      each.memberStatus() == MemberStatus.ALIVE
-                          && each.address().compareTo(SelfInfo.serverAddress(config)) < 0);
+              .noneMatch(each ->
+                  each.memberStatus() == MemberStatus.ALIVE
+                      && each.address().compareTo(SelfInfo.serverAddress(config)) < 0);
       cluster.names().found(DatacenterMembership.living(members));
       cluster.oldAgents().found(DatacenterMembership.versions(members));
       reconciler.found(members);

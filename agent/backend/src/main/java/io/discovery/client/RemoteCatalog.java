@@ -117,14 +117,13 @@ public final class RemoteCatalog
     var _ =
         follower
             .fetch(own)
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    ready.complete(null);
-                  } else if (!closed) {
-                    scheduler.after(Duration.ofMillis(RETRY_MILLIS), this::fetchOwnNode);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                ready.complete(null);
+              } else if (!closed) {
+                scheduler.after(Duration.ofMillis(RETRY_MILLIS), this::fetchOwnNode);
+              }
+            });
   }
 
   /** Completes when the servers' data about this agent's node is known. */

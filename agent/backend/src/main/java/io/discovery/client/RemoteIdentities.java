@@ -176,20 +176,19 @@ final class RemoteIdentities implements IdentitySource {
     // If policies change in the meantime, the answer goes into the cache that is no longer used.
     Map<Credential, Identity> cache = known.cache();
     return call(AccessCodec.resolve(credential), RESOLVE_MILLIS, /* idempotent= */ true)
-        .thenApply(
-            answer -> {
-              if (!answer.reply().isDone()) {
-                throw new CommandFailure(CommandFailure.Kind.NO_SERVER, answer.reply());
-              }
-              Identity identity = AccessCodec.decodeIdentity(answer.reply().body());
-              if (cache.size() >= MAX_CACHED) {
-                cache.clear();
-              }
-              if (identity.isKnown()) {
-                cache.put(credential, identity);
-              }
-              return identity;
-            });
+        .thenApply(answer -> {
+          if (!answer.reply().isDone()) {
+            throw new CommandFailure(CommandFailure.Kind.NO_SERVER, answer.reply());
+          }
+          Identity identity = AccessCodec.decodeIdentity(answer.reply().body());
+          if (cache.size() >= MAX_CACHED) {
+            cache.clear();
+          }
+          if (identity.isKnown()) {
+            cache.put(credential, identity);
+          }
+          return identity;
+        });
   }
 
   @Override

@@ -88,12 +88,11 @@ final class RuntimeImage {
     Folders.delete(image);
     ToolProvider jlink =
         ToolProvider.findFirst("jlink")
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "no jlink in "
-                            + System.getProperty("java.home")
-                            + ": this is a runtime without development tools; install a JDK 25"));
+            .orElseThrow(() ->
+                new IOException(
+                    "no jlink in "
+                        + System.getProperty("java.home")
+                        + ": this is a runtime without development tools; install a JDK 25"));
     StringWriter output = new StringWriter();
     PrintWriter out = new PrintWriter(output);
     List<String> args = options();

@@ -106,11 +106,10 @@ final class AcceptedConnection {
     reader =
         new FrameReader(MAX_HELLO_BYTES, this::frame, why -> loop.runOnContext(_ -> refuse(why)));
     writer = new FrameWriter(socket);
-    socket.handler(
-        bytes -> {
-          reader.handle(bytes);
-          receiving(reader.held(), reader.complete());
-        });
+    socket.handler(bytes -> {
+      reader.handle(bytes);
+      receiving(reader.held(), reader.complete());
+    });
     helloTimer = new HelloTimer(loop.owner(), NettyChannels.of(socket), handshake, this::refuse);
   }
 

@@ -105,18 +105,16 @@ final class Connector {
     names
         .resolve(current.loop, server.host())
         .compose(all -> open(current, all, server.port()))
-        .onComplete(
-            done -> {
-              if (done.failed()) {
-                callback.accept(null, String.valueOf(done.cause().getMessage()));
-              } else if (tls == null
-                  || !(tls.settings().negotiate() || tls.settings().outgoing())) {
-                callback.accept(done.result(), "");
-              } else {
-                securing.accept(done.result());
-                secure(tls, done.result(), callback);
-              }
-            });
+        .onComplete(done -> {
+          if (done.failed()) {
+            callback.accept(null, String.valueOf(done.cause().getMessage()));
+          } else if (tls == null || !(tls.settings().negotiate() || tls.settings().outgoing())) {
+            callback.accept(done.result(), "");
+          } else {
+            securing.accept(done.result());
+            secure(tls, done.result(), callback);
+          }
+        });
   }
 
   /** Servers admit this agent by its local address, so a host's addresses of that family count. */
@@ -149,11 +147,10 @@ final class Connector {
     }
     return sockets
         .connect(SocketAddress.inetSocketAddress(attempts.address()))
-        .recover(
-            e -> {
-              Throwable failure = attempts.failed(e);
-              return failure == null ? attempt(sockets, attempts) : Future.failedFuture(failure);
-            });
+        .recover(e -> {
+          Throwable failure = attempts.failed(e);
+          return failure == null ? attempt(sockets, attempts) : Future.failedFuture(failure);
+        });
   }
 
   private void secure(Tls tls, NetSocket socket, Callback callback) {

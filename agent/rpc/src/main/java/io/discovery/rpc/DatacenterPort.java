@@ -41,19 +41,17 @@ public final class DatacenterPort {
   public CompletableFuture<DatacenterConnection> dial(String address) {
     CompletableFuture<DatacenterConnection> result = new CompletableFuture<>();
     Context loop = connector.loop();
-    loop.runOnContext(
-        _ ->
-            connector.connect(
-                address,
-                _ -> {},
-                (socket, why) -> {
-                  if (socket == null) {
-                    result.completeExceptionally(new CallFailure(false, why));
-                  } else {
-                    new DatacenterHandshake(socket, loop, self.get(), handler, result)
-                        .dialed(address);
-                  }
-                }));
+    loop.runOnContext(_ ->
+        connector.connect(
+            address,
+            _ -> {},
+            (socket, why) -> {
+              if (socket == null) {
+                result.completeExceptionally(new CallFailure(false, why));
+              } else {
+                new DatacenterHandshake(socket, loop, self.get(), handler, result).dialed(address);
+              }
+            }));
     return result;
   }
 
@@ -68,13 +66,12 @@ public final class DatacenterPort {
         new DatacenterHandshake(socket, connector.loop(), self.get(), handler, result);
     accepting.add(handshake);
     var _ =
-        result.whenComplete(
-            (_, failure) -> {
-              accepting.remove(handshake);
-              if (failure != null && !CallFailure.isOwnDatacenter(failure)) {
-                refusals.add(from, String.valueOf(failure.getMessage()));
-              }
-            });
+        result.whenComplete((_, failure) -> {
+          accepting.remove(handshake);
+          if (failure != null && !CallFailure.isOwnDatacenter(failure)) {
+            refusals.add(from, String.valueOf(failure.getMessage()));
+          }
+        });
     handshake.accepted(caller);
   }
 

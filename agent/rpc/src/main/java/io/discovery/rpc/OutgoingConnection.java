@@ -60,11 +60,10 @@ final class OutgoingConnection {
   void start() {
     socket.handler(reader);
     socket.closeHandler(_ -> failed("the connection was closed"));
-    socket.exceptionHandler(
-        e -> {
-          alerted = Failures.rootCause(e) instanceof SSLHandshakeException;
-          failed(String.valueOf(e.getMessage()));
-        });
+    socket.exceptionHandler(e -> {
+      alerted = Failures.rootCause(e) instanceof SSLHandshakeException;
+      failed(String.valueOf(e.getMessage()));
+    });
     write(Frame.newBuilder().setHello(self.hello(purpose)).build());
     loop.owner()
         .setTimer(

@@ -122,13 +122,12 @@ final class PeerConnection {
     Frame frame = call.frame(id, datacenter);
     long timer = loop.owner().setTimer(Math.max(1, call.timeoutMillis()), _ -> timedOut(id));
     var _ =
-        answer.whenComplete(
-            (_, _) -> {
-              loop.owner().cancelTimer(timer);
-              if (answer.isCancelled()) {
-                loop.runOnContext(_ -> cancelled(id));
-              }
-            });
+        answer.whenComplete((_, _) -> {
+          loop.owner().cancelTimer(timer);
+          if (answer.isCancelled()) {
+            loop.runOnContext(_ -> cancelled(id));
+          }
+        });
     Pending pending = new Pending(answer);
     pending.onLate = onLate;
     if (to == null) {

@@ -149,18 +149,17 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
    *     timeout
    */
   public void leads(UUID server, long silenceMillis) {
-    tasks.add(
-        () -> {
-          UUID before = leader;
-          leader = server;
-          if (before != null && !before.equals(server)) {
-            PeerConnection connection =
-                byAddress.getOrDefault(address(before), Map.of()).get(ConnectionPurpose.CALLS);
-            if (connection != null) {
-              connection.leaderReplaced(silenceMillis);
-            }
-          }
-        });
+    tasks.add(() -> {
+      UUID before = leader;
+      leader = server;
+      if (before != null && !before.equals(server)) {
+        PeerConnection connection =
+            byAddress.getOrDefault(address(before), Map.of()).get(ConnectionPurpose.CALLS);
+        if (connection != null) {
+          connection.leaderReplaced(silenceMillis);
+        }
+      }
+    });
   }
 
   /** Returns the address of a member, or an empty string. */
@@ -224,16 +223,14 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     calls.add(call.method());
     var _ =
-        answer.whenComplete(
-            (_, failure) -> {
-              if (failure instanceof CallFailure) {
-                failures.add(call.method());
-              }
-            });
-    tasks.add(
-        () ->
-            connection(address, ConnectionPurpose.CALLS)
-                .call(call, self.get().datacenter(), answer, onLate));
+        answer.whenComplete((_, failure) -> {
+          if (failure instanceof CallFailure) {
+            failures.add(call.method());
+          }
+        });
+    tasks.add(() ->
+        connection(address, ConnectionPurpose.CALLS)
+            .call(call, self.get().datacenter(), answer, onLate));
     return answer;
   }
 
@@ -245,21 +242,20 @@ public final class PeerConnections implements ServerConnections, MetricValues.So
 
   @Override
   public void closeAllExcept(String used, Call probe) {
-    tasks.add(
-        () -> {
-          for (Map.Entry<String, Map<ConnectionPurpose, PeerConnection>> each :
-              List.copyOf(byAddress.entrySet())) {
-            if (each.getKey().equals(used)) {
-              continue;
-            }
-            if (each.getValue().values().stream().allMatch(PeerConnection::isIdle)) {
-              close(each.getKey());
-            } else {
-              connection(each.getKey(), ConnectionPurpose.CALLS)
-                  .call(probe, self.get().datacenter(), new CompletableFuture<>(), null);
-            }
-          }
-        });
+    tasks.add(() -> {
+      for (Map.Entry<String, Map<ConnectionPurpose, PeerConnection>> each :
+          List.copyOf(byAddress.entrySet())) {
+        if (each.getKey().equals(used)) {
+          continue;
+        }
+        if (each.getValue().values().stream().allMatch(PeerConnection::isIdle)) {
+          close(each.getKey());
+        } else {
+          connection(each.getKey(), ConnectionPurpose.CALLS)
+              .call(probe, self.get().datacenter(), new CompletableFuture<>(), null);
+        }
+      }
+    });
   }
 
   /** Records a message that a server sent on a connection that it has opened. */

@@ -157,13 +157,12 @@ public final class CallDispatcher {
       oldAgents.check(from.node());
       names.check(from.node(), command);
       return authorized(from, call, command)
-          .handle(
-              (applied, failure) -> {
-                if (CommandFailure.isRefusal(failure)) {
-                  contacts.refused(from, command, Failures.reason(failure));
-                }
-                return LeaderCalls.reply(applied, failure);
-              });
+          .handle((applied, failure) -> {
+            if (CommandFailure.isRefusal(failure)) {
+              contacts.refused(from, command, Failures.reason(failure));
+            }
+            return LeaderCalls.reply(applied, failure);
+          });
     } catch (CommandFailure e) {
       return LeaderCalls.reply(null, e).now();
     }

@@ -123,11 +123,10 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
     }
     return bootstrap
         .answer(peerStatus)
-        .handle(
-            (reply, failure) ->
-                failure == null
-                    ? Reply.done(reply.encode())
-                    : Reply.of(Reply.Status.BUSY, "the server is busy"));
+        .handle((reply, failure) ->
+            failure == null
+                ? Reply.done(reply.encode())
+                : Reply.of(Reply.Status.BUSY, "the server is busy"));
   }
 
   /**
@@ -139,17 +138,15 @@ public final class ClusterMembership implements BootstrapLoop.Events, AutoClosea
         ? CompletableFuture.completedStage(false)
         : bootstrap
             .statusAt(address)
-            .thenApply(
-                there ->
-                    there
-                        .filter(
-                            each ->
-                                each.cluster() != null
-                                    && !own.equals(each.cluster())
-                                    // A server of a recovered cluster must find its successor to
-                                    // learn that it is outdated.
-                                    && !each.replaces().contains(own))
-                        .isPresent())
+            .thenApply(there ->
+                there
+                    .filter(each ->
+                        each.cluster() != null
+                            && !own.equals(each.cluster())
+                            // A server of a recovered cluster must find its successor to
+                            // learn that it is outdated.
+                            && !each.replaces().contains(own))
+                    .isPresent())
             .exceptionally(_ -> false);
   }
 

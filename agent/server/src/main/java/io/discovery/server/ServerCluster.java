@@ -168,12 +168,11 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   public CompletionStage<@Nullable Void> leave(boolean force) {
     return port.drain()
         .thenCompose(_ -> leader.leaveCluster(force))
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                port.resume();
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            port.resume();
+          }
+        });
   }
 
   /** Returns the identity of this server and the state of its log. */

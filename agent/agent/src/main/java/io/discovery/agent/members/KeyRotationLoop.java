@@ -174,12 +174,11 @@ public final class KeyRotationLoop implements AutoCloseable {
     pending =
         catalog
             .submit(new Command.GossipKeysSet(before.version(), next))
-            .thenAccept(
-                applied -> {
-                  if (applied.result() instanceof Command.Result.Done) {
-                    handled = handledThen;
-                  }
-                })
+            .thenAccept(applied -> {
+              if (applied.result() instanceof Command.Result.Done) {
+                handled = handledThen;
+              }
+            })
             .toCompletableFuture();
   }
 

@@ -82,9 +82,7 @@ public final class ClientConnection {
         : new Caller.Host(client.getAddress().getHostAddress(), trusted);
   }
 
-  /**
-   * The client. A local user is unknown until {@link #lookUpUser} is done.
-   */
+  /** The client. A local user is unknown until {@link #lookUpUser} is done. */
   public Caller caller() {
     return caller;
   }

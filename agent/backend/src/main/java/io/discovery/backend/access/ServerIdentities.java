@@ -155,14 +155,13 @@ public final class ServerIdentities implements IdentitySource {
             .current(ReadConsistency.LEASE)
             .toCompletableFuture()
             .orTimeout(CONFIRM_MILLIS, TimeUnit.MILLISECONDS)
-            .handle(
-                (_, failure) -> {
-                  Identity identity = resolve(credential);
-                  if (failure != null && !identity.isKnown()) {
-                    throw CommandFailure.noLeader();
-                  }
-                  return identity;
-                });
+            .handle((_, failure) -> {
+              Identity identity = resolve(credential);
+              if (failure != null && !identity.isKnown()) {
+                throw CommandFailure.noLeader();
+              }
+              return identity;
+            });
   }
 
   @Override

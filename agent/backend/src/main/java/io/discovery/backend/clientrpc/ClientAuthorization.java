@@ -262,14 +262,13 @@ public final class ClientAuthorization {
   private CompletableFuture<byte[]> resolve(PeerIdentity peer, Credential credential) {
     return identities
         .fetch(credential)
-        .thenApply(
-            identity -> {
-              if (credential instanceof Credential.Token token
-                  && !access.allowsLogin(peer.caller(), token.secret(), identity)) {
-                throw new CommandFailure(CommandFailure.Kind.BUSY, AccessControl.TOO_MANY_LOGINS);
-              }
-              return AccessCodec.encode(identity);
-            })
+        .thenApply(identity -> {
+          if (credential instanceof Credential.Token token
+              && !access.allowsLogin(peer.caller(), token.secret(), identity)) {
+            throw new CommandFailure(CommandFailure.Kind.BUSY, AccessControl.TOO_MANY_LOGINS);
+          }
+          return AccessCodec.encode(identity);
+        })
         .toCompletableFuture();
   }
 
@@ -294,11 +293,10 @@ public final class ClientAuthorization {
                             catalog.published().snapshot().owners().servers())),
                 scheduler.shared());
     var _ =
-        answer.whenComplete(
-            (_, _) -> {
-              watch.cancel();
-              changed.cancel(false);
-            });
+        answer.whenComplete((_, _) -> {
+          watch.cancel();
+          changed.cancel(false);
+        });
     return answer;
   }
 }

@@ -355,13 +355,12 @@ public final class Credentials {
       revocations.stream()
           .filter(
               list -> list.getIssuerX500Principal().equals(issuer) && list.getNextUpdate() != null)
-          .map(
-              list ->
-                  new Expiry(
-                      Expiry.Kind.REVOCATION_LIST,
-                      issuer.getName(),
-                      list.getThisUpdate().toInstant(),
-                      list.getNextUpdate().toInstant()))
+          .map(list ->
+              new Expiry(
+                  Expiry.Kind.REVOCATION_LIST,
+                  issuer.getName(),
+                  list.getThisUpdate().toInstant(),
+                  list.getNextUpdate().toInstant()))
           .max(Comparator.comparing(Expiry::until))
           .ifPresent(found::add);
       // A renewed authority may be listed beside the old one.

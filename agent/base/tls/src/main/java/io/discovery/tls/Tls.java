@@ -134,12 +134,11 @@ public final class Tls {
       channel
           .pipeline()
           .addFirst(
-              new PlainOrTls(
-                  () -> {
-                    SslHandler made = handler.get();
-                    channel.pipeline().addFirst(channel.attr(HANDSHAKE).get());
-                    return made;
-                  }));
+              new PlainOrTls(() -> {
+                SslHandler made = handler.get();
+                channel.pipeline().addFirst(channel.attr(HANDSHAKE).get());
+                return made;
+              }));
     }
   }
 
@@ -213,18 +212,17 @@ public final class Tls {
     channel.closeFuture().addListener(_ -> open.remove(channel));
     handler
         .handshakeFuture()
-        .addListener(
-            done -> {
-              if (!done.isSuccess()) {
-                if (isOfCertificate(done.cause())) {
-                  channel.attr(REFUSED).set(true);
-                }
-                refused.accept(reason(done.cause()));
-              } else if (credentials != inEffect || PeerCertificate.hasExpired(channel)) {
-                // The certificates were replaced during the handshake, or it resumed a session.
-                verifyAgain(channel);
-              }
-            });
+        .addListener(done -> {
+          if (!done.isSuccess()) {
+            if (isOfCertificate(done.cause())) {
+              channel.attr(REFUSED).set(true);
+            }
+            refused.accept(reason(done.cause()));
+          } else if (credentials != inEffect || PeerCertificate.hasExpired(channel)) {
+            // The certificates were replaced during the handshake, or it resumed a session.
+            verifyAgain(channel);
+          }
+        });
     return handler;
   }
 

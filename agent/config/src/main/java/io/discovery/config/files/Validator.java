@@ -220,19 +220,18 @@ public final class Validator {
         .flatMap(it -> it.services().stream())
         .forEach(each -> ids.addAll(List.of(each.service().id(), each.service().name())));
     List<Problem> notices = new ArrayList<>();
-    byPath.forEach(
-        (path, declaration) -> {
-          for (CheckDefinition check : declaration.checks()) {
-            if (!ids.contains(check.serviceId())) {
-              notices.add(
-                  FileProbe.problem(
-                      Path.of(path),
-                      "the check %s has the service_id \"%s\", which none of these files declares"
-                          .formatted(check.id(), check.serviceId()),
-                      "correct it, unless another file or a program registers that service"));
-            }
-          }
-        });
+    byPath.forEach((path, declaration) -> {
+      for (CheckDefinition check : declaration.checks()) {
+        if (!ids.contains(check.serviceId())) {
+          notices.add(
+              FileProbe.problem(
+                  Path.of(path),
+                  "the check %s has the service_id \"%s\", which none of these files declares"
+                      .formatted(check.id(), check.serviceId()),
+                  "correct it, unless another file or a program registers that service"));
+        }
+      }
+    });
     return notices;
   }
 

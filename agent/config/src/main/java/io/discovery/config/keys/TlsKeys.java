@@ -163,12 +163,11 @@ public final class TlsKeys {
   public static boolean isConfigured(ConfigValues config) {
     return config.get(VERIFY_SERVER_NAME)
         || Stream.of(Port.values())
-            .anyMatch(
-                port ->
-                    Stream.of(CA_FILE, CA_PATH, CERT_FILE, KEY_FILE)
-                            .anyMatch(path -> !path.get(config, port).isEmpty())
-                        || INCOMING.get(config, port)
-                        || OUTGOING.get(config, port));
+            .anyMatch(port ->
+                Stream.of(CA_FILE, CA_PATH, CERT_FILE, KEY_FILE)
+                        .anyMatch(path -> !path.get(config, port).isEmpty())
+                    || INCOMING.get(config, port)
+                    || OUTGOING.get(config, port));
   }
 
   /** Whether the certname of a machine decides what it may do. */

@@ -37,11 +37,10 @@ public final class PolicyAdvice {
   private static String quoted(String text) {
     return text.replace("%{", "%{literal('%')}{")
         .codePoints()
-        .mapToObj(
-            each ->
-                each == '"' || each == '\\' || Character.isISOControl(each)
-                    ? "\\x%02x".formatted(each)
-                    : Character.toString(each))
+        .mapToObj(each ->
+            each == '"' || each == '\\' || Character.isISOControl(each)
+                ? "\\x%02x".formatted(each)
+                : Character.toString(each))
         .collect(Collectors.joining("", "\"", "\""));
   }
 }

@@ -183,12 +183,11 @@ final class Ownership {
   void reloaded(StepContext step) {
     for (String id : hiddenServices) {
       step.touchedServices.add(id);
-      files.checks.forEach(
-          (checkId, check) -> {
-            if (check.inside().equals(id)) {
-              step.touchedChecks.add(checkId);
-            }
-          });
+      files.checks.forEach((checkId, check) -> {
+        if (check.inside().equals(id)) {
+          step.touchedChecks.add(checkId);
+        }
+      });
     }
     hiddenServices.clear();
     failedServices.clear();
@@ -296,18 +295,17 @@ final class Ownership {
   void recover(Predicate<String> isCritical, StepContext step) {
     failedServices
         .entrySet()
-        .removeIf(
-            each -> {
-              Owned<CheckDefinition> check = check(each.getValue());
-              if (check != null
-                  && check.value().serviceId().equals(each.getKey())
-                  && isCritical.test(each.getValue())) {
-                return false;
-              }
-              hiddenServices.remove(each.getKey());
-              step.touchedServices.add(each.getKey());
-              return true;
-            });
+        .removeIf(each -> {
+          Owned<CheckDefinition> check = check(each.getValue());
+          if (check != null
+              && check.value().serviceId().equals(each.getKey())
+              && isCritical.test(each.getValue())) {
+            return false;
+          }
+          hiddenServices.remove(each.getKey());
+          step.touchedServices.add(each.getKey());
+          return true;
+        });
   }
 
   /** Removes a check. */

@@ -61,15 +61,14 @@ final class Placement {
         idsByName.computeIfAbsent(name, _ -> new ArrayList<>()).add(definition.service().id());
       }
     }
-    inEffect.forEach(
-        (path, declaration) -> {
-          for (CheckDefinition check : declaration.checks()) {
-            List<String> named = idsByName.get(FoldedNames.fold(check.serviceId()));
-            if (named != null && !ids.contains(check.serviceId())) {
-              reportName(path, check, named);
-            }
-          }
-        });
+    inEffect.forEach((path, declaration) -> {
+      for (CheckDefinition check : declaration.checks()) {
+        List<String> named = idsByName.get(FoldedNames.fold(check.serviceId()));
+        if (named != null && !ids.contains(check.serviceId())) {
+          reportName(path, check, named);
+        }
+      }
+    });
   }
 
   private void reportName(String path, CheckDefinition check, List<String> services) {

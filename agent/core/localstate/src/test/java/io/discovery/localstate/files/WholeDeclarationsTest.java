@@ -148,13 +148,12 @@ class WholeDeclarationsTest {
       each.services().forEach(it -> all.addAll(it.checks()));
       all.addAll(each.checks());
     }
-    found.forEach(
-        (id, checks) ->
-            all.stream()
-                .filter(it -> it.serviceId().equals(id))
-                .map(CheckDefinition::id)
-                .sorted()
-                .forEach(checks::add));
+    found.forEach((id, checks) ->
+        all.stream()
+            .filter(it -> it.serviceId().equals(id))
+            .map(CheckDefinition::id)
+            .sorted()
+            .forEach(checks::add));
     return found;
   }
 
