@@ -3,25 +3,21 @@
 role: role::machine
 
 # The two keys about servers below make each machine its own datacenter, so that a single machine is enough
-# for a test. For a datacenter with servers, replace them by the addresses of the servers (see README.md):
-#   discovery::retry_join: [a.example.test, b.example.test, c.example.test]
+# for a test. For a datacenter with servers, replace them by the certnames of the servers (see README.md):
+#   discovery::servers: [a.example.test, b.example.test, c.example.test]
 discovery::datacenter: home
 # The default is the host name, which has no domain on Debian, but `puppet node clean` uses certnames.
 discovery::node_name: "%{trusted.certname}"
 discovery::server: true
 discovery::bootstrap_expect: 1
 
-# With `discovery::tls: puppet`, a machine may change only its own node, and these policies grant more.
-# Only servers act on this key.
+# A client agent may change only its own node, and these policies grant more. The Puppet server may do
+# everything without one. Only servers act on this key.
 discovery::policies:
   puppetserver:
-    description: Hiera reads documents, and `puppet node clean` removes nodes
+    description: No other machine may register the service of the Puppet server
     certnames: puppet.example.test
-    read_keys: puppet/
-    operator: write
-    write_nodes: ''
-    # No other machine may pose as the Puppet server.
-    reserve_services: [puppet, 'x-puppet*']
+    reserve_services: puppet
   alarms:
     description: Machines with profile::alarms share a lock; servers need no policy for it
     pp_roles: alarms

@@ -5,7 +5,7 @@
 # @param max_age
 #   The maximum age of the last Puppet run, after which the service `puppet-agent` is critical.
 # @param puppet_srv
-#   Whether Puppet finds its servers by SRV records. It needs a datacenter with `discovery::tls: puppet`.
+#   Whether Puppet finds its servers by SRV records.
 #   `server` in puppet.conf remains the fallback, so keep a name of your own DNS there.
 class profile::discovery (
   String[1] $max_age    = '2h',

@@ -160,12 +160,11 @@ class ManualTest extends Scenario {
     site.run("puppet", page, "publish");
     site.run("puppet", page, "modules");
     site.hiera(page, "datacenter");
-    site.create(page, "site-modules/profile/manifests/discovery.pp");
     site.declare(page, "agents");
     site.run(SERVERS, page, "servers");
-    site.run("a", page, "cluster");
     site.declare(page, "puppetmaster");
     site.run("puppet", page, "puppetmaster");
+    site.run("a", page, "cluster");
     site.create(page, "site-modules/profile/manifests/web.pp");
     site.declare(page, "web");
     site.run("web1 web2", page, "web");

@@ -58,7 +58,6 @@ final class ShopSite implements AutoCloseable {
     machines.hiera(tutorial, "datacenter");
     machines.hiera(
         new Page(Products.PROJECT.resolve("docs/operate/production.md")), "notifications");
-    machines.create(tutorial, "site-modules/profile/manifests/discovery.pp");
     List.of("agents", "puppetmaster", "web", "srv").forEach(it -> machines.declare(tutorial, it));
     machines.shell(
         "puppet",
