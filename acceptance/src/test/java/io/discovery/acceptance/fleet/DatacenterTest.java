@@ -111,7 +111,7 @@ class DatacenterTest extends Scenario {
     assertEquals(403, shop.status("root", "PUT", "/v1/kv/" + inventory(server), "1"));
     assertEquals(403, shop.status("root", "GET", "/v1/kv/puppet/common", ""));
     assertEquals(403, shop.status("nobody", "PUT", "/v1/kv/shop/open", "0"));
-    assertEquals(200, shop.status("nobody", "GET", "/v1/kv/shop/open", ""));
+    assertEquals(403, shop.status("nobody", "GET", "/v1/kv/shop/open", ""));
     String other = "{\"Node\": \"%s\", \"Address\": \"127.0.0.1\"}".formatted(server.fqdn());
     for (String path :
         List.of("catalog/register", "catalog/deregister", "agent/force-leave/" + server.fqdn())) {
@@ -260,9 +260,10 @@ class DatacenterTest extends Scenario {
   private static List<PuppetRun> together(Node... nodes) {
     List<CompletableFuture<PuppetRun>> runs =
         Stream.of(nodes)
-            .map(node ->
-                CompletableFuture.supplyAsync(
-                    () -> node.puppet(), task -> Thread.ofVirtual().start(task)))
+            .map(
+                node ->
+                    CompletableFuture.supplyAsync(
+                        () -> node.puppet(), task -> Thread.ofVirtual().start(task)))
             .toList();
     return runs.stream().map(CompletableFuture::join).toList();
   }

@@ -20,15 +20,17 @@ final class DefaultClusters {
     environment.write(
         "manifests/site.pp",
         """
-        class { 'discovery': datacenter => 'home', retry_join => ['%s'] }
+        class { 'discovery': datacenter => 'home', servers => ['%s'] }
         discovery::service { 'web': port => 80 }
         """
             .formatted(server.fqdn()));
     apply(environment, client);
     server.dig("web.service.discovery.", "SRV", "answered", answer -> answer.size() == 1);
-    onlyRootWrites(client);
+    client.awaitWrite("default", 403);
+    assertEquals(403, client.status("root", "GET", "/v1/kv/puppet/common", ""));
+    assertEquals(403, register(client, "daemon"));
     client.run("usermod", "-aG", "discovery", "daemon").requireSuccess();
-    assertEquals(200, client.status("daemon", "PUT", "/v1/kv/default", ""));
+    assertEquals(200, register(client, "daemon"));
     client.run("systemctl", "stop", "discovery").requireSuccess();
   }
 
@@ -57,7 +59,7 @@ final class DefaultClusters {
     }
     assertEquals(403, first.status("nobody", "PUT", "/v1/agent/join/" + second.fqdn(), ""));
     first.run("discovery", "join", second.fqdn()).requireSuccess();
-    onlyRootWrites(second);
+    onlyRootUsesKeys(second);
     Eventually.await(
         "another host may not write",
         () -> second.http().put("/v1/kv/default", "").status(),
@@ -70,11 +72,14 @@ final class DefaultClusters {
     assertTrue(node.read("/etc/discovery/agent.json").contains("\"negotiate\": true"));
   }
 
-  private static void onlyRootWrites(Node node) {
+  private static void onlyRootUsesKeys(Node node) {
     node.awaitWrite("default", 200);
-    assertEquals(200, node.status("nobody", "GET", "/v1/kv/default", ""));
+    assertEquals(403, node.status("nobody", "GET", "/v1/kv/default", ""));
     assertEquals(403, node.status("nobody", "PUT", "/v1/kv/default", ""));
-    assertEquals(
-        403, node.status("nobody", "PUT", "/v1/agent/service/register", "{\"Name\": \"x\"}"));
+    assertEquals(403, register(node, "nobody"));
+  }
+
+  private static int register(Node node, String user) {
+    return node.status(user, "PUT", "/v1/agent/service/register", "{\"Name\": \"x\"}");
   }
 }

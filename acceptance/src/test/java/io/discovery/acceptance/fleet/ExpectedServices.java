@@ -17,17 +17,11 @@ final class ExpectedServices {
         "site-modules/profile/manifests/puppetserver.pp",
         "class profile::puppetserver {",
         "class profile::puppetserver { notify { 'another resource': }");
-    // The agent trusts the members of its group.
-    host.run("gpasswd", "--add", "puppet", "discovery").requireSuccess();
-    try {
-      assertTrue(host.puppet("--environment", environment.name()).changed());
-      String report = host.read("/var/cache/puppet/state/last_run_report.yaml");
-      assertFalse(report.contains("service_puppet.json"), "the report omits unchanged resources");
-      String stored =
-          host.run("discovery", "kv", "get", "discovery/expected/" + host.fqdn()).output();
-      assertEquals(List.of("puppet", "puppet-agent"), stored.strip().lines().toList());
-    } finally {
-      host.run("gpasswd", "--delete", "puppet", "discovery").requireSuccess();
-    }
+    assertTrue(host.puppet("--environment", environment.name()).changed());
+    String report = host.read("/var/cache/puppet/state/last_run_report.yaml");
+    assertFalse(report.contains("service_puppet.json"), "the report omits unchanged resources");
+    String stored =
+        host.run("discovery", "kv", "get", "discovery/expected/" + host.fqdn()).output();
+    assertEquals(List.of("puppet", "puppet-agent"), stored.strip().lines().toList());
   }
 }

@@ -47,7 +47,13 @@ class TemplatesTest extends Scenario {
     environment.copy(FILES.resolve("balancer.pp"), "site-modules/role/manifests/balancer.pp");
     environment.write(
         "environment.conf", environment.read("environment.conf") + "environment_timeout = 0\n");
-    environment.data("member", "role: role::web\nprofile::web::backends: []\n");
+    environment.data(
+        "member",
+        """
+        role: role::web
+        profile::web::backends: []
+        discovery::policies: { balancer: { certnames: balancer.example.test, write_keys: '' } }
+        """);
     environment.data(
         "balancer",
         """
