@@ -107,6 +107,7 @@ class HostFactTest {
     Map<?, ?> present = fact(PuppetVersion.PUPPET_8, "missing", "");
     assertEquals(
         List.of(
+            "certnames",
             "config_fallback",
             "crl_url",
             "crl_url_list",
