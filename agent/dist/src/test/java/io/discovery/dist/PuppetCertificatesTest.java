@@ -254,6 +254,7 @@ class PuppetCertificatesTest {
             "data/node-id",
             "data/serf/local.keyring",
             "data/rolling.json",
+            "data/server-certnames",
             "state/last-good-configuration.jsonl");
     original(gone.toArray(String[]::new));
     Path audit = Files.createFile(dir.resolve("data/audit.log"));
