@@ -260,10 +260,9 @@ class DatacenterTest extends Scenario {
   private static List<PuppetRun> together(Node... nodes) {
     List<CompletableFuture<PuppetRun>> runs =
         Stream.of(nodes)
-            .map(
-                node ->
-                    CompletableFuture.supplyAsync(
-                        () -> node.puppet(), task -> Thread.ofVirtual().start(task)))
+            .map(node ->
+                CompletableFuture.supplyAsync(
+                    () -> node.puppet(), task -> Thread.ofVirtual().start(task)))
             .toList();
     return runs.stream().map(CompletableFuture::join).toList();
   }
