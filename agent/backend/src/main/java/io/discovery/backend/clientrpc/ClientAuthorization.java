@@ -116,14 +116,20 @@ public final class ClientAuthorization {
 
   /** Returns why the peer may not use the server port, or null. */
   public @Nullable String denial(PeerIdentity peer, String tokens) {
+    String remedy =
+        peer.caller() instanceof Caller.LocalUser
+            ? "run the agent as the same user as the other agent on its machine; for an agent on a"
+                + " machine of its own, "
+                + REMEDY
+            : REMEDY;
     return identity(peer, tokens).isKnown()
-            || access.tolerates(peer.caller().toString(), "rpc", REMEDY)
+            || access.tolerates(peer.caller().toString(), "rpc", remedy)
         ? null
         : AccessControl.DENIED
             + ": "
             + peer.caller()
             + " has not proven that it is an agent of this cluster; "
-            + REMEDY;
+            + remedy;
   }
 
   /** Whether the node name of a client agent is not that of another certificate. */
@@ -213,6 +219,11 @@ public final class ClientAuthorization {
     for (Requirement each : CommandRequirements.ofAgent(command, state)) {
       String denial = access.denial(peer.caller(), null, grant, each);
       if (denial != null) {
+        Command failures = FailureReports.in(command, peer, state);
+        if (failures != null) {
+          // The agent still learns of the denial, and repeats what the catalog then lacks.
+          var _ = audited(peer, grant, failures, state);
+        }
         throw CommandFailure.refused(
             RefusalCode.PERMISSION_DENIED, hasItsName(peer) ? denial : nameTaken(peer));
       }
@@ -225,6 +236,11 @@ public final class ClientAuthorization {
           new CatalogAccess.Applied(
               state.index(), new Command.Result.Refused(RefusalCode.NAME_RESERVED, reserved)));
     }
+    return audited(peer, grant, allowed, state);
+  }
+
+  private CompletionStage<CatalogAccess.Applied> audited(
+      PeerIdentity peer, Grant grant, Command allowed, Snapshot state) {
     return access
         .audit()
         .add(
