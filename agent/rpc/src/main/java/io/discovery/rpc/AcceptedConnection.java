@@ -80,6 +80,7 @@ final class AcceptedConnection {
   private String reverseCallNode = "";
 
   private boolean closed;
+  private boolean helloReceived;
 
   /** Whether one of the two sides has closed the connection intentionally. */
   private volatile boolean closedIntentionally;
@@ -254,11 +255,24 @@ final class AcceptedConnection {
   }
 
   private void hello(Frame frame) {
+    if (helloReceived) {
+      throw new IllegalArgumentException("the peer did not wait for the end of the handshake");
+    }
+    helloReceived = true;
     if (!frame.hasHello()) {
       throw new IllegalArgumentException("the peer did not begin with discovery's handshake");
     }
     ConnectionPurpose wanted = ConnectionPurpose.of(frame.getHello().getPurpose());
     PeerIdentity peer = PeerIdentity.of(frame.getHello()).withCaller(caller());
+    ConfirmedCaller.await(
+        handler,
+        NettyChannels.of(socket),
+        loop,
+        peer.caller(),
+        it -> admit(frame, wanted, peer.withCaller(it)));
+  }
+
+  private void admit(Frame frame, ConnectionPurpose wanted, PeerIdentity peer) {
     if (needsTls(frame.getHello(), peer)) {
       end(
           Refusal.newBuilder()

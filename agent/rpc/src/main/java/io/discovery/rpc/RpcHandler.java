@@ -5,6 +5,7 @@ import io.discovery.raft.Message;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,15 @@ public interface RpcHandler {
   /** Returns why a peer is no server although its certificate or address is admitted, or null. */
   default @Nullable String rejectionReason(PeerIdentity peer) {
     return null;
+  }
+
+  /**
+   * Completes with what is known about a peer that {@link #identify} knows only by its address. The
+   * hello waits for it. Completes on any thread; never fails.
+   */
+  default CompletionStage<Caller> confirm(
+      Caller.Host host, InetSocketAddress client, InetSocketAddress server) {
+    return CompletableFuture.completedStage(host);
   }
 
   /** Called before a call by which the agent at that address may prove its identity for gossip. */

@@ -18,6 +18,7 @@ import io.discovery.runtime.StorageFull;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -25,6 +26,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -248,6 +250,20 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
         // A core that is restarted or stopped meanwhile reports no result.
         .thenCompose(_ -> result.orTimeout(PROBE_SECONDS, TimeUnit.SECONDS))
         .whenComplete((_, _) -> events.forget(id));
+  }
+
+  /**
+   * Completes with the id of the user who has opened a connection to this machine, if the member at
+   * the client's address says that it is neither root nor that member's own user. Never fails.
+   */
+  public CompletionStage<OptionalLong> stranger(
+      InetSocketAddress client, InetSocketAddress server) {
+    GossipThread running = thread;
+    Endpoint member =
+        ConnectionOwners.memberAt(client.getAddress(), settings.advertised().port(), members());
+    return running == null || member == null
+        ? CompletableFuture.completedStage(OptionalLong.empty())
+        : running.askOwner(member, ConnectionOwners.question(client, server));
   }
 
   /** The coordinate of this member. */

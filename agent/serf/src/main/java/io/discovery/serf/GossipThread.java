@@ -9,6 +9,7 @@ import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.StreamMessage;
 import io.discovery.gossip.wire.MalformedMessage;
+import io.discovery.os.SocketOwners;
 import io.discovery.runtime.Threads;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -75,6 +77,7 @@ final class GossipThread implements AutoCloseable {
   private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
   private final Deque<Input> inputs = new ArrayDeque<>();
   private final MalformedMessageLog malformed = new MalformedMessageLog();
+  private final ConnectionOwners owners = new ConnectionOwners();
   private final long start = System.nanoTime();
   private volatile @Nullable Thread thread;
   private volatile boolean stopped;
@@ -160,6 +163,18 @@ final class GossipThread implements AutoCloseable {
       answer.completeExceptionally(GossipFailure.ofBusy());
     }
     return answer;
+  }
+
+  /** See {@link ConnectionOwners}. Completes on any thread; never fails. */
+  CompletableFuture<OptionalLong> askOwner(Endpoint member, StreamMessage question) {
+    CompletableFuture<OptionalLong> result = new CompletableFuture<>();
+    boolean _ =
+        submit(() ->
+            streams.call(
+                owners.call(member, question, now(), result), selector, codec, this::step));
+    // The thread may be too busy for the task, or stop.
+    return result.completeOnTimeout(
+        OptionalLong.empty(), 2 * ConnectionOwners.TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
   }
 
   List<String> unreadableSenders() {
@@ -270,6 +285,15 @@ final class GossipThread implements AutoCloseable {
     } else if (input instanceof Input.StreamRequest request
         && !move.admitsStream(request.from().address(), request.message())) {
       streams.answer(new Output.Answer(request.stream(), ClusterMove.REFUSAL), codec);
+    } else if (input instanceof Input.StreamRequest request) {
+      StreamMessage owner =
+          ConnectionOwners.answer(
+              request.message(), connection.local().getAddress(), SocketOwners::ofTcp);
+      if (owner == null) {
+        step(input);
+      } else {
+        streams.answer(new Output.Answer(request.stream(), owner), codec);
+      }
     } else {
       step(input);
     }
@@ -280,6 +304,9 @@ final class GossipThread implements AutoCloseable {
    * can fail while it is opened.
    */
   private void step(Input input) {
+    if (owners.ends(input)) {
+      return;
+    }
     inputs.add(input);
     if (inputs.size() > 1) {
       return;

@@ -11,12 +11,16 @@ import io.discovery.gossip.Member.Status;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.KeyRequest;
 import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -231,5 +235,26 @@ class GossipTest {
 
   private boolean joins(Gossip member, int other) {
     return Await.result(member.join(pool.address(other)).exceptionally(_ -> 0)) == 1;
+  }
+
+  @Test
+  void aMemberIsAskedWhoOwnsAConnectionFromItsAddress_andTheAgentsUserIsNoStranger()
+      throws Exception {
+    Gossip one = pool.start(1);
+    pool.start(2);
+    Await.result(one.join(pool.address(2)));
+    awaitAlive(one, "m2");
+    try (ServerSocket port = new ServerSocket(0, 1, pool.socketAddress(1).getAddress());
+        Socket client =
+            new Socket(
+                port.getInetAddress(),
+                port.getLocalPort(),
+                pool.socketAddress(2).getAddress(),
+                0)) {
+      var from = (InetSocketAddress) client.getLocalSocketAddress();
+      var to = (InetSocketAddress) client.getRemoteSocketAddress();
+      assertEquals(OptionalLong.empty(), Await.result(one.stranger(from, to)));
+    }
+    assertEquals(List.of(), one.unreadableSenders());
   }
 }

@@ -3,6 +3,9 @@ package io.discovery.server;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -43,6 +46,15 @@ public interface GossipAdmission {
 
   /** Whether the address is that of a member, also of a failed one. */
   boolean knows(InetAddress address);
+
+  /**
+   * Completes with the id of the user who has opened a connection, if the member at the client's
+   * address says that it is neither root nor that member's own user. Never fails.
+   */
+  default CompletionStage<OptionalLong> stranger(
+      InetSocketAddress client, InetSocketAddress server) {
+    return CompletableFuture.completedStage(OptionalLong.empty());
+  }
 
   /** Whether gossip has given up the member with that name and address. */
   boolean hasFailed(String name, InetAddress address);

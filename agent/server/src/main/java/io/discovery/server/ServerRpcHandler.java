@@ -23,6 +23,7 @@ import io.discovery.tls.Tls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,21 @@ final class ServerRpcHandler implements RpcHandler {
             && !authorization.access().isTrusted(client.getAddress())
         ? LocalUsers.byId(SocketOwners.ofTcp(client, server))
         : new Caller.Host(client.getAddress().getHostAddress(), isProof(client.getAddress()));
+  }
+
+  /** Every user of a machine can connect from its address, so its agent says which one has. */
+  @Override
+  public CompletionStage<Caller> confirm(
+      Caller.Host host, InetSocketAddress client, InetSocketAddress server) {
+    if (LocalUsers.isLocal(client, server) || (negotiatesTls() && !host.trusted())) {
+      return CompletableFuture.completedStage(host);
+    }
+    return admission
+        .stranger(client, server)
+        .thenApply(user ->
+            user.isPresent()
+                ? new Caller.LocalUser(user.getAsLong() + " of " + host, false)
+                : host);
   }
 
   /** Whether agents are expected to have certificates, so that an address is no proof. */

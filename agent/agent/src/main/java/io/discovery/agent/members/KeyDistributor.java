@@ -8,8 +8,10 @@ import io.discovery.rpc.Reply;
 import io.discovery.serf.Gossip;
 import io.discovery.server.GossipAdmission;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -117,5 +119,11 @@ public final class KeyDistributor implements GossipAdmission {
   @Override
   public boolean hasFailed(String name, InetAddress address) {
     return gossip.known().isFailedMember(name, address);
+  }
+
+  @Override
+  public CompletionStage<OptionalLong> stranger(
+      InetSocketAddress client, InetSocketAddress server) {
+    return gossip.stranger(client, server);
   }
 }
