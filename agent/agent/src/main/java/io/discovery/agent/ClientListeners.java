@@ -360,6 +360,9 @@ final class ClientListeners {
       return "certificates are not configured, so cluster members and the hosts in retry_join may"
           + " connect";
     }
+    if (tls.negotiate()) {
+      return "machines are identified by their certificates";
+    }
     String certificate =
         tls.names().isEmpty() ? "a certificate from the trusted CA" : "a server certificate";
     return tls.required()

@@ -1,5 +1,8 @@
 package io.discovery.api;
 
+import io.discovery.api.http.PercentEncoding;
+import java.util.Objects;
+import io.discovery.acl.AccessSettings;
 import io.discovery.acl.Requirement;
 import io.discovery.api.catalog.HealthEndpoints;
 import io.discovery.api.http.Authentication;
@@ -11,6 +14,8 @@ import java.util.List;
 
 /** Checks the permission of a route before it runs. Belongs to one event loop. */
 record RouteGuard(Authentication authentication) {
+
+  private static final String KEYS = "/v1/kv/";
 
   /** Runs the step if the client may use the route. */
   void admit(Route row, HttpExchange exchange, Runnable then) {
@@ -55,7 +60,20 @@ record RouteGuard(Authentication authentication) {
       }
     }
     if (!alternatives.isEmpty()) {
-      exchange.require(alternatives.getFirst());
+      exchange.require(narrowed(alternatives.getFirst(), exchange));
     }
+  }
+
+  /** The refusal of a machine proposes a policy, which must not be one for all keys. */
+  private Requirement narrowed(Requirement lacking, HttpExchange exchange) {
+    AccessSettings settings = authentication.access().settings();
+    String path = Objects.requireNonNullElse(exchange.request().path(), "");
+    if (!settings.certnames() || settings.acls() || !path.startsWith(KEYS)) {
+      return lacking;
+    }
+    String key = PercentEncoding.decodePath(path.substring(KEYS.length()));
+    return exchange.query().has("recurse") || exchange.query().has("keys")
+        ? new Requirement.Prefix(lacking.resource(), key, lacking.level())
+        : new Requirement.Named(lacking.resource(), key, lacking.level());
   }
 }

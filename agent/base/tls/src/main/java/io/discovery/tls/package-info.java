@@ -25,7 +25,7 @@
  * as any agent.
  *
  * <p>Puppet's private key belongs to root. The unit {@code discovery-tls.service} copies it for the
- * agent's group, or, with {@code protect_tls_key}, for the agent's process alone ({@code
+ * agent's process alone ({@code
  * ProtectedKey}).
  */
 @NullMarked
