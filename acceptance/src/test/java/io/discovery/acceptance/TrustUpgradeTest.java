@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("release")
 class TrustUpgradeTest {
   private static final String STRICT =
-      "'verify_incoming': true, 'verify_server_hostname': true, 'server_certnames': ['m1.lan', 'm2.lan', 'm3.lan'],";
+      "'verify_incoming': true, 'verify_server_hostname': true, 'server_certnames': ['m1.lan',"
+          + " 'm2.lan', 'm3.lan'],";
   private static final int CLIENT = 4;
 
   @AutoClose private final CertifiedMachines machines = new CertifiedMachines("trust-upgrade");

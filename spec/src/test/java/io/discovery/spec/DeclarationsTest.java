@@ -65,7 +65,8 @@ class DeclarationsTest {
         discovery::check { 'old': tcp => 'localhost:%d', interval => 1, service_id => 'app' }
         """;
     String skipped =
-        "file { '/missing/file': ensure => file } -> discovery::check { 'new': ttl => 1, service_id => 'app' }";
+        "file { '/missing/file': ensure => file } -> discovery::check { 'new': ttl => 1, service_id"
+            + " => 'app' }";
     Path etc = home.resolve("etc");
     Ruby run = Ruby.withModules(PuppetVersion.oldest(), home, "agent.rb", "true");
     run.reading(site.formatted(etc, 81)).run().expectSuccess();

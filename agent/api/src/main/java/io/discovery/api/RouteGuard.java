@@ -1,16 +1,16 @@
 package io.discovery.api;
 
-import io.discovery.api.http.PercentEncoding;
-import java.util.Objects;
 import io.discovery.acl.AccessSettings;
 import io.discovery.acl.Requirement;
 import io.discovery.api.catalog.HealthEndpoints;
 import io.discovery.api.http.Authentication;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import java.util.List;
+import java.util.Objects;
 
 /** Checks the permission of a route before it runs. Belongs to one event loop. */
 record RouteGuard(Authentication authentication) {

@@ -129,8 +129,8 @@ final class DatacenterHandshake {
     } else if ((hello.getTlsOffer() == TlsOffer.TLS_OFFER_AVAILABLE) != (tls != null)) {
       refuse(
           ("the servers of %1$s expect TLS, but those of %2$s do not. To use TLS, give the servers"
-                  + " of %2$s certificates and enable TLS on both sides. To connect without TLS, edit"
-                  + " \"datacenters\" on the servers of %1$s and set \"tls\": false for %2$s")
+               + " of %2$s certificates and enable TLS on both sides. To connect without TLS, edit"
+               + " \"datacenters\" on the servers of %1$s and set \"tls\": false for %2$s")
               .formatted(
                   tls == null ? datacenter : self.datacenter(),
                   tls == null ? self.datacenter() : datacenter));

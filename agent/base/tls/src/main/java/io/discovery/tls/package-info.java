@@ -25,8 +25,7 @@
  * as any agent.
  *
  * <p>Puppet's private key belongs to root. The unit {@code discovery-tls.service} copies it for the
- * agent's process alone ({@code
- * ProtectedKey}).
+ * agent's process alone ({@code ProtectedKey}).
  */
 @NullMarked
 package io.discovery.tls;

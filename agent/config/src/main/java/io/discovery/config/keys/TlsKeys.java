@@ -126,14 +126,16 @@ public final class TlsKeys {
           .also("tls.defaults.verify_server_hostname")
           .also("tls.internal_rpc.verify_server_hostname")
           .doc(
-              "Whether a server's certificate must contain the name server.DC.DOMAIN, or be"
-                  + " one of server_certnames if that is set. It implies verify_outgoing. Default: false.");
+              "Whether a server's certificate must contain the name server.DC.DOMAIN, or be one of"
+                  + " server_certnames if that is set. It implies verify_outgoing. Default:"
+                  + " false.");
 
   static final ConfigKey<List<String>> SERVER_CERTNAMES =
       SECTION
           .texts("server_certnames")
           .doc(
-              "The certnames of all servers; an alternative name does not count. It needs verify_server_hostname or tls.internal_rpc.negotiate.");
+              "The certnames of all servers; an alternative name does not count. It needs"
+                  + " verify_server_hostname or tls.internal_rpc.negotiate.");
 
   private static final ConfigKey<Boolean> NEGOTIATE =
       SECTION

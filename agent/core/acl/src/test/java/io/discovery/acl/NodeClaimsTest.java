@@ -90,7 +90,8 @@ class NodeClaimsTest {
   @Test
   void aRefusalGivesThePolicyAsHieraData() {
     assertEquals(
-        "read-key-web1_lan: {certnames: \"web1.lan\", rules: {key: {\"a/\\x22%{literal('%')}{b}\": {policy: read}}}}",
+        "read-key-web1_lan: {certnames: \"web1.lan\", rules: {key: {\"a/\\x22%{literal('%')}{b}\":"
+            + " {policy: read}}}}",
         PolicyAdvice.of("web1.lan", Requirement.read(Resource.KEY, "a/\"%{b}")));
     assertEquals(
         "write-operator-a: {certnames: \"a\", rules: {operator: write}}",

@@ -60,8 +60,8 @@ public final class RequiredLevel {
     if (since > before.featureLevel()) {
       throw new IllegalStateException(
           ("Raft log entry %d needs feature level %d, but the cluster is at level %d; the entry was"
-                  + " not applied, because other servers may not support it; run the same version of"
-                  + " discovery on all servers")
+               + " not applied, because other servers may not support it; run the same version of"
+               + " discovery on all servers")
               .formatted(index, since, before.featureLevel()));
     }
   }
