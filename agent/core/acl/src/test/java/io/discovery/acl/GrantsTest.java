@@ -76,10 +76,11 @@ class GrantsTest {
 
   @ParameterizedTest
   @CsvSource({"true", "false"})
-  void everyLocalUserReadsButOnlyAPrivilegedOneWrites(boolean privileged) {
+  void everyLocalUserReadsServicesButOnlyAPrivilegedOneUsesKeys(boolean privileged) {
     Caller user = new Caller.LocalUser("kim", privileged);
     Permissions permitted = Objects.requireNonNull(Grants.identity(user, CERTNAMES)).withoutAcls();
-    assertTrue(permitted.allows(Requirement.read(Resource.KEY, "a")));
+    assertTrue(permitted.readsRegistry());
+    assertEquals(privileged, permitted.allows(Requirement.read(Resource.KEY, "a")));
     assertEquals(privileged, permitted.allows(WRITE_KEY));
     assertEquals(
         privileged, resolve(CERTNAMES, new Credential.Agent(user, "n", List.of())).isKnown());
