@@ -93,6 +93,7 @@ class NodeCertificateTest {
         new ExpectedCommands.Expire(),
         new Command.Note(Command.Note.ELECTED, OWN, 0),
         new Command.GossipKeysSet(0, GossipKeys.NONE),
+        new Command.OwnerSet(OWN, "", "web.example.test", true),
         new Command.AutopilotSet(AutopilotSettings.DEFAULT, OptionalLong.empty()),
         transaction(new Operation.Subject.OfNode(OWN), new Command.DeregisterNode(OTHER)),
         transaction(new Operation.Subject.Tree(""), register(OWN)),
