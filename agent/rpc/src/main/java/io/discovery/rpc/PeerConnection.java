@@ -182,7 +182,7 @@ final class PeerConnection {
     OutgoingConnection opened =
         new OutgoingConnection(
             socket, purpose, connections.self(), loop, this::frame, this::broken);
-    PeerCertificate certificate = opened.certificate();
+    PeerCertificate certificate = connections.servers().decides() ? opened.certificate() : null;
     if (certificate != null
         && !connections.servers().accepts(certificate.certname(), address, opened.address())) {
       opened.end();

@@ -61,6 +61,10 @@ public final class ServerCertnames {
     named.add(accepted);
   }
 
+  boolean decides() {
+    return decides;
+  }
+
   /** Whether the holder of a verified certificate is a server. */
   public boolean accepts(String certname, String dialed, InetAddress address) {
     return !decides

@@ -80,13 +80,7 @@ public final class ClientAuthorization {
                 .limit(MAX_TOKENS)
                 .filter(each -> !each.isEmpty() && token(peer, each).isKnown())
                 .toList();
-    // The server port has accepted a server before its certname is recorded.
-    boolean isServer = !peer.client() && peer.caller() instanceof Caller.Certificate;
-    return new Credential.Agent(
-        isServer ? new Caller.Agent(peer.principal()) : peer.caller(),
-        peer.node(),
-        peer.server().toString(),
-        valid);
+    return new Credential.Agent(peer.caller(), peer.node(), peer.server().toString(), valid);
   }
 
   /** Notes the regular call of a client agent. */
