@@ -98,7 +98,7 @@ class ReleasedDataTest extends Scenario {
   /** The request of another site's page stands for all that an enforcing agent refuses. */
   @Test
   @Order(5)
-  void accessStaysPermissiveUntilItIsEnforced() throws IOException {
+  void accessIsEnforcedUnlessTheServersArePermissive() throws IOException {
     Command write =
         Command.of(
             "curl",
@@ -106,19 +106,18 @@ class ReleasedDataTest extends Scenario {
             "-XPUT",
             "-HOrigin: http://old.example.test",
             "http://127.0.0.1:" + b.httpPort() + "/v1/kv/open");
-    assertEquals("true", write.run().out());
+    assertContains(write.run().out(), "Permission denied");
+    Files.writeString(
+        server.resolve("conf.d/access.json"), "{\"access\": {\"mode\": \"permissive\"}}");
+    a.kill();
+    a.start();
+    Eventually.awaitTrue(
+        "the client agent follows its server", () -> write.run().out().equals("true"));
     Eventually.awaitText("a warning", b::logged, "allowed only because access.mode is permissive");
     assertContains(
         b.http().get("/v1/agent/metrics?format=prometheus").body(),
         "discovery_access_tolerated_total{");
     assertContains(b.command("why", "db").run().output(), "header:origin");
-    Files.writeString(
-        server.resolve("conf.d/access.json"), "{\"access\": {\"mode\": \"enforcing\"}}");
-    a.kill();
-    a.start();
-    Eventually.awaitTrue(
-        "the client agent follows its server",
-        () -> write.run().out().startsWith("Permission denied"));
   }
 
   private static void keys(Agent a) throws IOException {

@@ -84,7 +84,8 @@ public final class AccessCodec {
     CallerMessage.Builder m = CallerMessage.newBuilder();
     switch (caller) {
       case Caller.Agent c -> m.setAgent(c.node());
-      case Caller.LocalUser c -> m.setLocalUser(c.name()).setTrusted(c.privileged());
+      case Caller.LocalUser c ->
+          m.setLocalUser(c.name()).setTrusted(c.privileged()).setLooksUpReaders(true);
       case Caller.Certificate c ->
           m.setCertname(c.certname()).setRole(c.role()).setAuthRole(c.authRole());
       case Caller.Remote c ->
@@ -137,7 +138,10 @@ public final class AccessCodec {
   static Caller caller(CallerMessage m) {
     return switch (m.getKindCase()) {
       case AGENT -> new Caller.Agent(m.getAgent());
-      case LOCAL_USER -> new Caller.LocalUser(m.getLocalUser(), m.getTrusted());
+      case LOCAL_USER ->
+          m.getLocalUser().isEmpty() && !m.getLooksUpReaders()
+              ? Caller.LocalUser.READER_OF_OLDER_AGENT
+              : new Caller.LocalUser(m.getLocalUser(), m.getTrusted());
       case CERTNAME -> certificate(m);
       case REMOTE ->
           new Caller.Remote(

@@ -24,6 +24,9 @@ public sealed interface Caller {
     /** A local process whose user was not looked up, or not found. */
     public static final LocalUser UNKNOWN = new LocalUser("", false);
 
+    /** An agent of 0.6.0 does not say who reads, so until its upgrade it may be root. */
+    public static final LocalUser READER_OF_OLDER_AGENT = new LocalUser("(not named)", false);
+
     @Override
     public String toString() {
       return name.isEmpty() ? "local process" : "local user " + name;

@@ -18,6 +18,8 @@ public final class Grants {
   public static @Nullable Identity identity(Caller caller, AccessSettings settings) {
     return switch (caller) {
       case Caller.Agent _ -> Identity.TRUSTED;
+      case Caller.LocalUser user when user.equals(Caller.LocalUser.READER_OF_OLDER_AGENT) ->
+          Identity.of(BuiltIn.READ_ONLY, BuiltIn.NONE);
       case Caller.LocalUser user -> user.privileged() ? Identity.TRUSTED : UNTRUSTED;
       case Caller.Host host -> host.trusted() ? Identity.TRUSTED : UNTRUSTED;
       case Caller.Remote remote -> Identity.of(remote.permissions(), BuiltIn.NONE);
