@@ -103,6 +103,10 @@ public final class TcpSocket {
       return written;
     }
 
+    public boolean isActive() {
+      return !closed.isDone();
+    }
+
     public ChannelFuture closeFuture() {
       return new Facade(new Listeners(closed)).as(ChannelFuture.class);
     }
