@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A certificate authority in the layout of Puppet's, made with OpenSSL: a root, an intermediate
@@ -68,8 +70,8 @@ public final class PuppetAuthority {
     issue(certname, "");
   }
 
-  /** The same with the extension {@code pp_role}, unless that is empty. */
-  public void issue(String certname, String role) {
+  /** The same with the extension {@code pp_role}, unless that is empty, and with further names. */
+  public void issue(String certname, String role, String... altNames) {
     String extension =
         role.isEmpty() ? "" : "1.3.6.1.4.1.34380.1.1.13=ASN1:UTF8String:" + role + "\n";
     openssl("genrsa -traditional -out " + certname + ".key.new 2048");
@@ -82,6 +84,7 @@ public final class PuppetAuthority {
         extension
             + "extendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=DNS:"
             + certname
+            + Stream.of(altNames).map(",DNS:"::concat).collect(Collectors.joining())
             + "\n");
   }
 

@@ -298,6 +298,18 @@ class DatacenterTrustTest {
   }
 
   @Test
+  void anAlternativeNameOfPuppetsAuthorityMakesNoServer() throws IOException {
+    PuppetAuthority puppet = new PuppetAuthority(Distribution.directory("trust-puppet"));
+    puppet.issue("a.paris.test");
+    puppet.issue("web.paris.test", "", "server.rome.consul", "server.rome.discovery");
+    String keys = "\"tls\": {\"defaults\": {%s}, \"internal_rpc\": {\"negotiate\": true}}";
+    server("paris", keys.formatted(puppet.configuration("a.paris.test")));
+    Agent web = server("rome", keys.formatted(puppet.configuration("web.paris.test")));
+    declare(web, "paris", "");
+    awaitProblem(web, "do not admit the certificate of [web.paris.test]");
+  }
+
+  @Test
   void tokensBelongToOneDatacenter() throws IOException {
     String acl =
         "\"acl\": {\"enabled\": true, \"default_policy\": \"deny\", \"tokens\":"

@@ -42,7 +42,7 @@ final class DatacenterHandshake {
   private Supplier<Caller> caller = () -> new Caller.Host("", false);
   private String dialed = "";
   private String datacenter = "";
-  private boolean secured;
+  private @Nullable Tls secured;
   private @Nullable DatacenterConnection connection;
 
   DatacenterHandshake(
@@ -143,7 +143,7 @@ final class DatacenterHandshake {
   private void secure(@Nullable Tls tls) {
     reader = new FrameReader(MAX_HELLO_BYTES, this::nextFrame, this::refuse);
     if (tls != null) {
-      secured = true;
+      secured = tls;
       tls.secureForAnyName(
           NettyChannels.of(socket),
           !dialed.isEmpty(),
@@ -176,7 +176,7 @@ final class DatacenterHandshake {
                 said.server(), said.cluster(), datacenter, said.principal(), false, caller.get()),
             InetAddress.ofLiteral(socket.remoteAddress().hostAddress()),
             dialed,
-            secured ? Tls.names(NettyChannels.of(socket)) : null);
+            secured == null ? null : secured.names(NettyChannels.of(socket)));
     String refusal =
         FoldedNames.fold(said.datacenter()).equals(datacenter)
             ? handler.refusal(peer)

@@ -18,6 +18,7 @@ import java.security.cert.PKIXReason;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -185,12 +186,17 @@ public final class Tls {
   }
 
   /**
-   * Returns the names in the peer's certificate, in lower case; none before the handshake has
-   * ended.
+   * Returns the names in the peer's certificate that identify it, in lower case; none before the
+   * handshake has ended.
    */
-  public static Set<String> names(Channel channel) {
+  public Set<String> names(Channel channel) {
     X509Certificate[] chain = PeerCertificate.chain(channel);
-    return chain == null ? Set.of() : CertificateNames.all(chain[0]);
+    if (chain == null) {
+      return Set.of();
+    }
+    return settings.altNames()
+        ? CertificateNames.all(chain[0])
+        : Set.of(CertificateNames.principal(chain[0]).toLowerCase(Locale.ROOT));
   }
 
   private SslHandler handler(

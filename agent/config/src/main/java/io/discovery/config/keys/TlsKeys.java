@@ -363,7 +363,7 @@ public final class TlsKeys {
         incoming,
         outgoing,
         names,
-        config.get(SERVER_CERTNAMES).isEmpty(),
+        config.get(SERVER_CERTNAMES).isEmpty() && !(config.get(NEGOTIATE) && names.isEmpty()),
         OLDEST_FIRST.subList(
             oldest == null ? 0 : OLDEST_FIRST.indexOf(oldest), OLDEST_FIRST.size()),
         Stream.of(CIPHER_SUITES.get(config, port).split(",", -1))

@@ -94,7 +94,16 @@ final class DatacenterPolicy {
           Tls.read(
               "datacenter-" + datacenter.name(),
               new TlsSettings(
-                  files, true, true, true, Set.of(), base.protocols(), base.cipherSuites()));
+                  files,
+                  true,
+                  true,
+                  true,
+                  Set.of(),
+                  base.altNames(),
+                  base.protocols(),
+                  base.cipherSuites(),
+                  false,
+                  List.of()));
       return new Authority(datacenter, tls, CertificateWatch.start(List.of(tls)), "");
     } catch (IOException e) {
       return new Authority(
