@@ -103,7 +103,8 @@ class PreparedQueriesTest extends Scenario {
             "-bind=127.0.0.1",
             "-datacenter=" + datacenter,
             "-data-dir=" + directory.resolve("data"),
-            "-retry-join-wan=127.0.0.1:" + other,
+            "-hcl=datacenters = [{ name = \"%s\", servers = [\"127.0.0.1:%d\"], read_only = false }]"
+                .formatted(datacenter.equals("home") ? "paris" : "home", other),
             "-hcl=ports { http = %d, dns = %d, server = %d, serf_lan = %d }"
                 .formatted(http, dns, port, Ports.free()));
     return closeAtEnd(started).ready();

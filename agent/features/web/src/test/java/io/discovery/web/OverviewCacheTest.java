@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.discovery.catalog.Snapshot;
 import io.discovery.web.OverviewJson.Overview;
+import io.discovery.web.OverviewJson.ProblemReport;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,9 @@ class OverviewCacheTest {
   private Overview get(boolean whole, long now) {
     return cache.get(
         new ProblemList.View(Snapshot.EMPTY, /* hasLeader= */ true, whole, now),
-        () -> new Overview(Map.of(), Map.of(), 0, List.of(), null));
+        () ->
+            new Overview(
+                Map.of(), Map.of(), 0, List.of(), new ProblemReport("passing", "", 0, List.of())));
   }
 
   @Test
