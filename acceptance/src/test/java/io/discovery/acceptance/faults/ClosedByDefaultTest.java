@@ -151,13 +151,16 @@ class ClosedByDefaultTest extends Scenario {
   @Test
   @Order(4)
   @Prerequisite
-  void anotherLocalUserOnlyReads() {
+  void anotherLocalUserReadsOnlyTheCatalogAndItsDiagnoses() {
     String curl =
         "ip netns exec %s setpriv --reuid=nobody --regid=65534 --clear-groups curl -s http://127.0.0.1:%d/v1/"
             .formatted(network.name(1), server.httpPort());
-    assertEquals(SECRET, Command.of((curl + "kv/x?raw").split(" ")).run().out());
+    for (String request : List.of("health/service/consul", "agent/why/consul")) {
+      assertContains(Command.of((curl + request).split(" ")).run().out(), "server1");
+    }
     for (String request :
         List.of(
+            "kv/x?raw",
             "kv/x -XPUT -dchanged",
             "agent/service/register -XPUT -d{}",
             "snapshot",
@@ -181,16 +184,17 @@ class ClosedByDefaultTest extends Scenario {
     assertFalse((lines + server.logged()).contains(SECRET));
   }
 
-  /** The group of the process opens the socket, but the groups of the user decide on writes. */
+  /** The group of the process opens the socket, but the groups of the user decide on keys. */
   @Test
   @Order(6)
-  void anotherUserOnlyReadsOverTheUnixSocket() {
+  void anotherUserGetsNoKeyOverTheUnixSocket() {
     String curl = "curl -sS --unix-socket %s http://localhost/v1/kv/x".formatted(unixSocket);
     String nobody = "setpriv --reuid=nobody --regid=0 --clear-groups " + curl;
     assertEquals("true", Command.of((curl + " -XPUT -dnew").split(" ")).run().output());
-    assertEquals("new", Command.of((nobody + "?raw").split(" ")).run().output());
-    String answer = Command.of((nobody + " -XPUT -dother").split(" ")).run().output();
-    assertTrue(answer.startsWith("Permission denied: local user nobody"), answer);
+    for (String request : List.of("?raw", " -XPUT -dother")) {
+      String answer = Command.of((nobody + request).split(" ")).run().output();
+      assertTrue(answer.startsWith("Permission denied: local user nobody"), answer);
+    }
   }
 
   /**

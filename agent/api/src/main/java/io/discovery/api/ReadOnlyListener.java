@@ -21,7 +21,7 @@ import java.util.Set;
 
 /**
  * Decides which requests the port {@code ui} passes on: only reads that the web page and Prometheus
- * need. Its clients count as unprivileged local users, because the page is of little use without
+ * need. Its clients count as local users who may read, because the page is of little use without
  * {@code why}. These limits hold whatever the mode of access control and the client's token.
  * Belongs to one event loop.
  */
@@ -100,7 +100,8 @@ public final class ReadOnlyListener {
     }
     Channel channel = NettyChannels.of(request.connection());
     SocketAddress from = request.remoteAddress();
-    Caller caller = new Caller.LocalUser("ui@" + (from == null ? "" : from.hostAddress()), false);
+    String name = "ui@" + (from == null ? "" : from.hostAddress());
+    Caller caller = new Caller.LocalUser(name, /* privileged= */ false, /* reader= */ true);
     Request direct =
         new DirectExchange(request, ClientConnection.readOnly(channel, caller, access), counters);
     Runnable arrived = Dispatcher.trackProgress(request, guard, !direct.hasBody());

@@ -85,7 +85,7 @@ public final class AccessCodec {
     switch (caller) {
       case Caller.Agent c -> m.setAgent(c.node());
       case Caller.LocalUser c ->
-          m.setLocalUser(c.name()).setTrusted(c.privileged()).setLooksUpReaders(true);
+          m.setLocalUser(c.name()).setTrusted(c.privileged()).setReadsNoKey(!c.reader());
       case Caller.Certificate c ->
           m.setCertname(c.certname()).setRole(c.role()).setAuthRole(c.authRole());
       case Caller.Remote c ->
@@ -138,10 +138,7 @@ public final class AccessCodec {
   static Caller caller(CallerMessage m) {
     return switch (m.getKindCase()) {
       case AGENT -> new Caller.Agent(m.getAgent());
-      case LOCAL_USER ->
-          m.getLocalUser().isEmpty() && !m.getLooksUpReaders()
-              ? Caller.LocalUser.READER_OF_OLDER_AGENT
-              : new Caller.LocalUser(m.getLocalUser(), m.getTrusted());
+      case LOCAL_USER -> new Caller.LocalUser(m.getLocalUser(), m.getTrusted(), !m.getReadsNoKey());
       case CERTNAME -> certificate(m);
       case REMOTE ->
           new Caller.Remote(

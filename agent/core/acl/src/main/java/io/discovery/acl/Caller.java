@@ -19,13 +19,16 @@ public sealed interface Caller {
    * @param name of its user; empty if that is unknown
    * @param privileged whether the user may act as the agent: root, the agent's user and group, and
    *     {@code access.trusted_users}
+   * @param reader whether the user may read what the machine may: a client of the page's port,
+   *     which has limits of its own, or of an agent of 0.6.0, which does not say who reads
    */
-  record LocalUser(String name, boolean privileged) implements Caller {
+  record LocalUser(String name, boolean privileged, boolean reader) implements Caller {
     /** A local process whose user was not looked up, or not found. */
     public static final LocalUser UNKNOWN = new LocalUser("", false);
 
-    /** An agent of 0.6.0 does not say who reads, so until its upgrade it may be root. */
-    public static final LocalUser READER_OF_OLDER_AGENT = new LocalUser("(not named)", false);
+    public LocalUser(String name, boolean privileged) {
+      this(name, privileged, false);
+    }
 
     @Override
     public String toString() {

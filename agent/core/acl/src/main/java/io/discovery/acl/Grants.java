@@ -1,6 +1,10 @@
 package io.discovery.acl;
 
 import io.discovery.acl.Permissions.BuiltIn;
+import io.discovery.catalog.acl.AclRule;
+import io.discovery.catalog.acl.AclRule.Level;
+import io.discovery.catalog.acl.AclRule.Resource;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +13,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Grants {
   private static final Identity UNTRUSTED = Identity.of(BuiltIn.PUBLIC, BuiltIn.NONE);
+  private static final Identity READER = Identity.of(BuiltIn.READ_ONLY, BuiltIn.NONE);
+
+  /** Someone on call needs {@code why} and {@code status} without being root. */
+  private static final Identity LOCAL =
+      Identity.of(
+          BuiltIn.PUBLIC.or(
+              new RuleSet(List.of(new AclRule(Resource.AGENT, "", true, Level.READ)), false)),
+          BuiltIn.NONE);
 
   private Grants() {}
 
@@ -18,9 +30,9 @@ public final class Grants {
   public static @Nullable Identity identity(Caller caller, AccessSettings settings) {
     return switch (caller) {
       case Caller.Agent _ -> Identity.TRUSTED;
-      case Caller.LocalUser user when user.equals(Caller.LocalUser.READER_OF_OLDER_AGENT) ->
-          Identity.of(BuiltIn.READ_ONLY, BuiltIn.NONE);
-      case Caller.LocalUser user -> user.privileged() ? Identity.TRUSTED : UNTRUSTED;
+      case Caller.LocalUser user when user.privileged() -> Identity.TRUSTED;
+      case Caller.LocalUser user when user.reader() -> READER;
+      case Caller.LocalUser user -> user.name().isEmpty() ? UNTRUSTED : LOCAL;
       case Caller.Host host -> host.trusted() ? Identity.TRUSTED : UNTRUSTED;
       case Caller.Remote remote -> Identity.of(remote.permissions(), BuiltIn.NONE);
       case Caller.Certificate _ ->

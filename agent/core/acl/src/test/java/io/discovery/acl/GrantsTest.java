@@ -80,6 +80,7 @@ class GrantsTest {
     Caller user = new Caller.LocalUser("kim", privileged);
     Permissions permitted = Objects.requireNonNull(Grants.identity(user, CERTNAMES)).withoutAcls();
     assertTrue(permitted.readsRegistry());
+    assertTrue(permitted.allows(new Requirement.Diagnostics("web")));
     assertEquals(privileged, permitted.allows(Requirement.read(Resource.KEY, "a")));
     assertEquals(privileged, permitted.allows(WRITE_KEY));
     assertEquals(
