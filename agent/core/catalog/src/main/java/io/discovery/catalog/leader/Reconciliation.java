@@ -339,7 +339,8 @@ public final class Reconciliation {
 
     /**
      * A failed node has the statuses from before its failure, or those of the machine that had its
-     * name. The wait ends, so that an agent that cannot write is reported as such.
+     * name. The wait ends, so that an agent that cannot write is reported as such. It does not end
+     * for a name that belongs to a certificate: gossip cannot tell whether the agent has that one.
      */
     private boolean awaitsStatuses(String name, Agent agent, @Nullable NodeEntry node) {
       if (node == null || health(name) != CheckStatus.CRITICAL) {
@@ -347,6 +348,9 @@ public final class Reconciliation {
       }
       String id = node.node().value().id();
       boolean replaced = !id.isEmpty() && !id.equals(agent.id()) && !node.services().isEmpty();
+      if (replaced && input.snapshot().owners().certnameOf(name) != null) {
+        return true;
+      }
       return (agent.starting() || replaced) && waits(startingSince, name, RESTART_NANOS);
     }
 

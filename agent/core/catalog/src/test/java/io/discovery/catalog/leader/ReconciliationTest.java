@@ -336,6 +336,23 @@ class ReconciliationTest {
   }
 
   @Test
+  void anotherMachineDoesNotReviveTheServicesOfACertificatesNode() {
+    member("web1", MemberStatus.ALIVE);
+    registers("web1", "id-web1");
+    apply(new Command.OwnerSet("web1", "", "web1.lan", false));
+    settle();
+    member("web1", "another", MemberStatus.ALIVE);
+    settle();
+    clock += 2 * Reconciliation.RESTART_NANOS;
+    settle();
+    assertTrue(shown("web1").startsWith("CRITICAL"), shown("web1"));
+    // Only the owner's certificate can write the id, as after a new installation.
+    registers("web1", "another");
+    settle();
+    assertEquals("PASSING: Agent alive and reachable, services [web]", shown("web1"));
+  }
+
+  @Test
   void failedAgentsAreHandledBeforeJoiningOnes() {
     member("web1", MemberStatus.ALIVE);
     settle();
