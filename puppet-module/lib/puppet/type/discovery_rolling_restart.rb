@@ -15,8 +15,8 @@ Puppet::Type.newtype(:discovery_rolling_restart) do
   newparam(:definition) { desc 'Its definition file. An instance without one at the start of the run is new.' }
   newparam(:command) { desc "The path of the agent's command." }
   newparam(:options) { desc 'Options for `discovery rolling`.' }
-  newparam(:manages) { desc 'Only for manifests and catalogs of version 0.4.0; see `discovery_rolling_scope`.' }
-  newparam(:whole_run) { desc 'Only for manifests and catalogs of version 0.4.0; see `discovery_rolling_scope`.' }
+  newparam(:manages) { desc 'Unused; see `discovery_rolling_scope`.' }
+  newparam(:whole_run) { desc 'Unused; see `discovery_rolling_scope`.' }
 
   # A Puppet server creates no instance, and so does not load the library.
   def initialize(*)
@@ -24,9 +24,9 @@ Puppet::Type.newtype(:discovery_rolling_restart) do
     super
   end
 
-  # The resources behind the instance. A cached catalog of version 0.3.0 names its service in `notify`.
+  # The resources behind the instance.
   def managed
-    @managed ||= [rolling_scope[:manages] || self[:notify]].flatten.compact.map do |reference|
+    @managed ||= [rolling_scope[:manages]].flatten.compact.map do |reference|
       catalog.resource(reference.to_s) ||
         raise(Puppet::Error, "Discovery::Service '#{self[:service_id]}' manages #{reference}, which is not in the catalog: " \
                              "declare it, or correct the parameter 'manages'")
@@ -54,6 +54,6 @@ Puppet::Type.newtype(:discovery_rolling_restart) do
   private
 
   def rolling_scope
-    @rolling_scope ||= catalog.resource(:discovery_rolling_scope, title) || self
+    @rolling_scope ||= catalog.resource(:discovery_rolling_scope, title)
   end
 end

@@ -4,9 +4,6 @@ Puppet::Type.newtype(:discovery_rolling_scope) do
   @doc = <<-TEXT
     @summary Says what the `discovery_rolling_restart` of the same name guards. `discovery::service` declares both.
 
-    It is a separate type because a running Puppet server may have loaded the other one from version 0.3.0, which lacks
-    these parameters.
-
     @api private
   TEXT
 

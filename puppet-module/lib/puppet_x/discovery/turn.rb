@@ -7,8 +7,7 @@ module PuppetX
   module Discovery
     # A turn of `discovery rolling change`, which runs beside Puppet and reads the steps of the run as lines.
     #
-    # The command knows how to reach the agent, renews the turn, and notices when Puppet is killed. With an agent of
-    # version 0.3.0, the whole run takes the place of the command of a rolling restart.
+    # The command knows how to reach the agent, renews the turn, and notices when Puppet is killed.
     #
     # @api private
     class Turn
@@ -17,7 +16,6 @@ module PuppetX
       PROVED = 'discovery: proved:'
       WAITING = 'Waiting'
       POSTPONED = 75
-      TOO_OLD = 2
 
       # @!attribute ages
       #   the options that only `rolling change` has
@@ -31,11 +29,9 @@ module PuppetX
       # @return [Array] the digests of the changes that other machines have proved
       attr_reader :proved
 
-      # @param known_ids the ids that the agent has now
       # @param progress [#call] gets each line that the command prints, except the reason of a failure or delay
-      def initialize(command, known_ids, progress)
+      def initialize(command, progress)
         @command = command
-        @known_ids = known_ids
         @progress = progress
         @proved = []
       end
@@ -44,24 +40,19 @@ module PuppetX
       #
       # @return [String, nil] why it may not
       def ask(drain)
-        return if @restart
-
-        first = @process.nil?
-        start('change', *services(@command.ids), *@command.options, *@command.ages) if first
+        start(*@command.ages) unless @process
         write(drain ? 'drain' : 'change')
         answer = read_answer
         return answer.delete_prefix(HOLD).then { |why| "Postponed: #{why}" if answer != GO } if answer
 
         reason, status = await_end
-        first && status == TOO_OLD ? ask_for_restart : refusal(reason, status)
+        status == POSTPONED ? reason : Failure.new(reason)
       rescue SystemCallError => e
         Failure.new("#{@command.path} cannot be run: #{e.message}")
       end
 
       def report(report)
-        return write(JSON.generate(report)) unless @restart
-
-        write(report['Outcome'] == 'succeeded' ? 0 : 1)
+        write(JSON.generate(report))
       end
 
       # Waits until the instances have proved healthy.
@@ -72,11 +63,11 @@ module PuppetX
         reason unless status&.zero?
       end
 
-      # @return [Boolean] whether the agent has got the message, or never will
+      # @return [Boolean] whether the agent has got the message
       def withdraw
-        start('change', *services(@command.ids), *@command.options)
+        start
         write('withdraw')
-        [0, TOO_OLD].include?(await_end.last)
+        await_end.last&.zero?
       rescue SystemCallError
         false
       end
@@ -89,25 +80,11 @@ module PuppetX
 
       private
 
-      def ask_for_restart
-        options = @command.options.grep_v(/\A-min-healthy=/)
-        start(*services(@known_ids), *options, '--', '/bin/sh', '-c', "echo '#{GO}'; read -r status; exit \"${status:-1}\"")
-        @restart = read_answer
-        refusal(*await_end) unless @restart
-      end
-
-      def refusal(reason, status)
-        status == POSTPONED ? reason : Failure.new(reason)
-      end
-
-      def services(ids)
-        ids.map { |id| "-service=#{id}" }
-      end
-
-      def start(*arguments)
+      def start(*ages)
+        arguments = @command.ids.map { |id| "-service=#{id}" } + @command.options + ages
         # An older command ignores a variable, but would refuse an option.
         variables = { 'DISCOVERY_TURN_PROTOCOL' => '2', 'DISCOVERY_TURN_KEEPS' => ('1' if @command.keeps) }
-        @input, @output, @errors, @process = Open3.popen3(variables, @command.path, 'rolling', *arguments)
+        @input, @output, @errors, @process = Open3.popen3(variables, @command.path, 'rolling', 'change', *arguments)
         @await_end = nil
       end
 

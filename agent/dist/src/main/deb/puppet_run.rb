@@ -151,8 +151,6 @@ module Discovery
 
       postrun = @level == 'err' && value.start_with?('Could not run command from postrun_command')
       @sections['report']['postrun_command'] = 'failed' if postrun
-      # The modules up to 0.5.0 do not write this metric.
-      @sections['discovery']['held'] = '1' if @level == 'warning' && value.start_with?('Changes are held for ')
     end
 
     def read_status(path, value)

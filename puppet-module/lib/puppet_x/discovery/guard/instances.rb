@@ -37,9 +37,9 @@ module PuppetX
           @catalog.declared.select { |resource| resource.type == type }.map(&:puppet)
         end
 
-        # A resource that tells how to reach the agent. The catalogs of version 0.4.0 have no `discovery_guard`.
+        # A resource that tells how to reach the agent.
         def agent
-          (of_type(:discovery_guard) + of_type(:discovery_rolling_restart)).first
+          of_type(:discovery_guard).first
         end
 
         def from_catalog(resource)

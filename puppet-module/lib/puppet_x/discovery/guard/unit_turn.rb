@@ -32,7 +32,7 @@ module PuppetX
           @waited = false
           return @turn.ask(question.drain) if @turn
 
-          turn = Turn.new(command(question.brief), known_ids, method(:progress))
+          turn = Turn.new(command(question.brief), method(:progress))
           turn.ask(question.drain).tap do |refusal|
             next if refusal
 
@@ -70,7 +70,7 @@ module PuppetX
 
         # Tells the agent that the changes which were held are no longer wanted. Returns whether it knows.
         def withdraw
-          Turn.new(command(false), known_ids, ->(_) {}).withdraw
+          Turn.new(command(false), ->(_) {}).withdraw
         end
 
         # A command whose run ends without a report marks its turn as failed.
@@ -83,10 +83,6 @@ module PuppetX
         def progress(line)
           @waited ||= line.start_with?(Turn::WAITING)
           Puppet.notice("Turn of #{@unit.name}: #{line}")
-        end
-
-        def known_ids
-          @unit.instances.select(&:registered).map(&:id).uniq
         end
 
         def command(brief)

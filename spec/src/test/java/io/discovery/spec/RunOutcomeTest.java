@@ -142,14 +142,6 @@ class RunOutcomeTest {
     assertTrue(copied(SUMMARY).contains("discovery:\n  held: 1\n"), output);
   }
 
-  @Test
-  void theWarningOfAReleasedModuleCountsAsHeld() throws Exception {
-    String warning = "Changes are held for web. Postponed: paused\\nThe next run tries again.";
-    String manifest = "notify { 'a': message => Deferred('warning', [\"%s\"]) }".formatted(warning);
-    String output = runAndCopy(PuppetVersion.PUPPET_8, manifest, REQUESTED);
-    assertTrue(copied(SUMMARY).contains("discovery:\n  held: 1\n"), output);
-  }
-
   @OnEachPuppet
   void aPartialRunLeavesTheResultOfTheLastWholeOne(PuppetVersion version) throws Exception {
     OfflineAgent agent = new OfflineAgent(version, home);

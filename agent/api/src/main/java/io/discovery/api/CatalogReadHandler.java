@@ -13,6 +13,7 @@ import io.discovery.api.http.Request;
 import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.ResponseWriter;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.acl.Hidden;
 import io.discovery.os.Failures;
@@ -163,7 +164,9 @@ final class CatalogReadHandler {
         .fetch(read.topics())
         .exceptionallyCompose(failure ->
             CompletableFuture.failedStage(
-                isDenied(read) ? new HttpProblem(403, Failures.reason(failure)) : failure));
+                isDenied(read)
+                    ? new HttpProblem(403, CommandFailure.codeOf(failure), Failures.reason(failure))
+                    : failure));
   }
 
   /** Whether the catalog is the copy of a datacenter that shows nothing to others. */

@@ -48,7 +48,7 @@ public record Response(
 
   /** Whether this is an error with that cause. */
   public boolean isRefused(RefusalCode code) {
-    return status != 200 && RefusalCode.received(refusalLabel, text()) == code;
+    return status != 200 && RefusalCode.received(refusalLabel) == code;
   }
 
   public String text() {

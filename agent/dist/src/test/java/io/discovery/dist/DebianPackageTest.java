@@ -83,7 +83,7 @@ class DebianPackageTest {
     String directories =
         """
         /etc/default/ /usr/lib/discovery/ /usr/lib/discovery/bin/ /usr/lib/discovery/lib/
-        /usr/lib/discovery/libexec/ /usr/libexec/discovery/templates/ /usr/libexec/discovery/
+        /usr/libexec/discovery/templates/ /usr/libexec/discovery/
         /usr/lib/discovery/runtime/ /usr/lib/discovery/runtime/bin/ /usr/lib/systemd/
         /usr/lib/systemd/system/ /usr/share/discovery/ /usr/share/doc/ /usr/share/doc/discovery/
         """;
@@ -97,8 +97,6 @@ class DebianPackageTest {
     expected.put("/usr/lib/discovery/bin/discovery", program);
     expected.put("/usr/lib/discovery/lib/agent.aot", "lrwxrwxrwx");
     expected.put("/usr/lib/discovery/lib/agent.aot.gz", plain);
-    expected.put("/usr/lib/discovery/libexec/puppet-certificates", "lrwxrwxrwx");
-    expected.put("/usr/lib/discovery/libexec/puppet-state", "lrwxrwxrwx");
     expected.put("/usr/lib/firewalld/services/discovery.xml", plain);
     expected.put("/usr/lib/firewalld/services/discovery-server.xml", plain);
     expected.put("/usr/share/selinux/packages/discovery.cil", plain);
@@ -147,17 +145,6 @@ class DebianPackageTest {
     Command.run(unpack).text();
     assertEquals("cache", Files.readString(link));
     assertFalse(Files.exists(earlier));
-  }
-
-  @Test
-  void thePathsOfEarlierVersionsLeadToTheirPrograms() throws Exception {
-    Path root = dir.resolve("root");
-    Command.run("dpkg-deb", "--extract", build("1").toString(), root.toString()).text();
-    for (String program : List.of("puppet-state", "puppet-certificates")) {
-      assertEquals(
-          root.resolve("usr/libexec/discovery").resolve(program).toRealPath(),
-          root.resolve("usr/lib/discovery/libexec").resolve(program).toRealPath());
-    }
   }
 
   @Test

@@ -393,8 +393,7 @@ final class AcceptedConnection {
           "an RPC request arrived on a connection that is only for Raft messages");
     }
     if (draining || registry.isDraining()) {
-      // The versions up to 0.5.0 do not understand the last frame. After this reply, they try
-      // another server.
+      // After this reply, the agent tries another server.
       answer(request.getId(), Reply.NO_LEADER.withCode(RefusalCode.STOPPING));
       var _ = drain();
       return;

@@ -2,7 +2,6 @@ package io.discovery.rpc;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.discovery.catalog.refusal.RefusalCode;
-import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Request;
 import java.util.concurrent.TimeUnit;
@@ -101,7 +100,7 @@ public record Call(Method method, String token, int timeoutMillis, byte[] body) 
           return each;
         }
       }
-      throw new RefusedCall(RefusalCode.UNKNOWN_METHOD, ReleasedTexts.UNKNOWN_METHOD + code);
+      throw new RefusedCall(RefusalCode.UNKNOWN_METHOD, "unknown method " + code);
     }
   }
 

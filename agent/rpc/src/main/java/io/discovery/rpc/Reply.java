@@ -72,9 +72,7 @@ public record Reply(Status status, Supplier<byte[]> encoding, RefusalCode code) 
 
   static Reply of(Response response) {
     Reply reply = new Reply(Status.of(response.getStatus()), response.getBody().toByteArray());
-    return reply.isDone()
-        ? reply
-        : reply.withCode(RefusalCode.received(response.getRefusalCode(), reply.text()));
+    return reply.isDone() ? reply : reply.withCode(RefusalCode.received(response.getRefusalCode()));
   }
 
   /** Creates a reply with a text as its body. */

@@ -1,7 +1,6 @@
 package io.discovery.server;
 
 import io.discovery.catalog.refusal.RefusalCode;
-import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.os.PrivateFile;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.Reply;
@@ -28,9 +27,9 @@ final class CopiedServer {
   static Reply refusal(UUID id, String original, String copy) {
     return Reply.refused(
         RefusalCode.DUPLICATE_SERVER_ID,
-        ("%s %s: the server at %s is running, and the server at %s uses a copy of that server's"
-                + " data directory")
-            .formatted(ReleasedTexts.DUPLICATE_SERVER_ID, id, original, copy));
+        ("duplicate node id %s: the server at %s is running, and the server at %s uses a copy of"
+                + " that server's data directory")
+            .formatted(id, original, copy));
   }
 
   static boolean isRefusal(Reply reply) {

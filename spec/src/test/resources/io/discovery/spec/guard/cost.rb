@@ -16,7 +16,7 @@ site = <<~PUPPET
   file { '#{machine.path('puppet.d/service_web.json')}': content => '' }
   Integer[1, 1000].each |$i| { file { "#{machine.path('www')}/${i}": content => "${i}", notify => Service['app'] } }
 PUPPET
-guard = "discovery_rolling_restart { 'web': service_id => 'web', manages => [Service['app']], " \
+guard = "discovery_rolling_scope { 'web': manages => [Service['app']] } discovery_rolling_restart { 'web': service_id => 'web', " \
         "definition => '#{machine.path('puppet.d/service_web.json')}', command => '#{machine.path('discovery')}' }"
 catalogs = [site, site + guard].map { |code| Machine.compile(code) }
 catalogs.each { |catalog| machine.apply(catalog, []) }

@@ -15,7 +15,6 @@ import io.discovery.acl.Visibility;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.acl.AclToken;
-import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.os.AddressRange;
 import io.discovery.os.Enforcement;
 import io.discovery.telemetry.metrics.Metric;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The access control of one agent, shared by its listeners. Any thread; returns at once. */
 public final class AccessControl implements Enforcement, MetricValues.Source {
   /** Consul's words, by which clients recognize a denial. */
-  public static final String DENIED = ReleasedTexts.DENIED;
+  public static final String DENIED = "Permission denied";
 
   /** The answer to a client that guesses tokens. */
   public static final String TOO_MANY_LOGINS =

@@ -120,8 +120,7 @@ public final class LeaderCalls {
             case CONFLICT -> TransactionCodec.conflict(applied.getDetails().toByteArray());
             case REFUSED ->
                 new Command.Result.Refused(
-                    RefusalCode.received(applied.getRefusalCode(), applied.getWhy()),
-                    applied.getWhy());
+                    RefusalCode.received(applied.getRefusalCode()), applied.getWhy());
             default -> throw new IllegalArgumentException("unknown result " + applied.getResult());
           };
       return new CatalogAccess.Applied(applied.getIndex(), result);

@@ -1,7 +1,6 @@
 package io.discovery.backend.forwarding;
 
 import io.discovery.catalog.refusal.RefusalCode;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -24,6 +23,6 @@ public record ForwardedResponse(
             .map(ForwardedRequest.Header::value)
             .findAny()
             .orElse("");
-    return RefusalCode.received(label, new String(body.content(), StandardCharsets.UTF_8));
+    return RefusalCode.received(label);
   }
 }

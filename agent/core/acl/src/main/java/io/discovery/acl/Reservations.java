@@ -6,7 +6,6 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.apply.Apply;
-import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
@@ -150,10 +149,9 @@ public record Reservations(List<AclPolicy> policies) {
   }
 
   private static String reserved(Service service, List<AclPolicy> by) {
-    return "the service \"%s\"%s%s"
+    return "the service \"%s\" is reserved by the policy %s"
         .formatted(
             service.name(),
-            ReleasedTexts.RESERVED,
             by.stream()
                 .map(each -> '"' + each.name() + '"')
                 .sorted()

@@ -14,7 +14,6 @@ import io.discovery.api.json.Json;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.refusal.RefusalCode;
-import io.discovery.catalog.refusal.ReleasedTexts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +96,7 @@ record DataEndpoint(AgentParts agent) implements Endpoints {
     throw new HttpProblem(
         400,
         RefusalCode.UNSUPPORTED,
-        ReleasedTexts.UNKNOWN_SOURCES
-            + ": this endpoint is internal; use the command \"discovery template render\"");
+        "Invalid request: this endpoint is internal; use the command \"discovery template"
+            + " render\"");
   }
 }

@@ -56,9 +56,7 @@ final class PoolMembers {
             .flatMap(List::stream)
             .anyMatch(each ->
                 each.id().equals(instance.serviceId())
-                    // Servers of version 0.3.0 do not name their datacenter.
-                    && (each.datacenter().isEmpty()
-                        || each.datacenter().equalsIgnoreCase(datacenter))
+                    && each.datacenter().equalsIgnoreCase(datacenter)
                     && FoldedNames.fold(each.node()).equals(instance.node()));
   }
 }

@@ -16,7 +16,6 @@ import io.discovery.catalog.apply.RequiredLevel;
 import io.discovery.catalog.apply.StateSizeLimit;
 import io.discovery.catalog.codec.CommandCodec;
 import io.discovery.catalog.codec.RefusedCommand;
-import io.discovery.catalog.refusal.ReleasedTexts;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
 import io.discovery.runtime.Scheduler;
@@ -252,8 +251,8 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
         ? CommandFailure.noLeader()
         : new CommandFailure(
             CommandFailure.Kind.UNSUPPORTED,
-            "the write was refused: it %s%d, but the cluster has level %d; upgrade all servers"
-                .formatted(ReleasedTexts.NEEDS_LEVEL, since, level));
+            "the write was refused: it needs feature level %d, but the cluster has level %d; upgrade all servers"
+                .formatted(since, level));
   }
 
   private CompletionStage<Applied> submit(Command command, byte[] unstamped, int timeoutMillis) {

@@ -70,8 +70,6 @@ class MessageMatchingTest {
           "BIND",
           "Could not run command from postrun_command",
           "Puppet",
-          "Changes are held for ",
-          "the modules up to 0.5.0",
           " with status ",
           "the status file of templates, which ReleasedTexts reads, too");
 

@@ -46,12 +46,9 @@ public enum RefusalCode {
   /**
    * Returns the code of another agent's refusal.
    *
-   * @param label null or empty if that agent has sent none; only then is the message read
+   * @param label null or empty if that agent has sent none
    */
-  public static RefusalCode received(@Nullable String label, String message) {
-    if (label == null || label.isEmpty()) {
-      return ReleasedTexts.codeOf(message);
-    }
+  public static RefusalCode received(@Nullable String label) {
     for (RefusalCode each : values()) {
       if (each.label.equals(label)) {
         return each;

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param run random number of its process: distinguishes a copy of a data directory from the
  *     original
  * @param address where other servers reach it
- * @param expect number of servers with which it forms a cluster; 0 if it only joins one, which
- *     versions up to 0.3.0 refuse
+ * @param expect number of servers with which it forms a cluster; 0 if it only joins one
  * @param cluster {@link BootstrapState#cluster}
  * @param promise {@link BootstrapState#promise}
  * @param refused {@link BootstrapState#refused}
