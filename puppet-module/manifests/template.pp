@@ -50,7 +50,8 @@
 #   Further data for `content`, as a hash of variable names and their sources. Each source is a hash with one of
 #   `service`, `services`, `query`, `nodes`, `key` and `prefix`, plus its options.
 # @param escape
-#   How values are escaped when they are inserted into `content`. Default: `word`.
+#   How values are escaped when they are inserted into `content`. Default: not at all; the file keeps its last content
+#   if a value has a space, a quote or a similar sign.
 # @param pool_name
 #   The name of the backend, upstream, database or set. Default: the service name, with special characters
 #   replaced by `_`. With `services`, it is the prefix of each pool's name (default: `svc-`), except for
@@ -70,7 +71,8 @@
 # @param group
 #   The group of the file.
 # @param mode
-#   The mode of the file.
+#   The mode of the file. Default: `0640` if the template reads keys, or if `content` or `options` is Sensitive or
+#   Deferred; otherwise `0644`.
 # @param validate_cmd
 #   A command that must accept the new content before it replaces the file. The argument `%` stands for the new
 #   file. Without that argument, the command sees the new content at `path`.
@@ -103,7 +105,7 @@ define discovery::template (
   Optional[String]                         $initial_content = undef,
   String[1]                                $owner           = 'root',
   String[1]                                $group           = 'root',
-  Pattern[/\A0?[0-7]{3}\z/]                $mode            = '0644',
+  Optional[Pattern[/\A0?[0-7]{3}\z/]]      $mode            = undef,
   Optional[Array[String[1], 1]]            $validate_cmd    = undef,
   Optional[Array[String[1], 1]]            $reload          = undef,
   Optional[Discovery::Duration]            $interval        = undef,
@@ -133,17 +135,22 @@ define discovery::template (
     }
     $pool = $pool_name.lest || { $selected.join.regsubst(/[^A-Za-z0-9_]/, '_', 'G') }
     $empty = discovery::empty_template($format, if $format == 'nftables_set' or ! $services { $pool }, $directives, $table)
+    # Without a mode, the agent chooses one by the kinds of the sources in `data`.
+    $permissions = $mode.lest || {
+      if [$content, $options] !~ Array[Optional[String]] { '0640' } elsif ! $data { '0644' }
+    }
     file { $path:
       ensure  => file,
       replace => false,
       owner   => $owner,
       group   => $group,
-      mode    => $mode,
+      mode    => $permissions,
       content => $initial_content.lest || { $empty },
       before  => Discovery::Definition["template ${title}"],
     }
     $template = discovery::parameters() - ['ensure', 'initial_content', 'pool_name', 'services'] + {
       'name'     => $pool_name,
+      'mode'     => $permissions,
       'services' => if $services { true },
       'interval' => $interval.then |$length| { discovery::duration($length) },
     }.discovery::without_undef

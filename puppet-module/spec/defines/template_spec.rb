@@ -24,7 +24,11 @@ describe 'discovery::template' do
   end
 
   with_params(content: '{{limit}}', data: { limit: { key: 'a' } }, initial_content: '1') do
-    it { is_expected.to contain_file(path).with_content('1') }
+    it { is_expected.to contain_file(path).with_content('1').without_mode }
+  end
+
+  with_params(format: 'pgbouncer', service: 'db', options: sensitive('password=made-up')) do
+    it { is_expected.to contain_file(path).with_mode('0640') }
   end
 
   with_params(format: 'haproxy_backend', service: 'web', directives: ['mode http']) do

@@ -52,8 +52,8 @@ class TemplateSourcesTest {
       assertEquals("/etc/pool would stay as it is: the key app/a does not exist\n", early.err());
 
       server.put("/v1/kv/app/b", "2").requireSuccess();
-      server.put("/v1/kv/app/a", "one two").requireSuccess();
-      String expected = "b | a down | a | client | one%20two | a=one%20two,b=2";
+      server.put("/v1/kv/app/a", "one+two").requireSuccess();
+      String expected = "b | a down | a | client | one+two | a=one+two,b=2";
       assertEquals(expected, client.command("template", "render", file).text());
       String diff = client.command("template", "render", file, "-diff").text();
       assertContains(diff, "\n+" + expected);

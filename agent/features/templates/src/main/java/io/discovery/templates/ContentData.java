@@ -127,11 +127,7 @@ final class ContentData {
           if (trial) {
             yield prefix(id, source, "", has.keys());
           }
-          if (OpenPrefix.lacksFolder(source, has)) {
-            fields.count(has.keys().size());
-            yield prefix(
-                id, source, OpenPrefix.declared(source), OpenPrefix.keys(source, has, omitted));
-          }
+          OpenPrefix.requireOneMeaning(source, has);
           yield prefix(
               id, source, name, keys(id, has).subMap(name, name + Character.MAX_VALUE).values());
         }

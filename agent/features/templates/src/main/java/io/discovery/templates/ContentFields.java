@@ -67,6 +67,7 @@ final class ContentFields extends BasicCollector {
   private final Machine machine;
   private final Set<String> sources;
   private long steps;
+  private String lastName = "";
   private boolean testsPass;
 
   /**
@@ -79,9 +80,16 @@ final class ContentFields extends BasicCollector {
 
   @Override
   public Mustache.VariableFetcher createFetcher(Object context, String name) {
-    return (value, field) ->
-        Objects.requireNonNullElse(
-            get(value, field), com.samskivert.mustache.Template.NO_FETCHER_FOUND);
+    return (value, field) -> {
+      Object found = get(value, field);
+      lastName = field;
+      return Objects.requireNonNullElse(found, com.samskivert.mustache.Template.NO_FETCHER_FOUND);
+    };
+  }
+
+  /** The field that the content has asked for last, for a message about its value. */
+  String lastName() {
+    return lastName;
   }
 
   @Override

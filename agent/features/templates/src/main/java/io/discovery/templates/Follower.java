@@ -32,7 +32,6 @@ final class Follower {
   final Template template;
   final PoolMembers members;
   private final RemoteAnswers remote;
-  private final KnownFolders folders;
 
   /** By their requests. */
   private final Map<String, Feed> feeds = new LinkedHashMap<>();
@@ -62,19 +61,15 @@ final class Follower {
    * @param services the services that it names
    * @param problem why the file does not follow the catalog; empty if it does
    * @param slowNames see {@link Machine}
-   * @param folders the prefixes without a slash that have been folders, as {@code
-   *     DATACENTER:PREFIX/}
    */
   record State(
       String path,
       List<String> services,
       String problem,
       List<String> omitted,
-      @Json.OmitEmpty Map<String, String> slowNames,
-      @Json.OmitEmpty List<String> folders) {}
+      @Json.OmitEmpty Map<String, String> slowNames) {}
 
-  Follower(Template template, RemoteAnswers remote, KnownFolders folders) {
-    this.folders = folders;
+  Follower(Template template, RemoteAnswers remote) {
     this.remote = remote;
     this.template = template;
     members = new PoolMembers(template.sources().values().stream().anyMatch(Source::isPool));
@@ -94,8 +89,7 @@ final class Follower {
     rendering = null;
     awaited.clear();
     Reading reading = new Reading();
-    Map<String, Source.Found> found =
-        new SourceReader(machine, reading, folders.of(template)).read(template);
+    Map<String, Source.Found> found = new SourceReader(machine, reading).read(template);
     reading.unused.values().forEach(Feed::cancel);
     feeds.keySet().removeAll(reading.unused.keySet());
     if (found == null || !awaited.isEmpty()) {
@@ -103,12 +97,6 @@ final class Follower {
       return;
     }
     remote.keepOnly(feeds.keySet());
-    found.forEach((name, has) -> {
-      Source source = template.sources().get(name);
-      if (source != null && source.keys().open() && !OpenPrefix.lacksFolder(source, has)) {
-        folders.add(template, OpenPrefix.folder(source));
-      }
-    });
     lookups = lookupsOf(found);
     problem = "";
     omitted = List.copyOf(reading.warnings);
@@ -281,8 +269,7 @@ final class Follower {
             .toList(),
         why,
         omitted,
-        renderedOn == null || hostNames.isEmpty() ? Map.of() : renderedOn.slowNames(),
-        folders.of(template));
+        renderedOn == null || hostNames.isEmpty() ? Map.of() : renderedOn.slowNames());
   }
 
   /** Whether a time limit runs. */

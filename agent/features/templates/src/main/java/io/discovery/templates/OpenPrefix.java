@@ -1,13 +1,12 @@
 package io.discovery.templates;
 
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A fixed prefix of a plain list that is declared without its last slash. Templates for version
- * 0.4.0 mean the folder {@code web/} by it, and those for 0.3.0 also keys such as {@code web1}. So
- * it stands for these keys until the folder has existed, see {@link KnownFolders}.
+ * A fixed prefix of a plain list that is declared without its last slash. It means the folder. If
+ * that is missing and keys such as {@code web1} exist, its author may have meant those, and an
+ * empty list would be as wrong as a guess.
  */
 final class OpenPrefix {
   /** What follows the prefix in another folder, or in a name with a further word: web-size. */
@@ -21,13 +20,8 @@ final class OpenPrefix {
         && has.keys().stream().noneMatch(it -> it.key().startsWith(source.name()));
   }
 
-  /** Identifies its folder among those of all datacenters. */
-  static String folder(Source source) {
-    return source.datacenter() + ":" + source.name();
-  }
-
   /** The prefix without the slash. */
-  static String declared(Source source) {
+  private static String declared(Source source) {
     return source.name().substring(0, source.name().length() - 1);
   }
 
@@ -38,23 +32,19 @@ final class OpenPrefix {
   }
 
   /**
-   * The keys that stand for the missing folder. Unrelated ones must not replace a deleted folder.
-   *
-   * @param omitted gets a sentence if there are unrelated keys
+   * @throws Rendering.Stuck if the folder is missing, and the prefix may mean other keys
    */
-  static List<Source.Key> keys(Source source, Source.Found has, Set<String> omitted) {
+  static void requireOneMeaning(Source source, Source.Found has) {
+    if (!lacksFolder(source, has)) {
+      return;
+    }
     String prefix = declared(source);
-    List<Source.Key> kept =
-        has.keys().stream()
-            .filter(it -> !UNRELATED.matcher(it.key().substring(prefix.length())).find())
-            .toList();
-    if (kept.size() < has.keys().size()) {
-      omitted.add(
-          ("the prefix %1$s names no folder, and leaves out keys such as %1$s-old or %1$s2/a;"
-                  + " write %1$s/ to read only the folder, or end the prefix at a slash or other"
-                  + " sign of those keys")
+    if (has.keys().stream()
+        .anyMatch(it -> !UNRELATED.matcher(it.key().substring(prefix.length())).find())) {
+      throw new Rendering.Stuck(
+          ("the folder %1$s/ has no keys, but other keys begin with %1$s; write the prefix as"
+                  + " %1$s/ for the folder, or as %1$s* for those keys")
               .formatted(prefix));
     }
-    return kept;
   }
 }

@@ -48,6 +48,37 @@ final class OwnContent {
     }
   }
 
+  /**
+   * Writes a value unchanged. The syntax of the file is unknown, so it refuses what ends a word or
+   * has a meaning in a common one.
+   */
+  private record OneWord(ContentFields fields) implements Mustache.Escaper {
+    private static final Pattern SYNTAX = Pattern.compile("[\\p{Z}\\p{C}\"'`\\\\;#{}$&|<>()]");
+
+    @Override
+    public String escape(String raw) {
+      return checked(raw, "the field " + fields.lastName());
+    }
+
+    @Override
+    public CharSequence escape(CharSequence raw) {
+      return raw instanceof KeyText key
+          ? checked(key.line(), "the key " + key.of().key())
+          : escape(raw.toString());
+    }
+
+    /** The message does not show the value, which may be a password. */
+    private static String checked(String value, String origin) {
+      if (SYNTAX.matcher(value).find()) {
+        throw new Rendering.Stuck(
+            ("the value of %s has a space, a quote or another sign that may have a meaning in the"
+                    + " file; write it with three braces to get it unchanged, or set \"escape\"")
+                .formatted(origin));
+      }
+      return value;
+    }
+  }
+
   /** Why the text is no template; empty if it is one. */
   static String problem(String content) {
     try {
@@ -155,8 +186,11 @@ final class OwnContent {
   static String render(
       Template of, Map<String, Found> found, Machine machine, Set<String> omitted) {
     ContentFields fields = new ContentFields(machine, of.sources().keySet());
+    Escape escape = of.escape();
     Mustache.Compiler compiler =
-        compiler(fields).withEscaper(new Escaper(of.escape(), of.escape() != Escape.NONE));
+        compiler(fields)
+            .withEscaper(
+                escape == null ? new OneWord(fields) : new Escaper(escape, escape != Escape.NONE));
     // The fields of documents are optional, and one of many services may lack an instance or a tag.
     // All other names were tried with the declaration.
     if (of.sources().entrySet().stream()

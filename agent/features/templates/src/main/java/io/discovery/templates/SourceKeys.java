@@ -92,8 +92,9 @@ final class SourceKeys {
     boolean ofKeys = kind == Kind.KEY || kind == Kind.PREFIX;
     String name = given.isEmpty() ? "" : name(fields, kind);
     // "app" means the folder and not also "app-dev". A prefix that ends in a sign is taken as
-    // written.
+    // written, without a last star.
     boolean addsSlash = kind == Kind.PREFIX && name.matches(".*[\\p{L}\\p{N}}]");
+    name = kind == Kind.PREFIX ? name.replaceFirst("(?<=.)\\*$", "") : name;
     boolean mayBeOpen = addsSlash && !Source.hasVariables(name);
     boolean absent = ofServices && fields.bool("include_absent", false);
     Source source =

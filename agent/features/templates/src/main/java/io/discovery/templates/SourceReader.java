@@ -8,12 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the sources of a template from the datacenters that they concern.
- *
- * @param folders those of the template's {@link KnownFolders}
- */
-record SourceReader(Machine machine, Answers answers, List<String> folders) {
+/** Reads the sources of a template from the datacenters that they concern. */
+record SourceReader(Machine machine, Answers answers) {
   /** Answers requests of {@link DataEndpoint}. */
   interface Answers {
     /**
@@ -72,9 +68,7 @@ record SourceReader(Machine machine, Answers answers, List<String> folders) {
         .found()
         .forEach((name, has) -> {
           Source source = template.sources().get(name);
-          if (source != null
-              && OpenPrefix.lacksFolder(source, has)
-              && !folders.contains(OpenPrefix.folder(source))) {
+          if (source != null && OpenPrefix.lacksFolder(source, has)) {
             wider.put(name, OpenPrefix.selector(source));
           }
         });

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A declared file.
  *
  * @param format null if the template has its own content
+ * @param escape null if values are written as they are, provided that each is one word
  * @param name of the backend, upstream, database or set
  * @param table family and name of the set's table; empty if the file is included in one
  * @param sources by the names that a content uses, {@code outer.inner} for those of each element of
@@ -24,7 +25,7 @@ record Template(
     String path,
     @Nullable Format format,
     Secret content,
-    Escape escape,
+    @Nullable Escape escape,
     String name,
     String table,
     Secret options,

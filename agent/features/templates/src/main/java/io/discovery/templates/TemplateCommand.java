@@ -119,13 +119,8 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
           answer.status() == 200 ? answer.list(Follower.State.class) : List.of();
       Machine machine = Machine.of(client(), followed);
       for (Template each : templates) {
-        List<String> folders =
-            followed.stream()
-                .filter(it -> it.path().equals(each.path()))
-                .flatMap(it -> it.folders().stream())
-                .toList();
         Map<String, Source.Found> found =
-            Objects.requireNonNull(new SourceReader(machine, this, folders).read(each));
+            Objects.requireNonNull(new SourceReader(machine, this).read(each));
         try {
           Rendering rendering = Rendering.of(each, found, machine);
           rendering.omitted().forEach(why -> warn(each.path() + ": " + why));

@@ -122,11 +122,15 @@ final class TemplateKeys {
     if (!directives.stream().allMatch(each -> each.matches(LINE))) {
       fields.refuse("directives", "has a control character", "write each directive as one line");
     }
+    boolean secret =
+        !options.reveal().isEmpty()
+            || sources.values().stream()
+                .anyMatch(it -> it.kind() == Source.Kind.KEY || it.kind() == Source.Kind.PREFIX);
     return new Template(
         path,
         format,
         Secret.of(content),
-        word(fields, "escape", Escape.WORD),
+        fields.has("escape") ? word(fields, "escape", Escape.WORD) : null,
         name,
         format == Format.NFTABLES_SET
             ? shaped(
@@ -142,7 +146,8 @@ final class TemplateKeys {
         new Template.Installation(
             shaped(fields, "owner", "root", ACCOUNT, "the name of a user"),
             shaped(fields, "group", "root", ACCOUNT, "the name of a group"),
-            shaped(fields, "mode", "0644", "0?[0-7]{3}", "digits such as \"0640\""),
+            shaped(
+                fields, "mode", secret ? "0640" : "0644", "0?[0-7]{3}", "digits such as \"0640\""),
             SecretFields.commandLine(fields, "validate_cmd"),
             SecretFields.commandLine(fields, "reload")),
         fields.duration("interval", INTERVAL));

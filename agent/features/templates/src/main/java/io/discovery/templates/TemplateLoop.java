@@ -10,7 +10,6 @@ import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.retry.Backoff;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,7 +37,6 @@ final class TemplateLoop {
   private final AgentParts agent;
   private final QueryFollower.Owner owner;
   private final Helper helper;
-  private final KnownFolders folders;
   private final Scheduler scheduler;
   private final Loop loop;
   private final TemplateCheck check;
@@ -59,12 +57,10 @@ final class TemplateLoop {
       AgentParts agent,
       RequestForwarder api,
       Helper helper,
-      Path data,
       HostNames.Lookup lookup,
       Scheduler scheduler) {
     this.agent = agent;
     this.helper = helper;
-    folders = new KnownFolders(data);
     this.scheduler = scheduler;
     loop = scheduler.loop("templates", this::step);
     owner = new QueryFollower.Owner(api, agent.node(), loop);
@@ -98,7 +94,6 @@ final class TemplateLoop {
     followers.values().forEach(each -> each.receive(now, machine));
     followers.values().forEach(each -> each.lookups().forEach(agent.lookups()::note));
     followNames(now);
-    folders.store();
     changed |= offer(now);
     if (changed) {
       retries.reset();
@@ -134,8 +129,7 @@ final class TemplateLoop {
     followers.keySet().retainAll(templates);
     templates.forEach(each ->
         followers.computeIfAbsent(
-            each,
-            _ -> new Follower(each, new RemoteAnswers(each, helper, scheduler::millis), folders)));
+            each, _ -> new Follower(each, new RemoteAnswers(each, helper, scheduler::millis))));
     try {
       helper.keepOnly(templates.stream().map(Template::id).toList());
     } catch (IOException e) {

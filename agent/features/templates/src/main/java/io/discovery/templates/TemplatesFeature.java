@@ -97,7 +97,6 @@ public final class TemplatesFeature implements Feature {
                 host.parts(),
                 api,
                 helper,
-                host.data(),
                 new Resolver("template-names")::resolve,
                 Scheduler.SYSTEM);
         loop = running;

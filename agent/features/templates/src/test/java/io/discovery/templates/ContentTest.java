@@ -154,8 +154,8 @@ class ContentTest {
           {'key': 'doc/web', 'parse': 'json'} | {{#s.ports}}{{.}};{{/s.ports}}{{^s.tls}}plain{{/s.tls}}{{s.none}} | 1;2;plain
           {'key': 'yaml', 'parse': 'yaml'} | {{s.a.b}}{{#s.entries}};{{key}}{{/s.entries}} | c;a;d
           {'prefix': 'app'} | {{#s}}{{key}}={{value}};{{/s}} | limit=100;live=green;
-          {'prefix': 'w/web'} | {{#s}}{{key}}={{value}};{{/s}} | -2=1;1=1;
-          {'prefix': 'w/web1'}, 'k': {'key': 'ui2'} | {{#s}}{{key}}={{value}};{{/s}} | =1;
+          {'prefix': 'w/web*'} | {{#s}}{{key}}={{value}};{{/s}} | -2=1;1=1;
+          {'prefix': 'w/web1*'}, 'k': {'key': 'ui2'} | {{#s}}{{key}}={{value}};{{/s}} | =1;
           {'prefix': 'w/web/', 'min_keys': 0} | {{s.count}} | 0
           {'service': 'web', 'data': {'p': {'prefix': 'w/{{service}}'}}} | {{s.0.p.count}} | 0
           {'prefix': 'ui'} | {{#s}}{{key}};{{/s}} | a;sub/b;
@@ -184,6 +184,8 @@ class ContentTest {
           """
           {'prefix': 'none'} | x | has 0 keys, fewer than min_keys
           {'prefix': 'marks'} | x | has 0 keys, fewer than min_keys
+          {'prefix': 'w/web', 'min_keys': 0} | x | or as w/web* for those keys
+          {'key': 'doc/shop'} | {{s}} | the value of the key doc/shop has a space
           {'prefix': 'gone'} | x | has 0 keys, fewer than min_keys
           {'key': 'latin/x'} | {{{s}}} | is not UTF-8
           {'key': 'doc/shop', 'parse': 'json'} | x | doc/shop is not valid JSON in line 1
@@ -241,9 +243,7 @@ class ContentTest {
   }
 
   @Test
-  void unrelatedKeysDoNotReplaceAMissingFolder_andCauseAWarning() throws IOException {
-    VerbRun run = render("{'prefix': 'gone', 'min_keys': 0}", "{{s.count}}");
-    run.fails(0, "the prefix gone names no folder");
-    assertEquals("0", run.out());
+  void unrelatedKeysDoNotReplaceAMissingFolder() throws IOException {
+    assertEquals("0", render("{'prefix': 'gone', 'min_keys': 0}", "{{s.count}}").succeeds());
   }
 }

@@ -46,7 +46,7 @@ class HostNamesTest {
   }
 
   private void start() {
-    loop = new TemplateLoop(agent.parts(), this::ask, helper, helper.state(), this::resolve, time);
+    loop = new TemplateLoop(agent.parts(), this::ask, helper, this::resolve, time);
     loop.use(List.of(pool));
     pass(0);
   }

@@ -40,13 +40,11 @@ abstract class LoopFixture {
   final SteppedScheduler time = new SteppedScheduler();
   final List<Query> queries = new ArrayList<>();
   final Helper helper;
-  private final Path data;
   TemplateLoop loop;
   final Template web = pool("web", RELOAD);
   long index = 1;
 
   LoopFixture(Path data) throws IOException {
-    this.data = data;
     agent = new FeatureAgent(new TemplatesFeature(), data);
     helper =
         new Helper(
@@ -59,8 +57,7 @@ abstract class LoopFixture {
   }
 
   private TemplateLoop started() {
-    return new TemplateLoop(
-        agent.parts(), this::ask, helper, data, _ -> new CompletableFuture<>(), time);
+    return new TemplateLoop(agent.parts(), this::ask, helper, _ -> new CompletableFuture<>(), time);
   }
 
   void restart() {

@@ -41,13 +41,10 @@ class OpenPrefixTest extends LoopFixture {
   }
 
   @Test
-  void aPrefixFollowsTheKeysThatBeginWithIt_untilItsFolderExists() throws IOException {
+  void aFileIsNotWrittenWhileOnlyOtherKeysBeginWithThePrefix() throws IOException {
     Template list = aPrefixWithoutItsFolder();
-    assertEquals(Optional.empty(), content(list));
     keys(BEGINNING, "web1");
-    respond(BEGINNING, 403, new byte[0]);
-    pass(5);
-    assertEquals(Optional.of("1;"), content(list));
+    assertEquals(Optional.empty(), content(list));
     keys(FOLDER, "web/a");
     assertEquals(Optional.of("a;"), content(list));
     assertEquals(1, open().size());
@@ -58,19 +55,6 @@ class OpenPrefixTest extends LoopFixture {
     Template list = aPrefixWithoutItsFolder();
     respond(BEGINNING, 403, new byte[0]);
     pass(60);
-    assertEquals(Optional.of(""), content(list));
-    assertEquals(1, open().size());
-  }
-
-  @Test
-  void aPrefixThatWasAFolderStaysOne_alsoAfterAReboot() throws IOException {
-    Template list = aPrefixWithoutItsFolder();
-    keys(FOLDER, "web/a");
-    keys(FOLDER);
-    assertEquals(Optional.of(""), content(list));
-    helper.keepOnly(List.of());
-    restart();
-    aPrefixWithoutItsFolder();
     assertEquals(Optional.of(""), content(list));
     assertEquals(1, open().size());
   }

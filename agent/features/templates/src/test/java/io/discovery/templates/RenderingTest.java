@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RenderingTest {
+  private static final String ZONE =
+      "'service': 'web', 'content': '{{#instances}}{{meta.zone}}{{/instances}}'";
   private static final String HOSTILE = "x;\n} server \"evil\" { # ";
 
   private static Template template(String keys) throws DocumentException {
@@ -116,13 +118,31 @@ class RenderingTest {
     assertEquals(1, Json.readList(text.getBytes(StandardCharsets.UTF_8), Json.Raw.class).size());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"made+up=word!", "é,50%~*", "https://a.example/b?c=[d]"})
+  void byDefaultAValueArrivesUnchanged(String value) throws DocumentException {
+    assertEquals(value, render(ZONE, member("a", "::1", 1, value)).text());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"a b", "a\nb", "a\u2028b", "a;", "\"", "'", "#a", "}", "$a", "a\\", "`a`"})
+  void byDefaultAValueWithSyntaxStopsTheFile(String value) {
+    Member odd = member("a", "::1", 1, value);
+    assertContains(
+        String.valueOf(assertThrows(Rendering.Stuck.class, () -> render(ZONE, odd)).getMessage()),
+        "the value of the field zone has",
+        "three braces");
+  }
+
   @Test
   void aContentEscapesByItsRuleUnlessItOptsOut() throws DocumentException {
     Member odd = member("a", "::1", 1, "é; \"x\"\n");
     String keys =
         "'service': 'web', 'content': '{{#instances}}{{endpoint}}"
             + " {{meta.zone}}<{{meta.none}}>{{/instances}}'";
-    assertEquals("[::1]:80 %C3%A9%3B%20%22x%22%0A<>", render(keys, odd).text());
+    assertEquals(
+        "[::1]:80 %C3%A9%3B%20%22x%22%0A<>", render(keys + ", 'escape': 'word'", odd).text());
     assertEquals("[::1]:80 é; \\\"x\\\"\\n<>", render(keys + ", 'escape': 'json'", odd).text());
     assertEquals(
         "[::1]:80 é; \"x\"\n<>",

@@ -207,6 +207,6 @@ class TemplateCommandTest {
     String keys = "'content': '{{p.count}}', 'data': {'p': {'prefix': 'app', 'min_keys': 0}}";
     assertEquals(
         "0", render(agent.token("key_prefix 'app/' { policy = 'read' }"), keys).succeeds());
-    assertEquals("1", render(agent.token("key_prefix 'app' { policy = 'read' }"), keys).succeeds());
+    render(agent.token("key_prefix 'app' { policy = 'read' }"), keys).fails(1, "app* for those");
   }
 }

@@ -38,6 +38,18 @@ class TemplateKeysTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'format': 'pgbouncer', 'service': 'db', 'options': 'password=made-up'",
+        "'content': '{{k}}', 'data': {'k': {'key': 'a'}}",
+        "'content': 'x', 'data': {'s': {'service': 'a', 'data': {'k': {'prefix': 'a/'}}}}"
+      })
+  void aFileWithSecretsIsNotForAllUsers(String keys) {
+    assertEquals("0640", template("'path': '/x', " + keys).installation().mode());
+    assertEquals("0644", template("'path': '/x', 'mode': '0644', " + keys).installation().mode());
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "haproxy_backend, true",
     "nginx_upstream, true",

@@ -6,11 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.RunningApi;
-import io.discovery.command.VerbRun;
 import io.discovery.fixtures.Await;
 import io.discovery.telemetry.metrics.Metric;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -89,21 +86,5 @@ class TemplatesFeatureTest {
     awaitCheck("passing");
     agent.removeFile("web.json");
     Await.equal(Set.<String>of(), () -> agent.local().view().services().keySet());
-  }
-
-  /** Puppet writes a changed template's file with this command. */
-  @Test
-  void theCommandKnowsThatAPrefixWasAFolder(@TempDir Path other) throws IOException {
-    String json =
-        "{'templates': [{'path': '/x', 'content': '{{#k}}{{value}}{{/k}}',"
-            + " 'data': {'k': {'prefix': 'db'}}}]}";
-    agent.put("/v1/kv/db/host", "a");
-    agent.put("/v1/kv/dbpassword", "b");
-    agent.writeFile("db.json", json);
-    var _ = Await.value(() -> agent.get("/v1/agent/templates"), it -> it.contains(":db/"));
-    agent.put("/v1/txn", "[{'KV': {'Verb': 'delete', 'Key': 'db/host'}}]");
-    Path file = Files.writeString(other.resolve("db.json"), json.replace('\'', '"'));
-    VerbRun.of(new TemplatesFeature(), "template render " + agent.addressOption(), file.toString())
-        .fails(1, "has 0 keys");
   }
 }
