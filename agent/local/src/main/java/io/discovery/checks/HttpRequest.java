@@ -23,10 +23,13 @@ public record HttpRequest(
     Redirects redirects,
     int maxBodyBytes) {
 
-  /** Which redirects are followed. Any other one is the answer. */
+  /**
+   * Which redirects are followed. Any other one is the answer. A body never follows one to another
+   * host, or from https to http.
+   */
   public enum Redirects {
     NONE,
-    /** 307 and 308, after which the request is repeated with its body, but not without its TLS. */
+    /** 307 and 308, after which the request is repeated with its body. */
     WITH_BODY,
     /** After 301, 302 and 303 the request becomes a GET. After 307 and 308 it keeps its body. */
     ALL

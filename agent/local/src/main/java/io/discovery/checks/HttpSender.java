@@ -244,16 +244,20 @@ final class HttpSender {
       probe.end(failed("redirected to an invalid URL: " + e.getReason()));
       return;
     }
-    if (first.redirects() == HttpRequest.Redirects.WITH_BODY && url.tls() && !next.tls()) {
-      probe.end(
-          failed(
-              "the redirect from https to http was not followed, because the request body would be"
-                  + " sent unencrypted"));
-      return;
-    }
     if (status != 307 && status != 308 && !method.equals("HEAD")) {
       method = "GET";
       body = Secret.EMPTY;
+    }
+    String unsafe =
+        !next.host().equalsIgnoreCase(url.host())
+            ? "to another host"
+            : url.tls() && !next.tls() ? "from https to http" : "";
+    if (!body.isEmpty() && !unsafe.isEmpty()) {
+      probe.end(
+          failed(
+              "the redirect %s was not followed, because the request body may be secret; write the final URL"
+                  .formatted(unsafe)));
+      return;
     }
     url = next;
     send();

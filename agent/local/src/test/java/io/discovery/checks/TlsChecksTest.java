@@ -104,11 +104,11 @@ class TlsChecksTest {
   }
 
   @Test
-  void aRedirectToHttpsKeepsHeadersOnTheSameHostAndNoneLeadsABodyBack() throws Exception {
-
+  void aRedirectToHttpsKeepsHeadersOnTheSameHostAndNoneLeadsABodyAway() throws Exception {
     String plain = "http://localhost:" + run.serve(this::answer);
     assertEquals("k null", body(post(plain, "https://localhost:" + port)));
-    assertEquals("null null", body(post(plain, "https://127.0.0.1:" + port)));
+    HttpResult away = post(plain, "https://127.0.0.1:" + port);
+    assertContains(assertInstanceOf(HttpResult.Failed.class, away).why(), "to another host");
     HttpResult back = post("https://localhost:" + port, plain);
     assertTrue(assertInstanceOf(HttpResult.Failed.class, back).why().contains("https to http"));
   }
