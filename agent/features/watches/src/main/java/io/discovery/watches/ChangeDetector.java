@@ -21,6 +21,7 @@ public final class ChangeDetector {
   private static final String EVENT = "{\"ID\":\"";
 
   private static final String NO_EVENT = "none";
+  private static final String FAILED = "failed";
 
   private static final Pattern TIME = Pattern.compile("\"LTime\":(\\d+)");
 
@@ -170,6 +171,19 @@ public final class ChangeDetector {
     mark = next;
     markTime = nextTime;
     content = nextContent;
+  }
+
+  /** Identifies the part that {@link #seen} has returned. */
+  String pending() {
+    return next;
+  }
+
+  /** A handler that has failed may have acted, so a return to the data before is a change, too. */
+  void failed() {
+    if (!events) {
+      mark = FAILED;
+      content = "";
+    }
   }
 
   /** The Lamport time of the event that {@link #mark} names, or 0. */

@@ -13,16 +13,22 @@ final class WatchLoop implements Runnable {
   private static final System.Logger LOG = System.getLogger("io.discovery.watches");
 
   /** How long a query waits for a change if no other agent waits for this one. */
-  private static final String WAIT = "10m";
+  private static final Duration WAIT = Duration.ofMinutes(10);
 
   /** How long a query waits if a session must be renewed in between: see {@link HandlerLock}. */
-  private static final String SHORT_WAIT = "10s";
+  private static final Duration SHORT_WAIT = Duration.ofSeconds(10);
 
   /** Pause between two queries, ms, so that a burst is one change. */
   private static final long BURST_MILLIS = 50;
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
   private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
+  private static final Duration MAX_RETRY = Duration.ofMinutes(5);
+
+  /** An event asks for an action now, which must not surprise anybody hours later. */
+  private static final Duration LAST_RETRY_OF_EVENTS = Duration.ofSeconds(32);
 
   private final Watch watch;
   private final LocalApi api;
@@ -31,6 +37,16 @@ final class WatchLoop implements Runnable {
   private ChangeDetector changes;
   private final QueryCursor cursor = new QueryCursor();
   private final Backoff pauses = new Backoff(FIRST_PAUSE, MAX_PAUSE);
+  private final Backoff retries = new Backoff(FIRST_RETRY, MAX_RETRY);
+
+  /** The data for which the handler has failed, and when it runs again, ns; empty if none. */
+  private String retried = "";
+
+  private long retryAt;
+
+  /** Why the last run has failed; empty if it has not. */
+  volatile String failure = "";
+
   final LongAdder done = new LongAdder();
   final LongAdder failed = new LongAdder();
 
@@ -86,6 +102,8 @@ final class WatchLoop implements Runnable {
     try {
       // The lock is still held if the servers could not be told what was handled.
       if (!lock.renew()) {
+        // The agent with the lock reports the failures.
+        failure = "";
         changes = lock.await();
       }
       cursor.restart();
@@ -113,28 +131,57 @@ final class WatchLoop implements Runnable {
     }
   }
 
-  private void poll(String wait) throws IOException, InterruptedException {
-    Response answer = api.ask("GET", cursor.next(watch.view().target(), wait), "");
+  private void poll(Duration longest) throws IOException, InterruptedException {
+    Duration wait =
+        retried.isEmpty()
+            ? longest
+            : Duration.ofNanos(Math.clamp(retryAt - System.nanoTime(), 0, longest.toNanos()));
+    String target = cursor.next(watch.view().target(), (wait.toMillis() + 1) + "ms");
+    Response answer = api.ask("GET", target, "");
     pauses.reset();
     cursor.answered(answer.index());
     String data = changes.seen(watch.view().shown(answer.status(), answer.body()));
-    // The lock may have passed to another agent while the query waited.
-    if (data != null && (watch.scope() == Watch.Scope.AGENT || lock.renew())) {
+    if (data == null) {
+      // Another agent may have handled it.
+      retried = "";
+    } else if (isDue() && (watch.scope() == Watch.Scope.AGENT || lock.renew())) {
+      // The lock may have passed to another agent while the query waited.
       handle(answer.index(), data);
-      changes.handled();
     }
     Thread.sleep(BURST_MILLIS);
   }
 
-  /**
-   * Runs the handler once. A failed handler may have acted, so it runs again only after a change.
-   */
+  private boolean isDue() {
+    return !changes.pending().equals(retried) || System.nanoTime() - retryAt >= 0;
+  }
+
+  private void scheduleRetry() {
+    if (watch.view().type() == WatchQuery.Type.EVENT
+        && retries.peek().compareTo(LAST_RETRY_OF_EVENTS) > 0) {
+      finish();
+      return;
+    }
+    changes.failed();
+    retried = changes.pending();
+    retryAt = System.nanoTime() + retries.next().toNanos();
+  }
+
+  private void finish() {
+    changes.handled();
+    retried = "";
+    retries.reset();
+  }
+
   private void handle(long index, String data) throws InterruptedException {
     try {
       handlers.run(watch.handler(), index, data);
+      finish();
+      failure = "";
       done.increment();
       LOG.log(System.Logger.Level.DEBUG, () -> "watch handled watch=" + watch.title());
     } catch (HandlerFailure e) {
+      scheduleRetry();
+      failure = String.valueOf(e.getMessage());
       failed.increment();
       LOG.log(
           System.Logger.Level.WARNING,

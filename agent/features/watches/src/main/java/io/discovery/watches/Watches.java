@@ -1,7 +1,9 @@
 package io.discovery.watches;
 
 import io.discovery.api.http.Routes;
+import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.runtime.Threads;
@@ -10,14 +12,18 @@ import io.discovery.telemetry.metrics.MetricValues;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** All watches of this agent. Any thread. */
 public final class Watches implements Feature.Running {
   /** Longest wait at the end, ms, so that another agent gets the lock at once. */
   private static final long MAX_STOP_MILLIS = 300;
+
+  private static final Duration FAULT_DELAY = Duration.ofMinutes(1);
 
   private final WatchHandlers handlers;
   private final String node;
@@ -88,6 +94,24 @@ public final class Watches implements Feature.Running {
     ChangeDetector changes = first ? ChangeDetector.atStart(type) : new ChangeDetector(type, "");
     WatchLoop loop = new WatchLoop(watch, started.with(watch.token()), handlers, changes);
     return new Active(loop, Threads.startVirtual("watch", loop));
+  }
+
+  /** Every machine can read the text, so it does not name the watched key. */
+  @Override
+  public synchronized List<Fault> faults() {
+    String causes =
+        running.values().stream()
+            .map(each -> each.loop().failure)
+            .filter(why -> !why.isEmpty())
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining("; "));
+    return List.of(
+        Fault.of(
+            Risk.WATCHES,
+            FAULT_DELAY,
+            !causes.isEmpty(),
+            "A change is not handled: %s. The agent's log has the details.".formatted(causes)));
   }
 
   @Override

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acl.Credential;
 import io.discovery.api.RunningApi;
+import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
 import io.discovery.checks.CheckRunners;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.document.secret.Headers;
 import io.discovery.document.url.HttpUrl;
+import io.discovery.fixtures.Await;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -125,6 +127,20 @@ class WatchesTest {
       awaitHandled(2);
       write("4");
       awaitHandled(3);
+    }
+  }
+
+  @Test
+  void aFailedHandlerRunsAgainWithoutAChange_andIsAFaultUntilThen() throws Exception {
+    Path repaired = directory.resolve("repaired");
+    String script = "[ -e %s ] && echo x >> %s".formatted(repaired, lines());
+    try (Watches watches = agent("a")) {
+      watches.use(List.of(watch(Watch.Scope.AGENT, "/bin/sh", "-c", script)));
+      Fault fault = Await.value(() -> watches.faults().getFirst(), it -> !it.names().isEmpty());
+      assertContains(fault.text(), "the program /bin/sh");
+      Files.createFile(repaired);
+      awaitHandled(1);
+      var _ = Await.value(() -> watches.faults().getFirst().names(), List::isEmpty);
     }
   }
 

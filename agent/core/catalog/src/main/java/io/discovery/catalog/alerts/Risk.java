@@ -36,7 +36,8 @@ public enum Risk {
   STALE("agents answer with old data"),
   THREADS("an agent cannot start threads or programs"),
   TIMELINE("a server cannot store the timeline"),
-  UNITS("a systemd unit of discovery is broken");
+  UNITS("a systemd unit of discovery is broken"),
+  WATCHES("the handler of a watch fails");
 
   /** The service of the checks. */
   public static final String SERVICE = "discovery-risks";
