@@ -73,6 +73,20 @@ class ChildProcessesTest {
     }
   }
 
+  @Test
+  void aProgramDoesNotOutliveAKilledLock() throws Exception {
+    Eventually.awaitText(
+        "a session needs its node", () -> agent.http().text("/v1/catalog/nodes"), "nodea");
+    Process lock = start("exec \"$0\" lock job 'sleep 1000 & echo $! is running >seen; wait'");
+    long grandchild = Long.parseLong(await("seen", "is running").split(" ")[0]);
+    lock.destroyForcibly();
+    // A process that has ended has no command, also before it is collected.
+    Eventually.awaitTrue(
+        "the program has ended",
+        () -> ProcessHandle.of(grandchild).flatMap(it -> it.info().command()).isEmpty());
+    assertEquals(1, agent.http().get("/v1/session/list").json().elements().size(), "still locked");
+  }
+
   private String untilStopped(String script) throws Exception {
     Files.deleteIfExists(directory.resolve("seen"));
     Process verb = start(script);

@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A program that a verb runs. It gets the caller's environment and arguments byte for byte, which
@@ -66,7 +67,9 @@ public final class ChildProcess {
 
   private final List<ProcessHandle> handle;
   private final CountDownLatch ended = new CountDownLatch(1);
+  private final int pid;
   private volatile int status;
+  private @Nullable OrphanGuard guard;
 
   /**
    * A program with its arguments.
@@ -85,18 +88,31 @@ public final class ChildProcess {
   }
 
   private ChildProcess(int pid) {
+    this.pid = pid;
     handle = ProcessHandle.of(pid).stream().toList();
   }
 
   /**
-   * Starts a program.
+   * Starts a program that does not outlive this process.
    *
    * @param added variables in ASCII
    * @param input whether it reads the verb's standard input, or an empty one
    */
   public static ChildProcess start(Line command, Map<String, String> added, boolean input)
       throws IOException {
-    return spawn(command.bytes(), added, input ? INHERIT : NOTHING, INHERIT, INHERIT);
+    OrphanGuard guard = new OrphanGuard(GRACE.toSeconds());
+    ChildProcess child = spawn(command.bytes(), added, input ? INHERIT : NOTHING, INHERIT, INHERIT);
+    child.guardBy(guard);
+    return child;
+  }
+
+  private void guardBy(OrphanGuard guard) throws IOException {
+    synchronized (ended) {
+      if (isAlive()) {
+        this.guard = guard;
+        guard.watch(pid);
+      }
+    }
   }
 
   /** Runs a program with that standard input, and returns its exit status. */
@@ -172,7 +188,7 @@ public final class ChildProcess {
       int id = CFunction.fields(pid).getInt(0);
       ChildProcess child = new ChildProcess(id);
       RUNNING.add(child);
-      Threads.start("child", () -> child.collect(id));
+      Threads.start("child", child::collect);
       return child;
     }
   }
@@ -220,7 +236,7 @@ public final class ChildProcess {
     };
   }
 
-  private void collect(int pid) {
+  private void collect() {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment result = arena.allocate(Integer.BYTES, Integer.BYTES);
       CFunction waitpid = new CFunction("waitpid");
@@ -234,7 +250,12 @@ public final class ChildProcess {
       status = got < 0 ? 255 : signal == 0 ? (bits >> 8) & 0xff : 128 + signal;
     }
     RUNNING.remove(this);
-    ended.countDown();
+    synchronized (ended) {
+      if (guard != null) {
+        guard.dismiss();
+      }
+      ended.countDown();
+    }
   }
 
   /** Waits for the end. Returns the exit code, or 128 plus the signal that ended the program. */

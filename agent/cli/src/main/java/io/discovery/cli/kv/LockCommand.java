@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Runs a command while holding a cluster-wide lock.",
       "The command runs on one machine at a time; -n allows more than one.",
-      "If the lock is lost, the command gets SIGTERM, and SIGKILL 5 s later."
+      "If the lock is lost or this process is killed, the command gets SIGTERM, and SIGKILL 5 s"
+          + " later."
     })
 public final class LockCommand extends ApiVerb {
   private static final int CHILD_FAILED = 2;
