@@ -83,9 +83,6 @@ public final class MonitorEndpoint implements Endpoints {
     }
     Response response = exchange.response();
     response.putHeader(HttpHeaders.CONTENT_TYPE, ResponseContent.Kind.TEXT.type());
-    response.begin();
-    // Send the headers at once, so that the client knows that the log follows.
-    var _ = response.write(Buffer.buffer());
     Listener listener = new Listener(exchange);
     Permissions granted = exchange.grant().effective();
     boolean readsAll = granted.readsRegistry() && granted.allows(Requirement.readAll(Resource.KEY));
@@ -96,7 +93,7 @@ public final class MonitorEndpoint implements Endpoints {
             logger -> readsAll || !logger.equals(AccessControl.HIDDEN_LOG.getName()),
             listener::line);
     AtomicBoolean closed = new AtomicBoolean();
-    response.onClose(() -> {
+    exchange.beginStream(() -> {
       if (closed.compareAndSet(false, true)) {
         end.run();
         listeners.decrementAndGet();
@@ -109,6 +106,9 @@ public final class MonitorEndpoint implements Endpoints {
     private final AtomicInteger pending = new AtomicInteger();
     private final AtomicInteger dropped = new AtomicInteger();
 
+    /** Lines that wait for the client's permissions. Belongs to the event loop. */
+    private final List<String> unchecked = new ArrayList<>();
+
     Listener(HttpExchange exchange) {
       this.exchange = exchange;
     }
@@ -120,7 +120,19 @@ public final class MonitorEndpoint implements Endpoints {
         dropped.incrementAndGet();
         return;
       }
-      exchange.onLoop(() -> write(line));
+      exchange.onLoop(() -> offer(line));
+    }
+
+    /** The client's token may have been deleted since the last line. */
+    private void offer(String line) {
+      unchecked.add(line);
+      if (unchecked.size() == 1) {
+        exchange.reauthenticated(() -> {
+          exchange.require(new Requirement.Diagnostics(exchange.node()));
+          unchecked.forEach(this::write);
+          unchecked.clear();
+        });
+      }
     }
 
     private void write(String line) {

@@ -17,6 +17,7 @@ import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.acl.AclToken;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,8 @@ public final class HttpExchange {
 
   /** Whether the request was counted as one that only the permissive mode allows. */
   private boolean tolerated;
+
+  private @Nullable Runnable streamEnded;
 
   /**
    * @param arrived runs once the whole request has arrived
@@ -163,7 +166,26 @@ public final class HttpExchange {
     after(stage, _ -> answer(ResponseContent.EMPTY));
   }
 
+  /**
+   * Sends the head of a body without an end. A later {@link #answer} becomes its last piece.
+   *
+   * @param ended runs after that, or when the client disconnects; perhaps more than once
+   */
+  public void beginStream(Runnable ended) {
+    streamEnded = ended;
+    response().begin();
+    response().onClose(ended);
+    var _ = response().write(Buffer.buffer());
+  }
+
   public void answer(ResponseContent content) {
+    if (streamEnded != null) {
+      streamEnded.run();
+      if (!response().isOver()) {
+        var _ = response().end(Buffer.buffer(content.bytes()).appendString("\n"));
+      }
+      return;
+    }
     audit(content.status());
     ResponseWriter.send(request, content);
   }
