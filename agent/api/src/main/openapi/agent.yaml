@@ -146,6 +146,7 @@ operations:
       tag: string; The tag that a client asks for.
       dc: string; The datacenter of the service.
       relay: present; The agent of `node` answers.
+      secrets: present; Root and the agent's user get the whole command or request of this machine's checks.
     200: ExplanationJson
 
 groups:

@@ -100,7 +100,9 @@ class CanaryTest extends Scenario {
   @Test
   @Order(1)
   void onlyRootGetsTheCommand() throws IOException {
-    String why = "/v1/agent/why/" + Samples.SERVICE;
+    String ofThePage = "/v1/agent/why/" + Samples.SERVICE;
+    search("why on root's page", client.http().get(ofThePage).body());
+    String why = ofThePage + "?secrets";
     assertContains(client.http().get(why).body(), "/bin/sh -c 'exit 2' -p " + Canary.MARKER);
     String ofNobody = asNobody(List.of("http://127.0.0.1:" + client.httpPort() + why));
     String place = client.definitions().resolve("0.json") + ":1";

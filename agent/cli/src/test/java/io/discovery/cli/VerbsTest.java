@@ -365,7 +365,7 @@ class VerbsTest extends FakeAgent {
   @Test
   void whyPrintsTheCauseBeforeTheSteps() {
     answers.put(
-        "GET /v1/agent/why/web?node=db1&tag=",
+        "GET /v1/agent/why/web?node=db1&tag=&secrets",
         new Recorded(
             200,
             """

@@ -12,6 +12,9 @@ public final class Columns {
   private final List<List<Object>> rows = new ArrayList<>();
   private boolean isData;
 
+  /** A last cell that keeps its line breaks. */
+  public record Lines(String text) {}
+
   public Columns(Object... heading) {
     row(heading);
   }
@@ -38,7 +41,12 @@ public final class Columns {
   }
 
   private String text(PrintWriter out, Object cell) {
-    return isData ? TerminalText.of(cell.toString()) : TerminalText.shown(out, cell.toString());
+    if (cell instanceof Lines(String text)) {
+      return TerminalText.of(text);
+    }
+    return isData
+        ? TerminalText.withoutBreaks(TerminalText.of(cell.toString()))
+        : TerminalText.line(out, cell.toString());
   }
 
   public void print(PrintWriter out) {

@@ -59,7 +59,7 @@ public final class StatusText {
   public static String join(PrintWriter out, Object... parts) {
     StringBuilder line = new StringBuilder();
     for (Object part : parts) {
-      String safe = TerminalText.shown(out, part.toString());
+      String safe = TerminalText.line(out, part.toString());
       if (part instanceof StatusText status
           && !status.colour.isEmpty()
           && Terminal.of(out) == Terminal.COLOUR) {

@@ -31,6 +31,20 @@ public final class TerminalText {
     return of(Terminal.of(out) == Terminal.NONE ? text : inZone(text, ZoneId.systemDefault()));
   }
 
+  /** Like {@link #shown}, for a text that must not begin a line of its own, such as a name. */
+  static String line(PrintWriter out, String text) {
+    return withoutBreaks(shown(out, text));
+  }
+
+  static String withoutBreaks(String text) {
+    return text.replace("\n", "\\u000a");
+  }
+
+  /** A name that a file or pipe gets unchanged, and a terminal on one line. */
+  public static String name(PrintWriter out, String text) {
+    return Terminal.of(out) == Terminal.NONE ? text : withoutBreaks(of(text));
+  }
+
   static String inZone(String text, ZoneId zone) {
     return TIME.matcher(text).replaceAll(time -> inZone(time, zone));
   }

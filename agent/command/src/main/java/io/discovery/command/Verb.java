@@ -67,9 +67,9 @@ public abstract class Verb implements Callable<Integer> {
     out().println(TerminalText.ifTerminal(out(), line));
   }
 
-  /** Prints a line that may contain text of other programs, see {@link TerminalText}. */
+  /** Prints one line, which may contain text of other programs, see {@link TerminalText}. */
   protected final void show(String line) {
-    out().println(TerminalText.shown(out(), line));
+    out().println(TerminalText.line(out(), line));
   }
 
   /** The same for a line in parts, of which some are a {@link StatusText}. */
@@ -77,7 +77,7 @@ public abstract class Verb implements Callable<Integer> {
     out().println(StatusText.join(out(), parts));
   }
 
-  /** Like {@link #show}, on standard error. */
+  /** Like {@link #show}, on standard error, where a message may have several lines. */
   protected final void warn(String line) {
     err().println(TerminalText.shown(out(), line));
   }

@@ -2,7 +2,11 @@ package io.discovery.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.ZoneId;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +22,19 @@ class TerminalTextTest {
   })
   void timesAreShownInTheZone_butNamesStay(String text, String shown) {
     assertEquals(shown, TerminalText.inZone(text, ZoneId.of("Europe/Paris")));
+  }
+
+  @Test
+  void noCellAndNoPartBeginsALine() {
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text);
+    for (Columns table : List.of(new Columns(), Columns.plain())) {
+      table.row("a\nb");
+      table.print(out);
+    }
+    out.print(StatusText.join(out, "a", "\nb"));
+    out.flush();
+    assertEquals(Collections.nCopies(3, "a\\u000ab"), text.toString().strip().lines().toList());
   }
 
   @Test

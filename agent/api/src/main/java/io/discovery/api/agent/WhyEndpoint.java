@@ -142,14 +142,16 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
    */
   private void answer(
       HttpExchange exchange, Function<Boolean, CompletableFuture<Explanation>> explain) {
-    // Reads are answered without knowing the local user, but here root gets more than others.
+    // Root gets a check's secrets only on request: a browser may connect through root's tunnel.
     exchange.authenticated(
         /* forWrite= */ true,
         () -> {
           Request request = exchange.request();
           CompletableFuture<Explanation> known =
               explain.apply(
-                  request.connection() != null && LocalUsers.isRootOrAgent(request.caller()));
+                  exchange.query().has("secrets")
+                      && request.connection() != null
+                      && LocalUsers.isRootOrAgent(request.caller()));
           exchange.after(
               request.isFromRemoteAgent()
                   ? known

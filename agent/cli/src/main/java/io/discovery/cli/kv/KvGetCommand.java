@@ -66,7 +66,7 @@ final class KvGetCommand extends ApiVerb {
     }
     String path = "/v1/kv/" + PercentEncoding.encodePath(name) + query;
     JsonList list = new JsonList(out());
-    Consumer<String> eachKey = json ? list::add : this::println;
+    Consumer<String> eachKey = json ? list::add : key -> println(TerminalText.name(out(), key));
     Consumer<KeyJson> eachEntry = !json ? this::print : recurse ? list::add : format::printJson;
     boolean found;
     try (Progress progress = Progress.besideOutput(err())) {
@@ -90,7 +90,7 @@ final class KvGetCommand extends ApiVerb {
       }
       details(entry).print(out());
     } else {
-      out().print(recurse ? TerminalText.ifTerminal(out(), entry.key()) + ":" : "");
+      out().print(recurse ? TerminalText.name(out(), entry.key()) + ":" : "");
       Output.print(value(entry), out());
       out().println();
     }
@@ -106,7 +106,7 @@ final class KvGetCommand extends ApiVerb {
     table.row("LockIndex", "   " + entry.lockIndex());
     table.row("ModifyIndex", "   " + entry.modifyIndex());
     table.row("Session", "   " + (session.isEmpty() ? "-" : session));
-    table.row("Value", "   " + new String(value(entry), StandardCharsets.UTF_8));
+    table.row("Value", new Columns.Lines("   " + new String(value(entry), StandardCharsets.UTF_8)));
     return table;
   }
 

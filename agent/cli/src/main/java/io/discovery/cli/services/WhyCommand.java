@@ -83,7 +83,8 @@ public final class WhyCommand extends ApiVerb {
       explainNode();
       return;
     }
-    String path = PercentEncoding.target("/v1/agent/why/{}?node={}&tag={}", service, node, tag);
+    String path =
+        PercentEncoding.target("/v1/agent/why/{}?node={}&tag={}&secrets", service, node, tag);
     Response answer = client().get(path);
     ExplanationJson explanation = answer.as(ExplanationJson.class);
     List<Instance> instances = explanation.instances();
@@ -98,7 +99,8 @@ public final class WhyCommand extends ApiVerb {
     boolean unknown = instances.isEmpty() && (node + tag + explanation.query()).isEmpty();
     Optional<Machine> machine = unknown ? MachineSummary.find(client(), service) : Optional.empty();
     if (machine.isPresent()) {
-      show("No service is named " + service + ", but a machine is.\n");
+      show("No service is named " + service + ", but a machine is.");
+      show("");
       print(MachineSummary.read(client(), machine.get()));
     } else {
       print(explanation, answered);
@@ -135,7 +137,7 @@ public final class WhyCommand extends ApiVerb {
   private void printFailures(String name, String machine) {
     ExplanationJson found =
         client()
-            .get(PercentEncoding.target("/v1/agent/why/{}?node={}", name, machine))
+            .get(PercentEncoding.target("/v1/agent/why/{}?node={}&secrets", name, machine))
             .as(ExplanationJson.class);
     List<Instance> failing = found.instances().stream().filter(each -> !each.answered()).toList();
     Map<Instance, String> changes = changes(failing, found.datacenter());
@@ -182,8 +184,9 @@ public final class WhyCommand extends ApiVerb {
       group.all().forEach(rest::remove);
     }
     List<Instance> failing = rest.stream().filter(each -> !each.answered()).toList();
+    show("");
     show(
-        groups.isEmpty() ? "\nInstances: " : "\nOther instances: ",
+        groups.isEmpty() ? "Instances: " : "Other instances: ",
         failing.isEmpty() ? "" : failing.size() + " NOT answered (" + nodes(failing) + "), ",
         rest.size() - failing.size(),
         cause(of.steps()) == null ? " answered." : " without a cause of their own.",
@@ -262,9 +265,9 @@ public final class WhyCommand extends ApiVerb {
   @SuppressWarnings("ReferenceEquality") // the same step, not another one with equal content
   private void print(Instance instance, boolean whole, Map<Instance, String> changes) {
     Step cause = cause(instance.steps());
+    show("");
     show(
-        "\n"
-            + (instance.id().isEmpty() ? "" : instance.id() + " on ")
+        (instance.id().isEmpty() ? "" : instance.id() + " on ")
             + instance.node()
             + (instance.datacenter().isEmpty() ? "" : " in " + instance.datacenter())
             + (instance.address().isEmpty() ? "" : " (" + instance.address() + ")")

@@ -114,7 +114,7 @@ public final class GitCommand extends VerbGroup {
         addFindings(each, findings);
       }
       table.print(out());
-      findings.forEach(each -> show("\n" + each));
+      findings.forEach(each -> ("\n" + each).lines().forEach(this::show));
     }
 
     private static StatusText state(SourceJson source) {

@@ -25,7 +25,21 @@ public final class ShellWords {
 
   private static String quoted(String word) {
     boolean plain = !word.isEmpty() && word.chars().allMatch(ShellWords::isPlain);
+    if (word.chars().anyMatch(ShellWords::isControl)) {
+      return word.chars().mapToObj(ShellWords::escaped).collect(Collectors.joining("", "$'", "'"));
+    }
     return plain ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  /** A line break would end the command on a screen, and look like a line of its own. */
+  private static String escaped(int c) {
+    return isControl(c) || c == '\'' || c == '\\'
+        ? "\\%03o".formatted(c)
+        : String.valueOf((char) c);
+  }
+
+  private static boolean isControl(int c) {
+    return c < ' ' || c == 0x7f;
   }
 
   private static boolean isPlain(int c) {

@@ -15,4 +15,9 @@ class ShellWordsTest {
         "sh -c 'it'\\''s $HOME; exit 2' ''",
         ShellWords.of(List.of("sh", "-c", "it's $HOME; exit 2", "")));
   }
+
+  @Test
+  void aCommandHasNoLineBreak() {
+    assertEquals("kv $'a\\012rm \\047b\\134'", ShellWords.of("kv", "a\nrm 'b\\"));
+  }
 }
