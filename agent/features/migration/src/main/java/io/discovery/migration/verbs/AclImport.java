@@ -127,7 +127,7 @@ final class AclImport {
   private void token(Grantee theirs, @Nullable Grantee ours, long now) {
     String accessor = theirs.accessorId();
     String name = name(theirs);
-
+    String path = "/v1/acl/token/" + PercentEncoding.encode(accessor);
     Map<String, Object> wanted = grants(theirs, link -> names.get(link.id()));
     Outcome outcome = Outcome.of(wanted, ours == null ? null : grants(ours, Link::name));
     if (!theirs.authMethod().isEmpty()) {
@@ -138,12 +138,17 @@ final class AclImport {
       run.omitted("tokens that have expired", name);
     } else if (!isComplete(theirs)) {
       run.count("tokens", name, outcome, INCOMPLETE);
-    } else if (ours != null || accessor.startsWith(BUILT_IN)) {
-      run.write(
-          "tokens", name, outcome, "/v1/acl/token/" + PercentEncoding.encode(accessor), wanted);
+    } else if (accessor.startsWith(BUILT_IN) && (ours == null || grantsNothing(ours))) {
+      run.replace("tokens", name, outcome, path, wanted);
+    } else if (ours != null) {
+      run.write("tokens", name, outcome, path, wanted);
     } else {
       create(theirs, wanted);
     }
+  }
+
+  private static boolean grantsNothing(Grantee token) {
+    return Set.of("Description").containsAll(grants(token, Link::name).keySet());
   }
 
   private void create(Grantee theirs, Map<String, Object> grants) {

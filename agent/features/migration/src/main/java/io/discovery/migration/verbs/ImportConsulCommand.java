@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
     description = {
       "Copies data from Consul: keys, prepared queries, policies, roles, tokens, and nodes that"
           + " have no agent. Lists what is not imported.",
-      "Writes only what differs, and deletes nothing. Exits with 1 if an entry"
+      "Writes only what is missing, and deletes nothing. Exits with 1 if an entry"
           + " was refused, or if Consul's token lacks permission to read some"
           + " entries."
     })
@@ -53,6 +53,11 @@ final class ImportConsulCommand extends ApiVerb {
   @Option(names = "-detailed", description = "Lists each entry that is written or left out.")
   private boolean detailed;
 
+  @Option(
+      names = "-overwrite",
+      description = "Replaces entries that have other content in discovery, even newer content.")
+  private boolean overwrite;
+
   @Override
   protected void run() {
     Set<ConsulState.Part> parts = parts();
@@ -60,7 +65,7 @@ final class ImportConsulCommand extends ApiVerb {
       throw usageError("Give either -from or -snapshot.");
     }
     ApiClient ours = ConsulAccess.requireDiscovery(client());
-    ImportRun run = new ImportRun(ours, dryRun, detailed, out());
+    ImportRun run = new ImportRun(ours, dryRun, detailed, overwrite, out());
     // Everything is read before anything is written.
     ConsulState state = read(parts, run);
     try {

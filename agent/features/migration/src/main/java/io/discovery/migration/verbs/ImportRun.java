@@ -19,6 +19,9 @@ final class ImportRun {
   /** Names that are listed for each reason, without -detailed. */
   private static final int NAMES_SHOWN = 5;
 
+  private static final String DIFFERS =
+      "discovery has other content, which may be newer; to replace it, add -overwrite";
+
   /** How an entry of Consul relates to ours. */
   enum Outcome {
     NEW,
@@ -35,13 +38,15 @@ final class ImportRun {
   final ApiClient ours;
   private final boolean dryRun;
   private final boolean detailed;
+  private final boolean overwrite;
   private final PrintWriter out;
   private final Map<String, Map<Outcome, Integer>> counts = new LinkedHashMap<>();
   private final Map<String, List<String>> omissions = new LinkedHashMap<>();
   private final Map<String, List<String>> refusals = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
 
-  ImportRun(ApiClient ours, boolean dryRun, boolean detailed, PrintWriter out) {
+  ImportRun(ApiClient ours, boolean dryRun, boolean detailed, boolean overwrite, PrintWriter out) {
+    this.overwrite = overwrite;
     this.ours = ours;
     this.dryRun = dryRun;
     this.detailed = detailed;
@@ -73,8 +78,21 @@ final class ImportRun {
     return found;
   }
 
-  /** Writes an entry unless it is equal, and counts it. Returns whether it is there now. */
+  /**
+   * Counts an entry as refused if it would replace other content, and the user has not asked for
+   * that. Neither cluster tells which of the two is newer.
+   */
+  boolean refusesToReplace(String kind, String name, Outcome outcome) {
+    return outcome == Outcome.CHANGED && !overwrite && !count(kind, name, outcome, DIFFERS);
+  }
+
+  /** Writes a new entry, and counts it. Returns whether an entry with its name is there now. */
   boolean write(String kind, String name, Outcome outcome, String path, Object body) {
+    return refusesToReplace(kind, name, outcome) || replace(kind, name, outcome, path, body);
+  }
+
+  /** Like {@link #write}, where discovery has nothing of its own that could be lost. */
+  boolean replace(String kind, String name, Outcome outcome, String path, Object body) {
     return count(kind, name, outcome, outcome == Outcome.EQUAL ? "" : put(path, Json.write(body)));
   }
 

@@ -67,7 +67,7 @@ final class KeyImport {
         run.count(KIND, key, outcome, "");
       } else if (ours != null && !ours.session().isEmpty()) {
         run.omitted("keys that are locked in the discovery cluster", key);
-      } else {
+      } else if (!run.refusesToReplace(KIND, key, outcome)) {
         add(new Write(Operation.set(each), outcome));
       }
     }

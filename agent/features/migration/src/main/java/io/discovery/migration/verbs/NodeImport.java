@@ -128,6 +128,10 @@ record NodeImport(ImportRun run) {
             .toList();
     String marker = Mirrored.markerId(part.serviceId());
     boolean differs = ourChecks.containsKey(marker);
+    // Only the mirror writes an entry that has a marker. Checks have results, which are no edits.
+    if (!differs && run.refusesToReplace(kind, name, part.outcome())) {
+      return true;
+    }
     if (differs) {
       Map<String, String> request = Map.of("Node", part.machine().node().node(), "CheckID", marker);
       String refusal = run.put("/v1/catalog/deregister", Json.write(request));
@@ -144,7 +148,7 @@ record NodeImport(ImportRun run) {
     Outcome outcome = differs && part.outcome() == Outcome.EQUAL ? Outcome.CHANGED : part.outcome();
     Map<String, Object> body = new HashMap<>(part.registration());
     body.put("Checks", checks);
-    return run.write(kind, name, outcome, REGISTER, body);
+    return run.replace(kind, name, outcome, REGISTER, body);
   }
 
   private static Map<String, Object> registration(NodeEntry of) {

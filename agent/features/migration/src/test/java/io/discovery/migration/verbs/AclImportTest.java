@@ -49,7 +49,12 @@ class AclImportTest {
     ApiClient client =
         new ApiClient("127.0.0.1:" + api.port(), AclApi.ADMIN, "", /* stale= */ false, null);
     ImportRun run =
-        new ImportRun(client, /* dryRun= */ false, /* detailed= */ false, new PrintWriter(report));
+        new ImportRun(
+            client,
+            /* dryRun= */ false,
+            /* detailed= */ false,
+            /* overwrite= */ true,
+            new PrintWriter(report));
     new AclImport(run).copy(state, 0);
     run.print();
     return report.toString().replaceAll("\\s+", " ");

@@ -60,7 +60,7 @@ class ImportConsulCommandTest {
   }
 
   @Test
-  void keysThatDifferAreOverwritten_andNoneIsDeleted() {
+  void keysThatDifferAreOverwrittenOnlyOnRequest_andNoneIsDeleted() {
     for (String key : List.of("new", "value", "flags?flags=7", "equal")) {
       consul.put("/v1/kv/" + key, "theirs");
     }
@@ -69,9 +69,12 @@ class ImportConsulCommandTest {
     ours.put("/v1/kv/equal", "theirs");
     ours.put("/v1/kv/only-here", "ours");
     long before = index();
-    assertReports(copy("-dry-run", "-detailed"), 0, "keys 1 2 1 0", "keys: flags is changed");
+    assertReports(
+        copy("-dry-run", "-detailed", "-overwrite"), 0, "keys 1 2 1 0", "keys: flags is changed");
     assertEquals(before, index());
-    assertReports(copy(), 0, "keys 1 2 1 0");
+    assertReports(copy(), 1, "keys 1 0 1 2", "add -overwrite flags, value");
+    assertEquals("ours", value("value"));
+    assertReports(copy("-overwrite"), 0, "keys 0 2 2 0");
     assertEquals(List.of("theirs", "ours"), List.of(value("value"), value("only-here")));
     assertReports(copy(), 0, "keys 0 0 4 0");
   }

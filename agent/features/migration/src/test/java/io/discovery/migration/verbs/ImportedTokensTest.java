@@ -41,7 +41,12 @@ class ImportedTokensTest {
     ApiClient client =
         new ApiClient("127.0.0.1:" + api.port(), AclApi.ADMIN, "", /* stale= */ false, null);
     ImportRun run =
-        new ImportRun(client, /* dryRun= */ false, /* detailed= */ true, new PrintWriter(report));
+        new ImportRun(
+            client,
+            /* dryRun= */ false,
+            /* detailed= */ true,
+            /* overwrite= */ true,
+            new PrintWriter(report));
     new AclImport(run).copy(state, NOW);
     run.print();
     return report.toString().replaceAll("\\s+", " ");

@@ -38,7 +38,12 @@ class NodeImportTest {
     StringWriter report = new StringWriter();
     ApiClient client = new ApiClient("127.0.0.1:" + api.port(), "", "", /* stale= */ false, null);
     ImportRun run =
-        new ImportRun(client, /* dryRun= */ false, /* detailed= */ false, new PrintWriter(report));
+        new ImportRun(
+            client,
+            /* dryRun= */ false,
+            /* detailed= */ false,
+            /* overwrite= */ true,
+            new PrintWriter(report));
     new NodeImport(run).copy(state);
     run.print();
     return report.toString().replaceAll("\\s+", " ");
