@@ -9,7 +9,6 @@
 #     source       => 'git@git.example.lan:puppet/hieradata.git',
 #     branch       => 'production',
 #     prefix       => 'hiera',
-#     validate     => true,
 #     ssh_key_file => '/etc/discovery/hieradata.key',
 #   }
 #
@@ -28,10 +27,10 @@
 # @param expand
 #   Whether YAML, JSON and properties files become one key for each value, instead of one for the file.
 # @param validate
-#   Whether a commit with a malformed YAML, JSON or properties file is refused even if `expand` is false.
+#   Whether a commit with a malformed YAML, JSON or properties file is refused even if `expand` is false. Default: true.
 # @param hiera
 #   Whether a commit is refused if Hiera cannot read one of its documents. Default: true if `validate` is true
-#   and the title or `prefix` contains `hiera`. Needs version 0.4.0 or later on all servers.
+#   and the title or `prefix` contains `hiera`.
 # @param interval
 #   The time between two polls. Default: 60s.
 # @param edits

@@ -50,7 +50,7 @@ class GitFilesTest {
             git update-index --add --cacheinfo 160000,0123456789012345678901234567890123456789,module
             """);
     try (Agent agent = Agent.server("git-files")) {
-      declare(agent, "application", repository, "interval: 1h, validate: true");
+      declare(agent, "application", repository, "interval: 1h");
       agent.command("git", "sync").check();
       assertEquals(
           Map.of(
@@ -81,8 +81,7 @@ class GitFilesTest {
           "discovery_git_problem{file=\"broken.yaml\",kind=\"file\",line=\"2\",source=\"application\"}"
               + " 1");
 
-      declare(
-          agent, "application", repository, "interval: 1s, validate: true, exclude: ['broken.*']");
+      declare(agent, "application", repository, "interval: 1s, exclude: ['broken.*']");
       Eventually.awaitEqual("new", () -> agent.http().get("/v1/kv/application/crlf?raw").body());
     }
   }

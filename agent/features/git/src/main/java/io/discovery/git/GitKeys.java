@@ -154,7 +154,7 @@ public final class GitKeys {
           "has an empty pattern, or one with a line break",
           "write a list such as [\"*.md\"]");
     }
-    boolean validate = fields.bool("validate", false);
+    boolean validate = fields.bool("validate", true);
     // Sources for other programs may have lists and dates.
     boolean forHiera = (name + " " + prefix).toLowerCase(Locale.ROOT).contains("hiera");
     return new GitSettings.Mapping(

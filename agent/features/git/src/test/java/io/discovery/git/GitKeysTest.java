@@ -67,7 +67,8 @@ class GitKeysTest {
         "name: a, prefix: puppet/Hiera, validate: true | true",
         "name: a, hiera: true | true",
         "name: a, validate: true | false",
-        "name: hieradata | false",
+        "name: hieradata | true",
+        "name: hieradata, validate: false | false",
         "name: hieradata, validate: true, hiera: false | false"
       })
   void validateImpliesTheRulesOfHieraOnlyForItsSources(String entry, boolean hiera) {
