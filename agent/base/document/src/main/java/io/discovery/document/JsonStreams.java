@@ -21,6 +21,8 @@ public final class JsonStreams {
       JsonFactory.builder()
           // Released versions write such characters as two escapes, also into stored files.
           .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+          // All parsers would share one table of names, which a request could fill or make slow.
+          .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
           .rootValueSeparator("")
           .build();
 
