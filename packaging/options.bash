@@ -19,7 +19,7 @@ read_options() { # command, pattern of its options that have a value, directory 
         case $1 in
             --apt) apt=apt && shift && continue ;;
             --rpm) rpm=rpm && shift && continue ;;
-            --allow-old-jdk) [[ $command != *--release ]] || { export DISCOVERY_ALLOW_OLD_JDK=yes && shift && continue; } ;;
+            --allow-old-jdk) [[ $command != ./run* ]] || { export DISCOVERY_ALLOW_OLD_JDK=yes && shift && continue; } ;;
             --help | -h) usage && exit ;;
         esac
         [[ $name =~ ^--($known)$ ]] || fail "$command has no option '$1'; see ${command%% *} --help."

@@ -29,11 +29,11 @@ is_portable() { # JDK or runtime
 is_patched_and_portable() { is_patched "$1" && is_portable "$1"; }
 
 # A package contains the runtime of the JDK that builds it, and that of a distribution needs the C library of that
-# distribution. So this prefers an installed JDK that runs on all hosts, and then one that has the security updates,
+# distribution. So this prefers an installed JDK that has the security updates, and then one that runs on all hosts,
 # unless JAVA25_HOME is set.
 choose_jdk() {
     local home=${JAVA25_HOME:-} quality
-    for quality in is_patched_and_portable is_portable is_patched; do
+    for quality in is_patched_and_portable is_patched is_portable; do
         home=${home:-$(jdk_home $quality)}
     done
     [ -n "$home" ] || return 0
@@ -76,13 +76,16 @@ package() {
     local each package
     published=${published:-published} version=${version:-$(packaging/version)}
     build_distributions
+    for each in "${distributions[@]}"; do
+        packaging/check-runtime "$each" || [ -n "${DISCOVERY_ALLOW_OLD_JDK:-}" ] ||
+            fail "Nothing was packaged. To package that runtime, add --allow-old-jdk."
+    done
     # An older package could be mistaken for this one.
     rm -f agent/dist/target/discovery_*.deb
     for each in "${distributions[@]}"; do
         package=$(agent/dist/src/main/deb/build "$each" "$version" agent/dist/target)
         say "Packaged: $package"
         packaging/hosts "$package" >&2
-        packaging/check-runtime "$each" || :
     done
     spec/bin/build-modules target/puppet
     packaging/publish-modules "$published" target/puppet/modules

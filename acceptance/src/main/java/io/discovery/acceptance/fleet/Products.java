@@ -24,7 +24,7 @@ record Products(Path agent, Path modules) {
   /** Builds the packages from the distribution that the build has just made. */
   static Products built() {
     // The developer's own repository must not get the commits of a test run.
-    Command.of("./run", "--package", "--to=target/acceptance/published")
+    Command.of("./run", "--package", "--allow-old-jdk", "--to=target/acceptance/published")
         .in(PROJECT)
         .within(TIMEOUT)
         .check();

@@ -286,7 +286,6 @@ class PackagesTest {
       delimiter = '|',
       value = {
         "--deb | has no option",
-        "--allow-old-jdk | has no option",
         "--to | --to needs a value",
         "--url --apt | --url needs a value",
         "--url=packages.example.test | use the form https://HOST/PATH",

@@ -53,6 +53,22 @@ class RuntimeUpdatesTest {
   }
 
   @Test
+  void aPackageOfSuchARuntimeNeedsThatOption() throws Exception {
+    String script =
+        """
+        cd ../..
+        fail() { echo "$*"; exit 1; }
+        . packaging/package.bash
+        DISTRIBUTION=$0 published=$0/published version=1
+        package
+        """;
+    Command refused = Command.run("bash", "-ec", script, distribution("25.0.4"));
+    assertEquals(1, refused.status());
+    assertContains(refused.out(), "Nothing was packaged", "add --allow-old-jdk");
+    assertFalse(Files.exists(home.resolve("published")));
+  }
+
+  @Test
   void noProcessUsesTheNativeBase64Decoder() throws Exception {
     Path options = Path.of("src/main/options/common.options");
     assertTrue(Files.readAllLines(options).contains("-XX:-UseBASE64Intrinsics"));
