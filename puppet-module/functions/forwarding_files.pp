@@ -103,11 +103,12 @@ function discovery::forwarding_files(
         [Install]
         WantedBy=multi-user.target
         |-UNIT
-      # With Conflicts=, the start of that unit would cancel the restart of a failed agent.
+      # With Conflicts=, the start of that unit would cancel the restart of a failed agent. In the default job
+      # mode, it would cancel a shutdown.
       $drop_in = [
         '[Service]',
         'ExecStartPre=+-/bin/systemctl stop discovery-servfail.service',
-        'ExecStopPost=+-/bin/systemctl start --no-block discovery-servfail.service',
+        'ExecStopPost=+-/bin/systemctl start --no-block --job-mode=fail discovery-servfail.service',
       ]
       Hash(['/etc/systemd/system/discovery-servfail.service', [$unit], '/etc/systemd/system/discovery.service.d/servfail.conf', $drop_in])
     }

@@ -25,6 +25,10 @@ describe 'discovery::forwarder' do
 
     it { expect(content(self_test)).to include(dnsmasq) }
     it { expect(content(servfail)).to include('"::1", 8653') }
+
+    it 'cancels no shutdown when the agent stops' do
+      expect(content('/etc/systemd/system/discovery.service.d/servfail.conf')).to match(/systemctl start .*--job-mode=fail /)
+    end
   end
 
   with_params({ resolver: 'bind' }, discovery_resolvers: { forwarding: %w[dnsmasq servfail] }) do
