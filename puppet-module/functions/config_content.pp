@@ -40,7 +40,8 @@ function discovery::config_content(
     $secret = "'watches', 'git_sync' or 'notify' has a secret"
     discovery::warn("discovery: ${secret}, and with config_mode ${mode} all users can read it: use 0640")
   }
-  $hidden = $sensitive or [$acl_tokens, $watch_tokens, $git_secrets, $transfer_keys, $mirror_token, $config['notify']] !~ Discovery::Nothing
+  $secrets = [$acl_tokens, $watch_tokens, $git_secrets, $transfer_keys, $mirror_token, $config['notify'], $config['encrypt']]
+  $hidden = $sensitive or $secrets !~ Discovery::Nothing
   $hidden ? {
     true  => discovery::content(Sensitive($config)),
     false => discovery::content($config),

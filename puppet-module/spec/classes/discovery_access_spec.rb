@@ -181,6 +181,7 @@ describe 'discovery' do
       { config_hash: { acl_token: 's3cr3t' } },
       { config_hash: { watches: [{ token: 's3cr3t' }] } },
       { config_hash: sensitive('node_meta' => { 'key' => 's3cr3t' }) },
+      { config_hash: { encrypt: 's3cr3t' } },
       { config_hash: { encrypt: sensitive('s3cr3t') } },
       { server: true, bootstrap_expect: 1, config_hash: { consul_mirror: { token: 's3cr3t' } } },
       { config_hash: { zone_transfer: { secondaries: [{ key_name: 'k', key_secret: 's3cr3t' }] } } }

@@ -30,11 +30,17 @@ Puppet::Type.newtype(:discovery_secret_files) do
 
   # Returns the digests without a secret that the file may have after this run.
   def examine(file, known)
-    old = File.file?(file[:path]) ? [Digest::SHA256.file(file[:path]).hexdigest] : []
-    new = Digest::SHA256.hexdigest(file.parameter(:content).actual_content.to_s)
+    texts = [file.parameter(:content).actual_content.to_s]
+    texts << File.binread(file[:path]) if File.file?(file[:path])
+    new, *old = texts.map { |text| Digest::SHA256.hexdigest(text) }
     harmless = old & Array(known[file[:path]])
-    file[:show_diff] = false unless harmless == old
+    file[:show_diff] = false if harmless != old || texts.any? { |text| credentials?(text) }
     harmless | [new]
+  end
+
+  # The places of credentials, which a manifest need not have marked as Sensitive.
+  def credentials?(text)
+    text.b.match?(%r{"(encrypt|header|body|udp_send)":|://[^"/]*@}n)
   end
 
   # Those whose new content has no secret.
