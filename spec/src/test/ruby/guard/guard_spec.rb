@@ -55,6 +55,15 @@ RSpec.describe 'the guard of rolling changes' do
     expect(machine.read('run/worker')).to eq "1\n"
   end
 
+  ["Sensitive('/bin/true made-up')", "Deferred('join', [['/bin/true made', 'up'], '-'])"].each do |command|
+    it "does not store the command #{command}" do
+      run(1, turn, instance, "service { 'db': ensure => running, provider => base, start => '/bin/true', status => #{command} }")
+      stored = Dir["#{Puppet[:statedir]}/discovery_guard.*"].map { |file| File.read(file) }.join
+      expect(stored).to include('service[db]')
+      expect(stored).not_to include('made-up')
+    end
+  end
+
   it 'keeps a file that a held link names by a relative path' do
     release = ->(name) { <<~PUPPET }
       class releases {

@@ -62,13 +62,18 @@ module PuppetX
         def applied(pending)
           done = @changed_keys - pending
           entries = done.select { |key| @declared.key?(key) }.to_h { |key| [key, entry(key)] }
-          @applied.slice(*(@applied.keys - done)).merge(entries)
+          @applied.slice(*(@applied.keys - done)).to_h { |key, entry| [key, without_secret(key, entry)] }.merge(entries)
         end
 
         private
 
         def entry(key)
           [digest(key), [@words[key].pack('N*')].pack('m0'), resources(key).first.commands].compact
+        end
+
+        # Version 0.6.0 has stored secret commands, too.
+        def without_secret(key, entry)
+          entry[2] && resources(key).any? { |resource| resource.commands.nil? } ? entry.first(2) : entry
         end
 
         def digest(key)
