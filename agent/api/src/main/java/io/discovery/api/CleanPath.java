@@ -8,11 +8,11 @@ import java.util.List;
  * segment is empty, {@code .} or {@code ..}. So no two paths name the same key or service, and
  * every key that can be created can be requested.
  */
-final class CleanPath {
+public final class CleanPath {
   private CleanPath() {}
 
   /** The canonical form of a decoded path; the same string if the path is canonical. */
-  static String of(String path) {
+  public static String of(String path) {
     if (!path.contains("//") && !path.contains("/.")) {
       return path;
     }

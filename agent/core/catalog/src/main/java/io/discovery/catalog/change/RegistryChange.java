@@ -10,6 +10,7 @@ import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceEntry;
+import io.discovery.catalog.values.FeatureLevel;
 import io.discovery.catalog.values.FoldedNames;
 import io.discovery.catalog.values.Versioned;
 import io.discovery.invariant.Invariant;
@@ -70,6 +71,13 @@ public final class RegistryChange {
           "Missing service registration: check refers to service id \""
               + unknown
               + "\", which is not registered on this node");
+    }
+    String tooLarge =
+        featureLevel < FeatureLevel.LIMITED_TAGS
+            ? null
+            : TagLimit.refusal(nodes.get(FoldedNames.fold(c.node().name())), c);
+    if (tooLarge != null) {
+      return new Command.Result.Refused(tooLarge);
     }
     NodeEntry entry = putNode(c.node(), c.keepNode());
     for (Service service : c.services()) {

@@ -4,6 +4,7 @@ import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.sessions.Session;
 import io.discovery.catalog.values.Versioned;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -44,10 +45,20 @@ public final class EntrySize {
               + text(c.notes())
               + text(c.output())
               + text(c.type())
+              + copies(c.serviceTags())
               + c.externalDefinition().length();
       case Session s -> text(s.id()) + text(s.name()) + texts(s.boundTo());
       default -> throw new IllegalArgumentException("not in the catalog: " + value.getClass());
     };
+  }
+
+  /** What the tags of an instance add to each of its checks in a snapshot or an answer. */
+  public static long copies(List<String> tags) {
+    long size = 0;
+    for (String each : tags) {
+      size += Integer.BYTES + each.length();
+    }
+    return size;
   }
 
   private static long addresses(Service of) {

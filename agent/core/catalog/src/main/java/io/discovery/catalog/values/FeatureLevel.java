@@ -105,5 +105,11 @@ public final class FeatureLevel {
   /** The first level that records which certificate has which node name. */
   public static final int OWNERS = 15;
 
+  /** The first level at which a cluster keeps its ACLs when it restores a snapshot of its own. */
+  public static final int KEPT_ACLS = 15;
+
+  /** The first level that limits the copies of an instance's tags in its checks. */
+  public static final int LIMITED_TAGS = 15;
+
   private FeatureLevel() {}
 }
