@@ -49,6 +49,10 @@ class TrustUpgradeTest {
       load.end();
       assertEquals(List.of(), load.lost(machines.get(1).http()));
     }
+    Eventually.awaitText(
+        "the upgrade can be undone",
+        () -> machines.get(3).command("snapshot", "list").text(),
+        "-before-upgrade.snap");
     Agent client = machines.get(CLIENT);
     assertEquals(403, client.http().put("/v1/kv/k", "v").status());
     client.http().put("/v1/agent/service/register", "{\"Name\": \"new\"}").requireSuccess();

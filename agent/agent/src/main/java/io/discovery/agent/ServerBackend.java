@@ -304,7 +304,11 @@ final class ServerBackend implements AgentBackend {
   @Override
   public Feature.Server server() {
     return new Feature.Server(
-        leadership, () -> firstReachable, cluster.local()::isStalled, cluster.applied());
+        leadership,
+        () -> firstReachable,
+        cluster.local()::isStalled,
+        cluster.applied(),
+        cluster.earlier());
   }
 
   @Override

@@ -5,6 +5,7 @@ import static io.discovery.api.Responses.assertStatus;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.backend.AppliedEntries;
+import io.discovery.backend.EarlierStates;
 import io.discovery.backend.PublishedState;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.catalog.registry.Node;
@@ -92,7 +93,11 @@ public final class FeatureAgent implements AutoCloseable {
     Feature.Server server =
         role == Role.SERVER
             ? new Feature.Server(
-                PublishedState::knownLeader, () -> true, () -> false, new AppliedEntries())
+                PublishedState::knownLeader,
+                () -> true,
+                () -> false,
+                new AppliedEntries(),
+                new EarlierStates())
             : null;
     CompletableFuture<Opened> opening = new CompletableFuture<>();
     api =

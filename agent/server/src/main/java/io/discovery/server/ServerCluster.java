@@ -1,6 +1,7 @@
 package io.discovery.server;
 
 import io.discovery.backend.AppliedEntries;
+import io.discovery.backend.EarlierStates;
 import io.discovery.backend.clientrpc.ClientAuthorization;
 import io.discovery.catalog.Parts;
 import io.discovery.catalog.apply.StateSizeLimit;
@@ -37,6 +38,7 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   private final LeaderProxy leader;
   private final ReplicatedCatalog catalog;
   private final AppliedEntries applied = new AppliedEntries();
+  private final EarlierStates earlier = new EarlierStates();
   private final ServerPort port;
   private final ConnectedAgents agents;
   private final ContactExchange contacts;
@@ -77,7 +79,8 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     ClusterPeers peers = new ClusterPeers(found.self(), connections, policy, settings.timing());
     leader = new LeaderProxy(scheduler, local, settings.address(), peers);
     Applier applier =
-        new RecordingApplier(parts, applied, scheduler::millis, () -> catalog().isConfirmed());
+        new RecordingApplier(
+            parts, applied, earlier, scheduler::millis, () -> catalog().isConfirmed());
     catalog = new ReplicatedCatalog(scheduler, leader::address, leader, sizeLimit, applier);
     port = new ServerPort(rpc, settings, local, connections);
     agents = new ConnectedAgents(settings, connections, port::server);
@@ -188,6 +191,11 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
   /** Returns the entries that the catalog has applied. */
   public AppliedEntries applied() {
     return applied;
+  }
+
+  /** The states before restores and upgrades. */
+  public EarlierStates earlier() {
+    return earlier;
   }
 
   /** Returns this server's membership of its cluster. */

@@ -3,6 +3,7 @@ package io.discovery.api.parts;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.backend.AppliedEntries;
+import io.discovery.backend.EarlierStates;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.Part;
@@ -73,12 +74,14 @@ public interface Feature {
    * @param isFirstReachable whether no server that it can reach has a lower address
    * @param isStalled whether it leads, but commits nothing; for one thread
    * @param applied for the timeline alone
+   * @param earlier for the snapshots alone
    */
   record Server(
       Leadership leadership,
       BooleanSupplier isFirstReachable,
       BooleanSupplier isStalled,
-      AppliedEntries applied) {}
+      AppliedEntries applied,
+      EarlierStates earlier) {}
 
   /**
    * The listeners of the agent.

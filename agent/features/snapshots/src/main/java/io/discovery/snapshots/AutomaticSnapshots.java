@@ -2,7 +2,9 @@ package io.discovery.snapshots;
 
 import io.discovery.api.parts.Fault;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.EarlierStates;
 import io.discovery.backend.PublishedState;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
@@ -14,6 +16,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +69,11 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
 
   /** Start of the run in progress, ms since the epoch, or {@link #NEVER}. */
   private volatile long runningSince = NEVER;
+
+  /** States that wait to be written. */
+  private final Queue<Earlier> earlier = new ConcurrentLinkedQueue<>();
+
+  private record Earlier(EarlierStates.Step step, Snapshot state) {}
 
   private final Scheduler scheduler;
   private final Loop loop;
@@ -133,11 +143,20 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
     loop.wakeWithin(Duration.ofMillis(Math.min(first, every.toMillis())));
   }
 
+  /** Saves the state before a step, so that the step can be undone. Returns at once. */
+  void keep(EarlierStates.Step step, Snapshot state) {
+    earlier.add(new Earlier(step, state));
+    loop.wakeWithin(Duration.ZERO);
+  }
+
   /** Takes and removes snapshots as needed; returns the delay until the next run, ms. */
   long run() {
     long now = clock.getAsLong();
     runningSince = now;
     try {
+      for (Earlier next = earlier.poll(); next != null; next = earlier.poll()) {
+        take(next, now);
+      }
       long due = policy.dueAt(now, readStored());
       problem = due <= now ? take(now) : "";
       if (problem.isEmpty()) {
@@ -187,18 +206,32 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
     if (!published.knownLeader()) {
       return NO_LEADER;
     }
+    write(published.snapshot(), now, "", now);
+    return "";
+  }
+
+  private void take(Earlier next, long now) throws IOException {
+    Snapshot state = next.state();
+    String id = cluster.get().id();
+    // A replay of the log has brought the step again.
+    if (readStored().stream()
+        .noneMatch(it -> it.verified() && it.cluster().equals(id) && it.index() >= state.index())) {
+      long time = Math.min(now, catalog.wallTimes().of(state.clusterTime()));
+      write(state, time, "-before-" + next.step().name().toLowerCase(Locale.ROOT), now);
+    }
+  }
+
+  private void write(Snapshot state, long time, String suffix, long now) throws IOException {
     Cluster current = cluster.get();
+    long term = catalog.published().term();
     String name =
         directory.write(
-            now,
-            published.snapshot().index(),
+            time,
+            state.index() + suffix,
             policy.maxBytes(input(now)),
-            out ->
-                ArchiveWriter.write(
-                    published.snapshot(), published.term(), current.voters(), current.id(), out));
+            out -> ArchiveWriter.write(state, term, current.voters(), current.id(), out));
     own.add(name);
     LOG.log(System.Logger.Level.INFO, "snapshot kept " + directory.path().resolve(name));
-    return "";
   }
 
   /** The state at this moment. Reads archives that were not read before. */

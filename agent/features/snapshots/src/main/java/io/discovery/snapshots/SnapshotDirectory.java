@@ -42,7 +42,8 @@ final class SnapshotDirectory {
 
   /** Compiled on the first use, which is long after the start of the agent. */
   private static final class Name {
-    static final Pattern FORM = Pattern.compile("(\\d{8}T\\d{6}Z)-(\\d{1,19})\\.snap");
+    static final Pattern FORM =
+        Pattern.compile("(\\d{8}T\\d{6}Z)-(\\d{1,19})(-before-[a-z]+)?\\.snap");
 
     private Name() {}
   }
@@ -141,11 +142,13 @@ final class SnapshotDirectory {
   /**
    * Writes a snapshot to a temporary file, syncs it, reads it back, and then renames it.
    *
+   * @param label the log index, perhaps followed by the step that the state precedes
    * @param maxBytes largest size, bytes; a larger snapshot fails with {@link SnapshotTooLarge}
    * @return its name
    */
-  String write(long nowMillis, long index, long maxBytes, ArchiveSource source) throws IOException {
-    String name = format().format(Instant.ofEpochMilli(nowMillis)) + "-" + index + ".snap";
+  String write(long nowMillis, String label, long maxBytes, ArchiveSource source)
+      throws IOException {
+    String name = format().format(Instant.ofEpochMilli(nowMillis)) + "-" + label + ".snap";
     Path temporary = path.resolve(name + UNVERIFIED);
     removeUnverified();
     try {

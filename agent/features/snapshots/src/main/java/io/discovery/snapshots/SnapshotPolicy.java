@@ -3,7 +3,9 @@ package io.discovery.snapshots;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Decides when a snapshot is due, how large it may be, and which older snapshots are removed. Has
@@ -34,7 +36,7 @@ public final class SnapshotPolicy {
 
   /**
    * @param every time between two snapshots
-   * @param keep number of snapshots to keep of this cluster, and as many of earlier clusters
+   * @param keep number of snapshots to keep of each {@link Kind}
    */
   public SnapshotPolicy(Duration every, int keep) {
     this.everyMillis = every.toMillis();
@@ -65,7 +67,7 @@ public final class SnapshotPolicy {
    */
   public long dueAt(long nowMillis, List<StoredSnapshot> stored) {
     return stored.stream()
-        .filter(StoredSnapshot::verified)
+        .filter(each -> each.verified() && !each.precedesStep())
         .filter(each -> !isFromFuture(each, nowMillis))
         .mapToLong(each -> each.timeMillis() + everyMillis)
         .max()
@@ -84,34 +86,43 @@ public final class SnapshotPolicy {
 
   /**
    * The names of the snapshots to remove, once the newest snapshot has been verified. The newest
-   * snapshot of this cluster and the newest of earlier clusters are always kept.
+   * intact snapshot of each {@link Kind} is always kept.
    */
   public List<String> surplus(Input input) {
     List<StoredSnapshot> newestFirst = new ArrayList<>(input.stored());
     newestFirst.sort(Comparator.comparingLong(each -> -rank(each, input.nowMillis())));
     long left = input.disk() / SHARE;
-    int own = 0;
-    int earlier = 0;
-    int damaged = 0;
+    Map<Kind, Integer> kept = new EnumMap<>(Kind.class);
     List<String> surplus = new ArrayList<>();
     for (StoredSnapshot each : newestFirst) {
-      boolean isOwn = each.cluster().equals(input.cluster());
-      int before = !each.verified() ? damaged : isOwn ? own : earlier;
+      int before = kept.getOrDefault(kind(each, input), 0);
       boolean newest = each.verified() && before == 0;
       if (!newest && (before >= keep || each.bytes() > left)) {
         surplus.add(each.name());
         continue;
       }
       left -= each.bytes();
-      if (!each.verified()) {
-        damaged++;
-      } else if (isOwn) {
-        own++;
-      } else {
-        earlier++;
-      }
+      kept.put(kind(each, input), before + 1);
     }
     return surplus;
+  }
+
+  /** Snapshots of one kind do not displace those of another. */
+  private enum Kind {
+    OWN,
+    OF_EARLIER_CLUSTER,
+    BEFORE_STEP,
+    DAMAGED
+  }
+
+  private static Kind kind(StoredSnapshot snapshot, Input input) {
+    if (!snapshot.verified()) {
+      return Kind.DAMAGED;
+    }
+    if (snapshot.precedesStep()) {
+      return Kind.BEFORE_STEP;
+    }
+    return snapshot.cluster().equals(input.cluster()) ? Kind.OWN : Kind.OF_EARLIER_CLUSTER;
   }
 
   private static long rank(StoredSnapshot snapshot, long nowMillis) {

@@ -5,6 +5,7 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Fault;
 import io.discovery.api.parts.Feature;
+import io.discovery.backend.EarlierStates;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.runtime.Scheduler;
@@ -32,7 +33,11 @@ public final class SnapshotsFeature implements Feature {
     AgentConfig config = host.config();
     Path directory = config.get(SnapshotKeys.DIRECTORY).orElse(null);
     SnapshotEndpoints endpoints = new SnapshotEndpoints(agent, host.data());
-    if (host.server() == null || directory == null) {
+    Server server = host.server();
+    if (server == null || directory == null) {
+      if (server != null) {
+        server.earlier().readBy((_, _) -> {});
+      }
       return new StoredSnapshotEndpoints(agent, null, endpoints)::addTo;
     }
     return new Automatic(
@@ -46,10 +51,15 @@ public final class SnapshotsFeature implements Feature {
             agent.catalog(),
             () ->
                 new AutomaticSnapshots.Cluster(agent.servers().cluster(), agent.servers().voters()),
-            System::currentTimeMillis));
+            System::currentTimeMillis),
+        server.earlier());
   }
 
-  record Automatic(AgentParts agent, SnapshotEndpoints endpoints, AutomaticSnapshots snapshots)
+  record Automatic(
+      AgentParts agent,
+      SnapshotEndpoints endpoints,
+      AutomaticSnapshots snapshots,
+      EarlierStates earlier)
       implements Running {
     @Override
     public void addTo(Routes routes) {
@@ -59,6 +69,7 @@ public final class SnapshotsFeature implements Feature {
     @Override
     public void start(Serving serving) {
       snapshots.start();
+      earlier.readBy(snapshots::keep);
     }
 
     @Override

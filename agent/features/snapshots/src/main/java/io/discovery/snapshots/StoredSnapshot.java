@@ -11,4 +11,9 @@ package io.discovery.snapshots;
  * @param verified whether the file was read to its end and is intact
  */
 public record StoredSnapshot(
-    String name, long timeMillis, long bytes, long index, String cluster, boolean verified) {}
+    String name, long timeMillis, long bytes, long index, String cluster, boolean verified) {
+  /** Whether it is the state before a restore or an upgrade, and no periodic snapshot. */
+  boolean precedesStep() {
+    return name.contains("-before-");
+  }
+}

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.MemoryCatalog;
+import io.discovery.backend.EarlierStates;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
 import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -90,6 +92,26 @@ class AutomaticSnapshotsTest {
         "rw-------",
         PosixFilePermissions.toString(
             Files.getPosixFilePermissions(parent.resolve("kept").resolve(last.name()))));
+  }
+
+  @Test
+  void theStateBeforeARestoreIsKeptOnce_andDisplacesNoDailySnapshot() throws IOException {
+    runFor(3);
+    List<String> daily = files();
+    now.addAndGet(-HOUR);
+    write("lost");
+    Snapshot before = catalog.published().snapshot();
+    write("later");
+    for (int start = 0; start < 2; start++) {
+      AutomaticSnapshots server = server();
+      // The test runs it in place of its loop.
+      server.close();
+      server.keep(EarlierStates.Step.RESTORE, before);
+      server.run();
+    }
+    List<String> added = files().stream().filter(name -> !daily.contains(name)).toList();
+    assertEquals(4, files().size());
+    assertTrue(added.getFirst().endsWith("-4-before-restore.snap"), added::toString);
   }
 
   private void runFor(int days) {
@@ -261,7 +283,7 @@ class AutomaticSnapshotsTest {
     SnapshotTooLarge refused =
         assertThrows(
             SnapshotTooLarge.class,
-            () -> directory.write(now.get(), 1, 10, out -> out.write(new byte[11], 0, 11)));
+            () -> directory.write(now.get(), "1", 10, out -> out.write(new byte[11], 0, 11)));
     assertEquals(List.of(), files());
     String why = directory.problem(refused);
     assertContains(

@@ -10,6 +10,7 @@ import io.discovery.api.RunningApi;
 import io.discovery.api.ThreeServers;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
+import io.discovery.backend.EarlierStates;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ResponsePart;
@@ -60,7 +61,7 @@ class StoredSnapshotEndpointsTest {
             () -> new AutomaticSnapshots.Cluster(ThreeServers.CLUSTER, List.of(RunningApi.LEADER)),
             () -> 1_800_000_000_000L));
     return new SnapshotsFeature.Automatic(
-        parts, new SnapshotEndpoints(parts, kept), opened.getLast());
+        parts, new SnapshotEndpoints(parts, kept), opened.getLast(), new EarlierStates());
   }
 
   @AfterEach

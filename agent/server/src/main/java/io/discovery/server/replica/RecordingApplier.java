@@ -1,6 +1,7 @@
 package io.discovery.server.replica;
 
 import io.discovery.backend.AppliedEntries;
+import io.discovery.backend.EarlierStates;
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Parts;
@@ -12,12 +13,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Applies entries, and hands them to the timeline. Leaders up to 0.4.0 stamp no wall-clock time, so
- * their entries get that of this server, unless it replays them.
+ * Applies entries, and hands them to the timeline and the snapshots. Leaders up to 0.4.0 stamp no
+ * wall-clock time, so their entries get that of this server, unless it replays them.
  */
 public final class RecordingApplier implements Applier {
   private final Parts parts;
   private final AppliedEntries entries;
+  private final EarlierStates earlier;
   private final LongSupplier clock;
   private final BooleanSupplier hasCaughtUp;
   private volatile WallTimes wallTimes = WallTimes.NONE;
@@ -27,9 +29,14 @@ public final class RecordingApplier implements Applier {
    * @param hasCaughtUp whether this server has applied all entries from before its start
    */
   public RecordingApplier(
-      Parts parts, AppliedEntries entries, LongSupplier clock, BooleanSupplier hasCaughtUp) {
+      Parts parts,
+      AppliedEntries entries,
+      EarlierStates earlier,
+      LongSupplier clock,
+      BooleanSupplier hasCaughtUp) {
     this.parts = parts;
     this.entries = entries;
+    this.earlier = earlier;
     this.clock = clock;
     this.hasCaughtUp = hasCaughtUp;
   }
@@ -63,7 +70,7 @@ public final class RecordingApplier implements Applier {
       }
       wallTimes = known.after(stamped.clusterTime(), time);
     }
-    entries.add(
+    add(
         new AppliedEntry(before, stamped.command(), stamped.origin(), time, applied),
         payload.length);
     return applied;
@@ -79,8 +86,13 @@ public final class RecordingApplier implements Applier {
     return recorded(before, STANDARD.configuration(before, index, featureLevel));
   }
 
+  private void add(AppliedEntry entry, int payloadBytes) {
+    entries.add(entry, payloadBytes);
+    earlier.see(entry);
+  }
+
   private Snapshot recorded(Snapshot before, Snapshot after) {
-    entries.add(AppliedEntry.ofRaft(before, after), 0);
+    add(AppliedEntry.ofRaft(before, after), 0);
     return after;
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.discovery.backend.AppliedEntries;
+import io.discovery.backend.EarlierStates;
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
@@ -57,7 +58,8 @@ class ObserversTest {
         ReplicatedCatalog catalog =
             TestCatalogs.alone(
                 _ -> "",
-                new RecordingApplier(Snapshot.EMPTY.parts(), applied, () -> 1, () -> true))) {
+                new RecordingApplier(
+                    Snapshot.EMPTY.parts(), applied, new EarlierStates(), () -> 1, () -> true))) {
       applied.readBy(observer);
       var _ =
           catalog.start(machine -> SoleServer.open(directory, identity, machine, why -> fail(why)));

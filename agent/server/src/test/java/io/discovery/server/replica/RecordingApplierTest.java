@@ -3,6 +3,7 @@ package io.discovery.server.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.backend.AppliedEntries;
+import io.discovery.backend.EarlierStates;
 import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Origin;
@@ -20,7 +21,8 @@ class RecordingApplierTest {
     byte[] payload =
         CommandCodec.stamp(CommandCodec.encode(new Command.KvDeleteTree(""), ORIGIN), 1, stamp);
     var _ =
-        new RecordingApplier(Parts.NONE, entries, () -> OWN_CLOCK, () -> caughtUp)
+        new RecordingApplier(
+                Parts.NONE, entries, new EarlierStates(), () -> OWN_CLOCK, () -> caughtUp)
             .command(Snapshot.EMPTY, 1, payload);
     return entries.take().getFirst();
   }

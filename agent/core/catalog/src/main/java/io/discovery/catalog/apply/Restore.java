@@ -111,6 +111,11 @@ final class Restore {
   private static Snapshot replace(Snapshot before, Snapshot restored, boolean endSessions) {
     long index = before.index();
     long now = Math.max(before.clusterTime(), restored.clusterTime());
+    // Since its own snapshot, the cluster may have deleted tokens and withdrawn permissions.
+    boolean keepsAcls =
+        before.featureLevel() >= FeatureLevel.KEPT_ACLS
+            && !endSessions
+            && before.acl().isBootstrapped();
     RestoredLocks locks = new RestoredLocks(before, restored);
     SessionChange sessions =
         new SessionChange(
@@ -123,7 +128,8 @@ final class Restore {
                     restored
                         .expected()
                         .at(before.featureLevel() < FeatureLevel.EXPECTED ? 0 : index))
-                .with(RestoredAcls.at(index, before.acl(), restored.acl()))
+                .with(
+                    keepsAcls ? before.acl() : RestoredAcls.at(index, before.acl(), restored.acl()))
                 .with(
                     ReindexedState.at(index, locks.keys()),
                     ReindexedState.at(index, restored.sessions()),

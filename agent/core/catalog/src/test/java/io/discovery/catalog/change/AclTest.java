@@ -272,7 +272,17 @@ class AclTest {
   }
 
   @Test
-  void anArchiveWithAclsReplacesTokensButNotThePoliciesOfFiles() {
+  void aClustersOwnArchiveBringsNoDeletedTokenBack() {
+    done(Command.initialManagement("old", "s1", 1));
+    Snapshot archived = history.now();
+    done(new Command.TokenDelete("old"));
+    done(Command.initialManagement("new", "s2", 1));
+    RestoreSource.commands(archived, 50).forEach(this::done);
+    assertEquals(Set.of(AclToken.ANONYMOUS_ID, "new"), acl().tokens().keySet());
+  }
+
+  @Test
+  void anArchiveOfAnotherClusterReplacesTokensButNotThePoliciesOfFiles() {
     done(Command.initialManagement("old", "s1", 1));
     done(declare("a", file("removed", "")));
     Snapshot archived = history.now();
@@ -280,7 +290,10 @@ class AclTest {
     done(Command.initialManagement("new", "s2", 1));
     done(declare("a", file("present", "")));
     for (Command each : RestoreSource.commands(archived, 50)) {
-      done(each);
+      done(
+          each instanceof Command.RestoreEnd end
+              ? new Command.RestoreEnd(end.id(), end.parts(), end.digest(), /* endSessions= */ true)
+              : each);
       assertEquals(history.now(), History.readBack(history.now()));
     }
     assertEquals(Set.of(AclToken.ANONYMOUS_ID, "old"), acl().tokens().keySet());
