@@ -53,7 +53,7 @@ class GitKeysTest {
     assertEquals("[]", write("a.yaml", "name: app, source: /srv/app.git"));
     GitSettings settings = files.inEffect().get(GitKeys.SOURCES).all().getFirst();
     assertEquals(
-        new GitSettings.Mapping("app/", "", List.of(), false, false, false), settings.mapping());
+        new GitSettings.Mapping("app/", "", List.of(), false, true, false), settings.mapping());
     assertEquals(Duration.ofMinutes(1), settings.interval());
     assertEquals(20, settings.maxDeletePercent());
     assertFalse(settings.revertEdits());

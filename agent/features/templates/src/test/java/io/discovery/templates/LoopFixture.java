@@ -103,7 +103,10 @@ abstract class LoopFixture {
   void answer(String word, String source, String... nodes) {
     List<Source.Member> members =
         Stream.of(nodes)
-            .map(it -> new Source.Member(it, "", "", "::1", 80, 1, List.of(), Map.of(), Map.of()))
+            .map(it ->
+                new Source.Member(
+                    it, "", "", "::1", 80, 1, List.of(), Map.of(), Map.of(), "::1", "passing",
+                    "dc1"))
             .toList();
     Source.Found found = new Source.Found(members, List.of(), "");
     respond(word, 200, Json.write(new Source.Answer(++index, Map.of(source, found))));

@@ -16,6 +16,7 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.SerfHealth;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.values.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -339,6 +340,7 @@ class ReconciliationTest {
   void anotherMachineDoesNotReviveTheServicesOfACertificatesNode() {
     member("web1", MemberStatus.ALIVE);
     registers("web1", "id-web1");
+    now = now.withFeatureLevel(FeatureLevel.OWNERS);
     apply(new Command.OwnerSet("web1", "", "web1.lan", false));
     settle();
     member("web1", "another", MemberStatus.ALIVE);
