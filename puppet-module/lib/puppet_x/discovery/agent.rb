@@ -58,7 +58,7 @@ module PuppetX
       end
 
       def denial(text)
-        error("denied access (#{text.scrub[0, 400].strip}): give this machine a discovery::policy with write_keys on the servers, " \
+        error("denied access (#{text.scrub[0, 1000].strip}): give this machine a discovery::policy with write_keys on the servers, " \
               "or, if acl.enabled is true, set 'token' or 'token_file'")
       end
 

@@ -37,7 +37,12 @@ module PuppetX
         entries, filtered = folder && @folders.fetch(folder) { @folders[folder] = try_folder(folder) }
         return entries[key] if entries && (entries.key?(key) || !(filtered || anonymous?))
 
-        entries_of(@agent.request('GET', path(key), [200, 404]))[key]
+        answer = @agent.request('GET', path(key), [200, 403, 404])
+        return entries_of(answer)[key] unless answer.status == 403
+
+        # The refusal of a write proposes the policy that the resource needs. No key has this version.
+        @agent.request('PUT', "#{path(key)}?cas=#{(2**63) - 1}", [200], body: '')
+        raise @agent.denial(answer.body)
       end
 
       # @param old the entry that the run has read, or nil

@@ -51,7 +51,7 @@ class DefaultTrustTest extends Scenario {
     Http api = machines.get(4).http();
     assertContains(
         api.get("/v1/kv/secret").body(),
-        "read-key-i-4: {certnames: \"i-4\", rules: {key: {\"secret\": {policy: read}}}}");
+        ": {certnames: \"i-4\", rules: {key: {\"secret\": {policy: read}}}}");
     assertEquals(403, api.put("/v1/kv/secret", "mine").status());
     assertEquals(403, api.put("/v1/catalog/deregister", "{\"Node\": \"s1\"}").status());
   }

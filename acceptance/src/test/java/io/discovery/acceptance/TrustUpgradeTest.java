@@ -34,6 +34,9 @@ class TrustUpgradeTest {
     Eventually.await("web is in DNS", () -> answers(1), List.of(address(CLIENT))::equals);
     try (Load load = new Load(List.of(machines.get(1), machines.get(2), machines.get(3)))) {
       for (int i = 1; i <= CLIENT; i++) {
+        // As the unit does for a restart.
+        machines.get(i).signal("USR1");
+        machines.get(i).awaitEnd();
         Agent upgraded = start(Distribution.BUILT, i, keys).ready();
         int before = load.acknowledged().size();
         int other = i % 3 + 1;

@@ -1,9 +1,11 @@
 package io.discovery.cli.kv;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.Handler;
+import io.discovery.command.Response;
 import io.discovery.runtime.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,6 +90,11 @@ public final class LockCommand extends ApiVerb {
     String path = Arguments.key(prefix).replaceAll("/+$", "");
     String sessionName =
         name.isEmpty() ? "discovery lock for '%s' at '%s'".formatted(summary(), path) : name;
+    // Before the session, so that a refusal names all that this lock needs.
+    Response holder = client().send("GET", "/v1/kv/" + PercentEncoding.encodePath(path) + "/.lock");
+    if (holder.status() == 403) {
+      throw new ApiException(holder.refusal());
+    }
     Lock lock =
         limit == 1
             ? new ExclusiveLock(client(), path, sessionName)

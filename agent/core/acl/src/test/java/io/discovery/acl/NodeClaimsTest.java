@@ -4,6 +4,7 @@ import static io.discovery.acl.SampleState.after;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -92,10 +93,31 @@ class NodeClaimsTest {
     assertEquals(
         "read-key-web1_lan: {certnames: \"web1.lan\", rules: {key: {\"a/\\x22%{literal('%')}{b}\":"
             + " {policy: read}}}}",
-        PolicyAdvice.of("web1.lan", Requirement.read(Resource.KEY, "a/\"%{b}")));
+        advice("web1.lan", Requirement.read(Resource.KEY, "a/\"%{b}")));
     assertEquals(
         "write-operator-a: {certnames: \"a\", rules: {operator: write}}",
-        PolicyAdvice.of("a", Requirement.write(Resource.OPERATOR, "")));
+        advice("a", Requirement.write(Resource.OPERATOR, "")));
+  }
+
+  @Test
+  void twoPoliciesOfAMachineHaveDifferentNames() {
+    assertNotEquals(
+        PolicyAdvice.of("a", Requirement.read(Resource.KEY, "x")).split(":", 2)[0],
+        PolicyAdvice.of("a", Requirement.read(Resource.KEY, "y")).split(":", 2)[0]);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"jobs/a/.lock, jobs/a/", "discovery/watches/0123/by, discovery/watches/"})
+  void onePolicyIsEnoughForALock(String key, String folder) {
+    assertEquals(
+        ("lock-a: {certnames: \"a\", rules: {key_prefix: {\"%s\": {policy: write}},"
+                + " session_prefix: {\"\": {policy: write}}}}")
+            .formatted(folder),
+        advice("a", Requirement.read(Resource.KEY, key)));
+  }
+
+  private static String advice(String certname, Requirement lacking) {
+    return PolicyAdvice.of(certname, lacking).replaceFirst("-\\p{XDigit}{8}:", ":");
   }
 
   private static Credential.Agent agent(String certname, String node) {

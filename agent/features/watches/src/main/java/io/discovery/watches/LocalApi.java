@@ -18,6 +18,7 @@ final class LocalApi {
 
   private final RequestForwarder relay;
   private final String node;
+  private volatile boolean denied;
   private final List<ForwardedRequest.Header> headers;
 
   /**
@@ -39,6 +40,11 @@ final class LocalApi {
         relay, node, List.of(new ForwardedRequest.Header("X-Consul-Token", token.secret())));
   }
 
+  /** Whether the last answer was a denial. Any thread. */
+  boolean isDenied() {
+    return denied;
+  }
+
   String node() {
     return node;
   }
@@ -53,6 +59,7 @@ final class LocalApi {
       byte[] whole = answered.body().whole(MAX_ANSWER).toCompletableFuture().get();
       Response answer =
           new Response(answered.status(), whole, index(answered), /* filtered= */ false, null);
+      denied = answer.status() == 403;
       if (answer.status() != 200 && answer.status() != 404) {
         throw new IOException(answer.text().strip());
       }

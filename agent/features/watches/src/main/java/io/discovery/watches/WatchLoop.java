@@ -45,7 +45,7 @@ final class WatchLoop implements Runnable {
   private long retryAt;
 
   /** Why the last run has failed; empty if it has not. */
-  volatile String failure = "";
+  private volatile String failure = "";
 
   final LongAdder done = new LongAdder();
   final LongAdder failed = new LongAdder();
@@ -56,6 +56,11 @@ final class WatchLoop implements Runnable {
     this.handlers = handlers;
     lock = new HandlerLock(api, watch);
     this.changes = changes;
+  }
+
+  /** Why changes are not handled; empty if they are. Any thread. */
+  String problem() {
+    return api.isDenied() ? "the watch lacks a permission" : failure;
   }
 
   @Override
@@ -85,8 +90,10 @@ final class WatchLoop implements Runnable {
    * Pauses after a failure: no leader, no server, or too many requests. Only the first is logged.
    */
   private void pauseAfter(Exception why) throws InterruptedException {
+    System.Logger.Level first =
+        api.isDenied() ? System.Logger.Level.WARNING : System.Logger.Level.INFO;
     LOG.log(
-        pauses.hasBegun() ? System.Logger.Level.DEBUG : System.Logger.Level.INFO,
+        pauses.hasBegun() ? System.Logger.Level.DEBUG : first,
         "the watch on " + watch.title() + " is paused and will be retried: " + why.getMessage());
     cursor.restart();
     Thread.sleep(pauses.next());

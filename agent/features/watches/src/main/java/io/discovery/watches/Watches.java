@@ -101,7 +101,7 @@ public final class Watches implements Feature.Running {
   public synchronized List<Fault> faults() {
     String causes =
         running.values().stream()
-            .map(each -> each.loop().failure)
+            .map(each -> each.loop().problem())
             .filter(why -> !why.isEmpty())
             .distinct()
             .sorted()

@@ -37,7 +37,7 @@ public enum Risk {
   THREADS("an agent cannot start threads or programs"),
   TIMELINE("a server cannot store the timeline"),
   UNITS("a systemd unit of discovery is broken"),
-  WATCHES("the handler of a watch fails");
+  WATCHES("a watch does not handle its changes");
 
   /** The service of the checks. */
   public static final String SERVICE = "discovery-risks";
