@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("container")
 @Tag("own-fleet")
+@Tag("release")
 class PuppetSrvTest {
   private static final String ENVIRONMENT = "srv";
   private static final String SRV = "_x-puppet._tcp.query.discovery.";
