@@ -135,7 +135,8 @@ define discovery::template (
     }
     $pool = $pool_name.lest || { $selected.join.regsubst(/[^A-Za-z0-9_]/, '_', 'G') }
     $empty = discovery::empty_template($format, if $format == 'nftables_set' or ! $services { $pool }, $directives, $table)
-    # Without a mode, the agent chooses one by the kinds of the sources in `data`.
+    # Without a mode, the agent chooses one by the sources in `data`. The default applies only together with the
+    # rendered content, because an existing file may have a secret.
     $permissions = $mode.lest || {
       if [$content, $options] !~ Array[Optional[String]] { '0640' } elsif ! $data { '0644' }
     }
@@ -144,7 +145,7 @@ define discovery::template (
       replace => false,
       owner   => $owner,
       group   => $group,
-      mode    => $permissions,
+      mode    => $mode,
       content => $initial_content.lest || { $empty },
       before  => Discovery::Definition["template ${title}"],
     }

@@ -28,7 +28,7 @@ describe 'discovery::template' do
   end
 
   with_params(format: 'pgbouncer', service: 'db', options: sensitive('password=made-up')) do
-    it { is_expected.to contain_file(path).with_mode('0640') }
+    it { expect(JSON.parse(content(file))['templates']).to match [include('mode' => '0640')] }
   end
 
   with_params(format: 'haproxy_backend', service: 'web', directives: ['mode http']) do

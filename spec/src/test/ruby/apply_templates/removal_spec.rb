@@ -19,6 +19,15 @@ RSpec.describe 'apply-templates, when a declaration is gone' do
     expect(helper).not_to be_running
   end
 
+  it 'keeps a copy of what a file had before its template' do
+    write(target('taken'), 'precious')
+    declare('taken')
+    round
+    withdraw('taken')
+    round
+    expect(Dir[path('state/replaced/taken.*')].map { |copy| File.read(copy) }).to eq ['precious']
+  end
+
   it 'removes the file if the declaration is valid without it, and goes on for the others' do
     declare('other')
     write(declaration('pool'), '{}')

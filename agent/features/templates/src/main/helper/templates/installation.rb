@@ -47,6 +47,7 @@ module Discovery
       @plan = @plans.plan_of(@declaration) || raise(Problem, 'the declaration is not valid')
       @lock = @plans.lock(@plan, wait: true)
       @old = Target.read(@path)
+      @plans.keep_original(@plan)
       Target.replace({ @plan => @content }, validate: false) { @plans.note_reload(@plan) }
       rejection.nil?
     end

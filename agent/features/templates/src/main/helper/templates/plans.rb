@@ -4,6 +4,7 @@ require 'fileutils'
 require 'json'
 require 'tmpdir'
 require_relative 'command'
+require_relative 'target'
 
 module Discovery
   # How to write one file. The source is the file with its declaration.
@@ -95,6 +96,15 @@ module Discovery
       File.write(record(plan), digest) unless written(plan) == digest
     rescue SystemCallError => e
       warn "#{plan.path} will stay when its template is removed: #{e.message}"
+    end
+
+    # Keeps a copy of a file before a template replaces it for the first time. The copy outlasts the template.
+    def keep_original(plan)
+      content = Target.read(plan.path).to_s unless written(plan)
+      return if content.to_s.empty?
+
+      directory = FileUtils.mkdir_p("#{File.dirname(@directory)}/replaced", mode: 0o700).first
+      File.binwrite("#{directory}/#{File.basename(plan.path)[0, 50]}.#{Digest::SHA256.hexdigest(content)[0, 8]}", content, perm: 0o600)
     end
 
     def note_reload(plan)

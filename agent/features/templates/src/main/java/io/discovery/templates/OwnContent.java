@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -155,19 +154,35 @@ final class OwnContent {
   static CharSequence format(Object value) {
     return switch (value) {
       case CharSequence text -> text;
-      case Map<?, ?> map -> map.isEmpty() ? "" : "{}";
-      case List<?> list -> listed(list);
+      case Map<?, ?> map -> map.isEmpty() ? "" : new Unprintable("a map or a folder");
+      case List<?> list -> list.isEmpty() ? "" : new Unprintable("a list");
       default -> value.toString();
     };
   }
 
-  /** With aliases, a short YAML document can have a list of gigabytes. */
-  private static String listed(List<?> list) {
-    StringJoiner text = new StringJoiner(", ", "[", "]");
-    for (Object each : list) {
-      requireRoom(text.add(format(each)).length());
+  /** A value that is not empty, but has no text that all formats would understand. */
+  private record Unprintable(String kind) implements CharSequence {
+    @Override
+    public int length() {
+      return 1;
     }
-    return text.toString();
+
+    @Override
+    public char charAt(int index) {
+      return toString().charAt(index);
+    }
+
+    @Override
+    public CharSequence subSequence(int start, int end) {
+      return toString().subSequence(start, end);
+    }
+
+    @Override
+    public String toString() {
+      throw new Rendering.Stuck(
+          "the content prints %s; print its parts in a section, or name one of them"
+              .formatted(kind));
+    }
   }
 
   private static void requireRoom(int characters) {

@@ -122,10 +122,6 @@ final class TemplateKeys {
     if (!directives.stream().allMatch(each -> each.matches(LINE))) {
       fields.refuse("directives", "has a control character", "write each directive as one line");
     }
-    boolean secret =
-        !options.reveal().isEmpty()
-            || sources.values().stream()
-                .anyMatch(it -> it.kind() == Source.Kind.KEY || it.kind() == Source.Kind.PREFIX);
     return new Template(
         path,
         format,
@@ -143,14 +139,22 @@ final class TemplateKeys {
         options,
         directives,
         sources,
-        new Template.Installation(
-            shaped(fields, "owner", "root", ACCOUNT, "the name of a user"),
-            shaped(fields, "group", "root", ACCOUNT, "the name of a group"),
-            shaped(
-                fields, "mode", secret ? "0640" : "0644", "0?[0-7]{3}", "digits such as \"0640\""),
-            SecretFields.commandLine(fields, "validate_cmd"),
-            SecretFields.commandLine(fields, "reload")),
+        installation(fields, options, sources),
         fields.duration("interval", INTERVAL));
+  }
+
+  private static Template.Installation installation(
+      Fields fields, Secret options, Map<String, Source> sources) {
+    boolean secret =
+        !options.reveal().isEmpty()
+            || sources.values().stream()
+                .anyMatch(it -> it.kind() == Source.Kind.KEY || it.kind() == Source.Kind.PREFIX);
+    return new Template.Installation(
+        shaped(fields, "owner", "root", ACCOUNT, "the name of a user"),
+        shaped(fields, "group", "root", ACCOUNT, "the name of a group"),
+        shaped(fields, "mode", secret ? "0640" : "0644", "0?[0-7]{3}", "digits such as \"0640\""),
+        SecretFields.commandLine(fields, "validate_cmd"),
+        SecretFields.commandLine(fields, "reload"));
   }
 
   private static String name(Fields fields, @Nullable Format format, @Nullable Source own) {

@@ -186,6 +186,8 @@ class ContentTest {
           {'prefix': 'marks'} | x | has 0 keys, fewer than min_keys
           {'prefix': 'w/web', 'min_keys': 0} | x | or as w/web* for those keys
           {'key': 'doc/shop'} | {{s}} | the value of the key doc/shop has a space
+          {'key': 'doc/web', 'parse': 'json'} | {{{s}}} | the content prints a map
+          {'key': 'doc/web', 'parse': 'json'} | {{s.ports}} | the content prints a list
           {'prefix': 'gone'} | x | has 0 keys, fewer than min_keys
           {'key': 'latin/x'} | {{{s}}} | is not UTF-8
           {'key': 'doc/shop', 'parse': 'json'} | x | doc/shop is not valid JSON in line 1
