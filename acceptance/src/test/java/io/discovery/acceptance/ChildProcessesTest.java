@@ -74,6 +74,13 @@ class ChildProcessesTest {
   }
 
   @Test
+  void aValueKeepsBytesThatAreNotUtf8() throws Exception {
+    Process put = start("\"$0\" kv put k \"$(printf 'caf\\351')\"");
+    assertEquals(0, put.waitFor());
+    assertEquals("Y2Fm6Q==", agent.http().json("/v1/kv/k").get(0).get("Value").text());
+  }
+
+  @Test
   void aProgramDoesNotOutliveAKilledLock() throws Exception {
     Eventually.awaitText(
         "a session needs its node", () -> agent.http().text("/v1/catalog/nodes"), "nodea");

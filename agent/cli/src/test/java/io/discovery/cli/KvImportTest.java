@@ -57,9 +57,10 @@ class KvImportTest extends FakeAgent {
   void errorsNameTheFile(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("keys.json");
     PrintWriter printed = new PrintWriter(out, true);
-    String refused = "[{\"key\": \"a\"}, {\"key\": \"refused\"}]";
-    for (String text : List.of("", "{}", "[{}]", "[{\"key\": \"b\"},", refused)) {
-      Files.writeString(file, text);
+    String refused = "[{'key': 'a', 'value': ''}, {'key': 'refused', 'value': ''}]";
+    String misspelled = "[{'key': 'c', 'val': 'aGk='}]";
+    for (String text : List.of("", "{}", "[{}]", "[{'key': 'b/'},", misspelled, refused)) {
+      Files.writeString(file, text.replace('\'', '"'));
       out.getBuffer().setLength(0);
       assertEquals(
           1,

@@ -115,7 +115,9 @@ public final class Arguments {
     if (word.equals("-")) {
       return System.in.readAllBytes();
     }
-    return word.startsWith("@") ? file(word.substring(1)) : word.getBytes(StandardCharsets.UTF_8);
+    return word.startsWith("@")
+        ? file(word.substring(1))
+        : Invocation.arguments(List.of(word)).getFirst().getBytes(StandardCharsets.ISO_8859_1);
   }
 
   private static byte[] file(String name) {

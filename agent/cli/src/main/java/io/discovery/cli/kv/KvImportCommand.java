@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,7 +39,8 @@ final class KvImportCommand extends ApiVerb {
   private String prefix = "";
 
   /** An element of the list. */
-  private record Exported(String key, String flags, String value) implements Json.ExactNames {}
+  private record Exported(String key, String flags, Optional<String> value)
+      implements Json.ExactNames {}
 
   private record Entry(String key, String flags, byte[] value) {}
 
@@ -130,9 +132,13 @@ final class KvImportCommand extends ApiVerb {
     if (key.isEmpty()) {
       throw invalid("entry " + parsed + " has no \"key\"");
     }
+    // A misspelled member must not empty a key.
+    if (of.value().isEmpty() && !key.endsWith("/")) {
+      throw invalid("the key \"" + key + "\" has no \"value\"; for an empty one, write \"\"");
+    }
     byte[] value;
     try {
-      value = Base64.getDecoder().decode(of.value());
+      value = Base64.getDecoder().decode(of.value().orElse(""));
     } catch (IllegalArgumentException e) {
       throw invalid("the value of \"" + key + "\" is not base64");
     }

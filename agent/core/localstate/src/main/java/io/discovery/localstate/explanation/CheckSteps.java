@@ -12,6 +12,8 @@ import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -252,7 +254,9 @@ record CheckSteps(
     return "find out why the service does not report its status; it must report to the agent on "
         + node
         + " with PUT /v1/agent/check/pass/"
-        + check.id();
+        + URLEncoder.encode(check.id(), StandardCharsets.UTF_8)
+            .replace("+", "%20")
+            .replace("%3A", ":");
   }
 
   private String tcp(CheckKind.Tcp tcp, Measured measured) {
