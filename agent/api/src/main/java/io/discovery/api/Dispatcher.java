@@ -4,6 +4,7 @@ import io.discovery.api.http.AddressTranslation;
 import io.discovery.api.http.Authentication;
 import io.discovery.api.http.BodyProblems;
 import io.discovery.api.http.BrowserGuard;
+import io.discovery.api.http.CleanPath;
 import io.discovery.api.http.DnsSelection;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpLookups;

@@ -1,7 +1,7 @@
 package io.discovery.api.catalog;
 
-import io.discovery.api.CleanPath;
 import io.discovery.api.http.BodyProblems;
+import io.discovery.api.http.CleanPath;
 import io.discovery.api.http.ConsulErrorTexts;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.catalog.Command;

@@ -1,4 +1,4 @@
-package io.discovery.api;
+package io.discovery.api.http;
 
 import java.util.ArrayList;
 import java.util.List;
