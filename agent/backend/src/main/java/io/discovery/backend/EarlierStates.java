@@ -16,6 +16,8 @@ public final class EarlierStates {
   /** What has followed the state. */
   public enum Step {
     RESTORE,
+    /** The deletion of all keys, which an unset variable in a script is enough to ask for. */
+    DELETE,
     /** A higher feature level, which older versions cannot read. */
     UPGRADE
   }
@@ -36,6 +38,10 @@ public final class EarlierStates {
     if (entry.command() instanceof Command.RestoreEnd
         && entry.result() instanceof Command.Result.Done) {
       offer(Step.RESTORE, entry.before());
+    } else if (entry.command() instanceof Command.KvDeleteTree(String prefix)
+        && prefix.isEmpty()
+        && !entry.changed().isEmpty()) {
+      offer(Step.DELETE, entry.before());
     } else if (level > 0 && entry.after().featureLevel() > level) {
       // A new cluster begins at level 0.
       offer(Step.UPGRADE, entry.before());

@@ -6,6 +6,7 @@ import io.discovery.catalog.AppliedEntry;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Origin;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,18 @@ class EarlierStatesTest {
 
   private static Snapshot at(int level) {
     return Snapshot.EMPTY.withFeatureLevel(level);
+  }
+
+  @Test
+  void theDeletionOfAllKeysHandsOverItsState() {
+    states.readBy((step, _) -> read.add(step.name()));
+    for (String prefix : List.of("app/", "")) {
+      Command delete = new Command.KvDeleteTree(prefix);
+      Set<Topic> changed = Set.of(new Topic.Key("app/a"));
+      states.see(
+          new AppliedEntry(at(15), delete, Origin.NONE, 0, at(15), Command.Result.DONE, changed));
+    }
+    assertEquals(List.of("DELETE"), read);
   }
 
   @Test

@@ -193,7 +193,7 @@ public final class ServerCluster implements MetricValues.Source, AutoCloseable {
     return applied;
   }
 
-  /** The states before restores and upgrades. */
+  /** The states before the steps that only a snapshot can undo. */
   public EarlierStates earlier() {
     return earlier;
   }

@@ -145,7 +145,10 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
 
   /** Saves the state before a step, so that the step can be undone. Returns at once. */
   void keep(EarlierStates.Step step, Snapshot state) {
-    earlier.add(new Earlier(step, state));
+    // Each state that waits takes memory, and the first of a series is the one to return to.
+    if (earlier.stream().noneMatch(it -> it.step() == step)) {
+      earlier.add(new Earlier(step, state));
+    }
     loop.wakeWithin(Duration.ZERO);
   }
 

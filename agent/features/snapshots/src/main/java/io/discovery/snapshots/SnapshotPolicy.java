@@ -31,6 +31,9 @@ public final class SnapshotPolicy {
    */
   static final long GRACE_MILLIS = 600_000;
 
+  /** Each run reads all snapshots, so even recent ones are limited. */
+  private static final int MAX_RECENT_STEPS = 100;
+
   private final long everyMillis;
   private final int keep;
 
@@ -97,7 +100,7 @@ public final class SnapshotPolicy {
     for (StoredSnapshot each : newestFirst) {
       int before = kept.getOrDefault(kind(each, input), 0);
       boolean newest = each.verified() && before == 0;
-      if (!newest && (before >= keep || each.bytes() > left)) {
+      if (!newest && (before >= most(each, input) || each.bytes() > left)) {
         surplus.add(each.name());
         continue;
       }
@@ -105,6 +108,14 @@ public final class SnapshotPolicy {
       kept.put(kind(each, input), before + 1);
     }
     return surplus;
+  }
+
+  /** A step that is repeated must not remove the state before its first time at once. */
+  private int most(StoredSnapshot snapshot, Input input) {
+    boolean recent = input.nowMillis() - snapshot.timeMillis() < everyMillis * keep;
+    return recent && kind(snapshot, input) == Kind.BEFORE_STEP
+        ? Math.max(keep, MAX_RECENT_STEPS)
+        : keep;
   }
 
   /** Snapshots of one kind do not displace those of another. */

@@ -12,7 +12,7 @@ package io.discovery.snapshots;
  */
 public record StoredSnapshot(
     String name, long timeMillis, long bytes, long index, String cluster, boolean verified) {
-  /** Whether it is the state before a restore or an upgrade, and no periodic snapshot. */
+  /** Whether it is the state before a step such as a restore, and no periodic snapshot. */
   boolean precedesStep() {
     return name.contains("-before-");
   }

@@ -52,6 +52,17 @@ class SnapshotPolicyTest {
   }
 
   @Test
+  void repeatedRestoresRemoveOnlyOldSnapshotsOfTheirKind() {
+    List<StoredSnapshot> stored = new ArrayList<>();
+    for (int restore = 0; restore < 9; restore++) {
+      stored.add(one(restore + "-before-restore", 0, HERE, 1));
+    }
+    stored.add(one("old-before-restore", 4, HERE, 1));
+    stored.add(one("daily", 5, HERE, 1));
+    assertEquals(List.of("old-before-restore"), policy.surplus(input(PLENTY, stored)));
+  }
+
+  @Test
   void theOldestSnapshotsBeyondTheNumberToKeepAreRemoved() {
     List<StoredSnapshot> stored = new ArrayList<>();
     for (int day = 0; day < 5; day++) {
