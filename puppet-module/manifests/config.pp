@@ -38,6 +38,7 @@ class discovery::config {
 
   discovery_definitions { "${dir}/puppet.d": }
   discovery_template_successors { "${dir}/puppet.d": }
+  discovery::tag_secret_commands()
   discovery_guard { "${dir}/puppet.d":
     command => $discovery::command,
     options => discovery::agent_address($discovery::config).then |$address| { ["-http-addr=${address}"] },

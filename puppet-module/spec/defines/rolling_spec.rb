@@ -17,6 +17,16 @@ describe 'discovery::service' do
     end
   end
 
+  { "'/bin/true'" => false, "Sensitive('/bin/true')" => true, "Deferred('join', [['/bin/true']])" => true }.each do |command, secret|
+    with_params(manages: code("Service['nginx']")) do
+      let(:post_condition) { "service { 'nginx': status => #{command} }" }
+
+      it "tells the guard whether #{command} is secret" do
+        expect(catalogue.resource('Service', 'nginx').tagged?('discovery_secret_command')).to be secret
+      end
+    end
+  end
+
   with_params(manages: ["Service['nginx']", 'Class[::discovery]', 'File[/etc/discovery/puppet.d]']) do
     it 'takes the strings of Hiera, and orders nothing' do
       expect(subject).to compile.with_all_deps

@@ -1,8 +1,5 @@
 # frozen_string_literal: true
 
-# Puppet loads the types of a catalog before it computes its Deferred values.
-require_relative '../../puppet_x/discovery/public_services'
-
 Puppet::Type.newtype(:discovery_guard) do
   @doc = <<-TEXT
     @summary Guards the instances of the last run in a catalog that has lost them. The class `discovery` declares it.

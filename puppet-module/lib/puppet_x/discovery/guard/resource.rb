@@ -3,7 +3,6 @@
 require 'digest'
 require 'json'
 require 'zlib'
-require_relative '../public_services'
 require_relative 'firewall'
 
 module PuppetX
@@ -24,6 +23,9 @@ module PuppetX
 
         # What a link or a configuration file may mean as a path from its own directory.
         RELATIVE = %r{(?<![\w.@/-])[\w.@-][\w.@/-]*}n.freeze
+
+        # How Puppet starts a service, and finds out whether it runs.
+        SERVICE_COMMANDS = %w[start binary status pattern].freeze
 
         # The words of each resource are stored. A larger file is data rather than configuration.
         MOST_WORDS = 2000
@@ -283,15 +285,16 @@ module PuppetX
           false
         end
 
-        # Those of a service, unless one is Sensitive or Deferred.
+        # Those of a service, unless `discovery::tag_secret_commands` has found one that is Sensitive or Deferred.
         def commands
-          return unless type == :service && PublicServices.include?(puppet.title)
+          return unless type == :service && !puppet.tagged?('discovery_secret_command')
 
-          PublicServices::COMMANDS.filter_map { |name| puppet.parameter(name.to_sym) }.to_h { |one| [one.name.to_s, one.value] }
+          given = SERVICE_COMMANDS.filter_map { |name| puppet.parameter(name.to_sym) }
+          given.to_h { |one| [one.name.to_s, one.value] } if given.all? { |one| one.value.is_a?(String) }
         end
 
         def commands=(earlier)
-          PublicServices::COMMANDS.each { |name| earlier[name] ? puppet[name] = earlier[name] : puppet.parameters.delete(name.to_sym) }
+          SERVICE_COMMANDS.each { |name| earlier[name] ? puppet[name] = earlier[name] : puppet.parameters.delete(name.to_sym) }
         end
 
         # Whether this is a service that should run, and that an earlier run has seen.

@@ -55,13 +55,13 @@ RSpec.describe 'the guard of rolling changes' do
     expect(machine.read('run/worker')).to eq "1\n"
   end
 
-  ["Sensitive('/bin/true made-up')", "Deferred('join', [['/bin/true made', 'up'], '-'])"].each do |command|
-    it "does not store the command #{command}" do
-      run(1, turn, instance, "service { 'db': ensure => running, provider => base, start => '/bin/true', status => #{command} }")
-      stored = Dir["#{Puppet[:statedir]}/discovery_guard.*"].map { |file| File.read(file) }.join
-      expect(stored).to include('service[db]')
-      expect(stored).not_to include('made-up')
-    end
+  it 'forgets the command of a service once it is known to be secret' do
+    service = ->(tags) { "service { 'db': ensure => running, provider => base, status => '/bin/true made-up', tag => [#{tags}] }" }
+    stored = -> { Dir["#{Puppet[:statedir]}/discovery_guard.*"].map { |file| File.read(file) }.join }
+    run(1, turn, instance, service.call(''))
+    expect(stored.call).to include('made-up')
+    run(1, turn, instance, service.call('discovery_secret_command'))
+    expect(stored.call).not_to include('made-up')
   end
 
   it 'keeps a file that a held link names by a relative path' do

@@ -57,6 +57,8 @@ RSpec.shared_context 'with a guarded machine' do
   # As with the default of Puppet 8, a Deferred value is computed only when the run reaches its resource.
   def compile(code)
     Machine.compile(code).tap do |catalog|
+      next unless code.include?('Deferred(')
+
       Puppet::Pops::Evaluator::DeferredResolver.resolve_and_replace(nil, catalog, catalog.environment_instance, false)
     end
   end
