@@ -26,10 +26,16 @@ public final class JsonStreams {
           .rootValueSeparator("")
           .build();
 
+  /**
+   * Without a table of names, Jackson replaces invalid UTF-8 in silence. So each parser of bytes
+   * gets a copy of this, with a table of its own.
+   */
+  private static final JsonFactory FOR_BYTES = new JsonFactory();
+
   private JsonStreams() {}
 
   public static JsonParser parser(byte[] json) {
-    return FACTORY.createParser(ObjectReadContext.empty(), json);
+    return FOR_BYTES.copy().createParser(ObjectReadContext.empty(), json);
   }
 
   public static JsonParser parser(char[] json) {
@@ -37,7 +43,7 @@ public final class JsonStreams {
   }
 
   public static JsonParser parser(InputStream json) {
-    return FACTORY.createParser(ObjectReadContext.empty(), json);
+    return FOR_BYTES.copy().createParser(ObjectReadContext.empty(), json);
   }
 
   /** With a null printer, the JSON has no white space. */

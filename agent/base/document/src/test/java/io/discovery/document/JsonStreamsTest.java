@@ -1,11 +1,13 @@
 package io.discovery.document;
 
 import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.StreamReadException;
 
 /** Parsers of different requests share nothing. */
 class JsonStreamsTest {
@@ -16,6 +18,12 @@ class JsonStreamsTest {
       parser.nextToken();
       return parser.nextName();
     }
+  }
+
+  @Test
+  void invalidUtf8IsRefused() {
+    byte[] latin = "{\"caf\u00e9\": 1}".getBytes(StandardCharsets.ISO_8859_1);
+    assertThrows(StreamReadException.class, () -> firstName(() -> JsonStreams.parser(latin)));
   }
 
   @Test
