@@ -39,7 +39,7 @@ module PuppetX
 
         # A resource that tells how to reach the agent.
         def agent
-          of_type(:discovery_guard).first
+          (of_type(:discovery_guard) + of_type(:discovery_rolling_restart)).first
         end
 
         def from_catalog(resource)

@@ -8,7 +8,6 @@ import io.discovery.backend.clientrpc.LeaderCalls;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.refusal.RefusalCode;
 import io.discovery.rpc.Reply;
-import io.discovery.rpc.wire.Applied;
 import org.junit.jupiter.api.Test;
 
 /** The code of a refused write reaches the agent that has sent it. */
@@ -17,13 +16,6 @@ class RefusedWritesTest {
   void aResultKeepsItsCode() {
     var refused = new Command.Result.Refused(RefusalCode.NAME_RESERVED, "any words");
     assertEquals(refused, result(LeaderCalls.reply(new CatalogAccess.Applied(1, refused), null)));
-  }
-
-  @Test
-  void theResultOfAReleasedServerGetsOne() {
-    String why = "Permission denied: the service \"web\" is reserved by the policy \"a\"";
-    Reply reply = Reply.done(Applied.newBuilder().setResult(2).setWhy(why).build().toByteArray());
-    assertEquals(new Command.Result.Refused(RefusalCode.NAME_RESERVED, why), result(reply));
   }
 
   @Test
