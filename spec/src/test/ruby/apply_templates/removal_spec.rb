@@ -20,7 +20,7 @@ RSpec.describe 'apply-templates, when a declaration is gone' do
   end
 
   it 'keeps a copy of what a file had before its template' do
-    write(target('taken'), 'precious')
+    File.write(target('taken'), 'precious')
     declare('taken')
     round
     withdraw('taken')

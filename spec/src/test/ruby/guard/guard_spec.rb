@@ -57,7 +57,7 @@ RSpec.describe 'the guard of rolling changes' do
 
   it 'forgets the command of a service once it is known to be secret' do
     service = ->(tags) { "service { 'db': ensure => running, provider => base, status => '/bin/true made-up', tag => [#{tags}] }" }
-    stored = -> { Dir["#{Puppet[:statedir]}/discovery_guard.*"].map { |file| File.read(file) }.join }
+    stored = -> { Dir[machine.path('state/discovery_guard.*')].map { |file| File.read(file) }.join }
     run(1, turn, instance, service.call(''))
     expect(stored.call).to include('made-up')
     run(1, turn, instance, service.call('discovery_secret_command'))
