@@ -85,7 +85,7 @@ class ChildProcessesTest {
     Eventually.awaitText(
         "a session needs its node", () -> agent.http().text("/v1/catalog/nodes"), "nodea");
     Process lock = start("exec \"$0\" lock job 'sleep 1000 & echo $! is running >seen; wait'");
-    long grandchild = Long.parseLong(await("seen", "is running").split(" ")[0]);
+    long grandchild = Long.parseLong(await("seen", "is running").split(" ", 2)[0]);
     lock.destroyForcibly();
     // A process that has ended has no command, also before it is collected.
     Eventually.awaitTrue(

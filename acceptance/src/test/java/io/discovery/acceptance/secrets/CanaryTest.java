@@ -307,7 +307,7 @@ class CanaryTest extends Scenario {
               "mode",
               "0600",
               "content",
-              "{{token}} " + Canary.MARKER,
+              "{{{token}}} " + Canary.MARKER,
               "data",
               Map.of("token", Map.of("key", "secret/token")),
               command,
