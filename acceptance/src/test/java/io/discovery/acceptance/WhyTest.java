@@ -122,7 +122,7 @@ class WhyTest extends Scenario {
     return Eventually.await(
         name + ": " + text + "; " + remedy,
         () -> {
-          Json explanation = first.http().json("/v1/agent/why/" + name);
+          Json explanation = first.http().json("/v1/agent/why/" + name + "?secrets");
           if (dig(name).isEmpty() == isAnswered(explanation)) {
             // One of the two answers is from before the change.
             throw new IllegalStateException("dig has another result: " + explanation);

@@ -93,6 +93,11 @@ class PreparedQueriesTest extends Scenario {
     Path directory = Files.createDirectory(home.resolve(datacenter));
     int http = Ports.free();
     int dns = Ports.free();
+    String entry = "datacenters: [{name: %s, servers: ['127.0.0.1:%d'], read_only: false}]";
+    Path peers =
+        Files.writeString(
+            directory.resolve("peers.yaml"),
+            entry.formatted(datacenter.equals("home") ? "paris" : "home", other));
     Agent started =
         Agent.of(
             directory,
@@ -103,8 +108,7 @@ class PreparedQueriesTest extends Scenario {
             "-bind=127.0.0.1",
             "-datacenter=" + datacenter,
             "-data-dir=" + directory.resolve("data"),
-            "-hcl=datacenters = [{ name = \"%s\", servers = [\"127.0.0.1:%d\"], read_only = false }]"
-                .formatted(datacenter.equals("home") ? "paris" : "home", other),
+            "-config-file=" + peers,
             "-hcl=ports { http = %d, dns = %d, server = %d, serf_lan = %d }"
                 .formatted(http, dns, port, Ports.free()));
     return closeAtEnd(started).ready();
