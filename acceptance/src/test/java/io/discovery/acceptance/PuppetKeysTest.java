@@ -132,11 +132,11 @@ class PuppetKeysTest {
       assertContains(
           run(puppet, UNCHANGED, manifest, late, "--noop"),
           "'8080' (noop)",
-          "app/stray/0, ",
-          " and 50 more keys");
+          "app//odd, app/stray/0, ",
+          " and 51 more keys");
       assertEquals(before, keys(http, "app/"));
 
-      assertContains(run(puppet, CHANGED, manifest, late), "purged app/stray/0, ");
+      assertContains(run(puppet, CHANGED, manifest, late), "purged app//odd, app/stray/0, ");
       kept.addAll(declared);
       assertEquals(kept.stream().sorted().toList(), keys(http, "app"));
       assertEquals("7 ODA4MA==", entry(http, "app/port"));
@@ -160,6 +160,7 @@ class PuppetKeysTest {
     for (int i = 0; i < 150; i++) {
       http.put("/v1/kv/app/stray/" + i, "").requireSuccess();
     }
+    http.put("/v1/txn", "[{\"KV\": {\"Verb\": \"set\", \"Key\": \"app//odd\"}}]").requireSuccess();
     http.put("/v1/kv/app/flags", "mine").requireSuccess();
     http.put("/v1/kv/app/binary?flags=9", "x").requireSuccess();
     http.put("/v1/kv/app/password", SECRET + "-either").requireSuccess();

@@ -42,14 +42,6 @@ class CleanPathTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"/a, 1", "a//b, 1", "a/../b, 1", "a/., 1", "\u00e4, 2501"})
-  void aTransactionWritesNoKeyThatAUrlCannotName(String key, int times) {
-    String operation = "[{\"KV\": {\"Verb\": \"%s\", \"Key\": \"" + key.repeat(times) + "\"}}]";
-    assertStatus(400, api.put("/v1/txn", operation.formatted("set")));
-    assertStatus(200, api.put("/v1/txn", operation.formatted("delete")));
-  }
-
-  @ParameterizedTest
   @ValueSource(strings = {"/v1/kv/.hidden", "/v1/kv/a/...", "/v1/kv/a/..b/", "/v1/kv/a%2Fb"})
   void dotsAndSlashesInNamesAreKept(String target) {
     assertEquals("true", api.put(target, "x").body());

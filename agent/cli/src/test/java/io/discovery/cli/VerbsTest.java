@@ -290,7 +290,7 @@ class VerbsTest extends FakeAgent {
         });
     answers.put("DELETE /v1/kv/a/b", new Recorded(200, "true"));
     assertEquals(1, run("kv", "put", "a//b", "x"));
-    assertEquals(1, run("kv", "delete", "a//b"));
+    assertEquals(1, run("kv", "delete", "-recurse", "a//b"));
     assertEquals("Unexpected response code: 301 ()\n".repeat(2), err.toString());
   }
 

@@ -1,7 +1,6 @@
 package io.discovery.api.catalog;
 
 import io.discovery.api.http.BodyProblems;
-import io.discovery.api.http.CleanPath;
 import io.discovery.api.http.ConsulErrorTexts;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.catalog.Command;
@@ -19,7 +18,6 @@ import io.discovery.document.Problem;
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -38,10 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionBody {
   private static final String UNPARSED = "Failed to parse body";
-
-  /** Even with each byte escaped, such a key fits into {@code HttpLimits.REQUEST_LINE}. */
-  private static final int MAX_KEY_BYTES = 5_000;
-
   private static final Set<String> VERBS_WITH_VALUE = Set.of("set", "cas", "lock", "unlock");
 
   /** The padding is optional. */
@@ -164,23 +158,11 @@ final class TransactionBody {
     return null;
   }
 
-  private static boolean fitsUrl(String key) {
-    String path = "/" + key;
-    return CleanPath.of(path).equals(path)
-        && key.getBytes(StandardCharsets.UTF_8).length <= MAX_KEY_BYTES;
-  }
-
   private @Nullable Operation ofKey(Fields fields) {
     String verb = verb(fields);
     String name = fields.text("Key", "");
     if (name.isEmpty() && !verb.equals("delete-tree")) {
       fields.refuse("Key", "is missing", "write the key's name, or a key prefix for get-tree");
-    }
-    if (VERBS_WITH_VALUE.contains(verb) && !fitsUrl(name)) {
-      fields.refuse(
-          "Key",
-          "cannot be read or deleted by a URL",
-          "use at most 5,000 bytes, no leading slash, and no part that is empty, \".\" or \"..\"");
     }
     byte[] value = value(fields, decodes && VERBS_WITH_VALUE.contains(verb));
     long flags = unsigned(fields, "Flags");

@@ -4,7 +4,6 @@ import io.discovery.api.http.PercentEncoding;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
-import io.discovery.command.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,8 +36,11 @@ final class KvDeleteCommand extends ApiVerb {
       throw usageError("-cas needs a -modify-index above 0, and cannot be combined with -recurse.");
     }
     String query = recurse ? "?recurse=" : cas ? "?cas=" + modifyIndex : "";
-    Response answer = client().delete("/v1/kv/" + PercentEncoding.encodePath(name) + query);
-    if (!answer.isTrue()) {
+    boolean deleted =
+        !recurse && OddKeys.has(name)
+            ? new OddKeys(client()).delete(name, cas ? modifyIndex : 0)
+            : client().delete("/v1/kv/" + PercentEncoding.encodePath(name) + query).isTrue();
+    if (!deleted) {
       throw new ApiException("Error! Did not delete key " + name + ": CAS failed");
     }
     println(

@@ -13,6 +13,7 @@ import io.discovery.command.Progress;
 import io.discovery.command.TerminalText;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,11 +70,17 @@ final class KvGetCommand extends ApiVerb {
     Consumer<String> eachKey = json ? list::add : key -> println(TerminalText.name(out(), key));
     Consumer<KeyJson> eachEntry = !json ? this::print : recurse ? list::add : format::printJson;
     boolean found;
-    try (Progress progress = Progress.besideOutput(err())) {
-      found =
-          keys
-              ? client().forEachIfFound(path, String.class, progress.counting(READ, eachKey))
-              : client().forEachIfFound(path, KeyJson.class, progress.counting(READ, eachEntry));
+    if (!keys && !recurse && OddKeys.has(name)) {
+      Optional<KeyJson> entry = new OddKeys(client()).get(name);
+      entry.ifPresent(eachEntry);
+      found = entry.isPresent();
+    } else {
+      try (Progress progress = Progress.besideOutput(err())) {
+        found =
+            keys
+                ? client().forEachIfFound(path, String.class, progress.counting(READ, eachKey))
+                : client().forEachIfFound(path, KeyJson.class, progress.counting(READ, eachEntry));
+      }
     }
     if (!found && !keys && !recurse) {
       throw new ApiException("Error! No key exists at: " + name);

@@ -78,7 +78,11 @@ final class KvImportCommand extends ApiVerb {
             + "?flags="
             + PercentEncoding.encode(entry.flags());
     try {
-      client().put(path, entry.value());
+      if (OddKeys.has(entry.key()) && entry.flags().matches("[0-9]+")) {
+        new OddKeys(client()).put(entry.key(), entry.flags(), entry.value());
+      } else {
+        client().put(path, entry.value());
+      }
     } catch (ApiException e) {
       throw new ApiException(
           "Error! Failed writing data for key %s%s, after %d of %d keys were imported: %s"
