@@ -14,8 +14,9 @@ class OddKeysTest {
   void aKeyThatNoUrlCanNameIsNotOutOfReach() throws IOException {
     try (Agent agent = Agent.server("odd-keys").ready()) {
       for (String key : KEYS) {
-        String set = "[{'KV': {'Verb': 'set', 'Key': '%s', 'Value': 'aGk=', 'Flags': 7}}]";
-        agent.http().put("/v1/txn", set.formatted(key).replace('\'', '"')).requireSuccess();
+        String set =
+            "[{'KV': {'Verb': 'set', 'Key': '%s', 'Value': 'aGk=', 'Flags': 7}}]".formatted(key);
+        agent.http().put("/v1/txn", set.replace('\'', '"')).requireSuccess();
       }
       String exported = agent.command("kv", "export").text();
       for (String key : KEYS) {

@@ -93,11 +93,11 @@ class PreparedQueriesTest extends Scenario {
     Path directory = Files.createDirectory(home.resolve(datacenter));
     int http = Ports.free();
     int dns = Ports.free();
-    String entry = "datacenters: [{name: %s, servers: ['127.0.0.1:%d'], read_only: false}]";
     Path peers =
         Files.writeString(
             directory.resolve("peers.yaml"),
-            entry.formatted(datacenter.equals("home") ? "paris" : "home", other));
+            "datacenters: [{name: %s, servers: ['127.0.0.1:%d'], read_only: false}]"
+                .formatted(datacenter.equals("home") ? "paris" : "home", other));
     Agent started =
         Agent.of(
             directory,

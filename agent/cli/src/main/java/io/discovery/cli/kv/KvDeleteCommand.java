@@ -37,7 +37,7 @@ final class KvDeleteCommand extends ApiVerb {
     }
     String query = recurse ? "?recurse=" : cas ? "?cas=" + modifyIndex : "";
     boolean deleted =
-        !recurse && OddKeys.has(name)
+        (!recurse && OddKeys.has(name))
             ? new OddKeys(client()).delete(name, cas ? modifyIndex : 0)
             : client().delete("/v1/kv/" + PercentEncoding.encodePath(name) + query).isTrue();
     if (!deleted) {
